@@ -105,6 +105,7 @@ test('the header has one row, and an upgrade check fits a phone in the dark them
   await check(page).getByLabel('Upgrade to').selectOption('4.0')
   await expect(answer(page)).toContainText('3.9')
   await expect(page.locator('.doctor-list > li').first()).toContainText(/broken.*4\.0/)
+  await expect(page.locator('.doctor-finding:not([open]) > summary').first()).toContainText('ms=30000')
   await expandAll(page)
   await check(page).getByLabel('Latency').fill('soon')
   await expect(check(page).getByRole('alert')).toContainText('The time')

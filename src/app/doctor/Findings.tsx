@@ -24,7 +24,7 @@ export function SeverityLabel({ severity }: { readonly severity: Severity }) {
   return <span className={`doctor-severity tone-${tones[severity]}`}>{severity}</span>
 }
 
-/** A line for each finding. The first one and the broken ones are open, unless they are fine. */
+/** Each finding states its problem. The fix of the first one and of the broken ones is open. */
 export function Findings({ findings }: { readonly findings: readonly ReportedFinding[] }) {
   return findings.map((finding, index) => (
     <details
@@ -33,7 +33,10 @@ export function Findings({ findings }: { readonly findings: readonly ReportedFin
       open={finding.severity === 'broken' || (index === 0 && finding.severity !== 'fine')}
     >
       <summary>
-        <SeverityLabel severity={finding.severity} /> {finding.title}
+        <SeverityLabel severity={finding.severity} /> {finding.title}{' '}
+        <span className="doctor-sentence">
+          <RichTextView richText={finding.sentence} />
+        </span>
       </summary>
       <FindingBody finding={finding} />
     </details>
@@ -41,12 +44,9 @@ export function Findings({ findings }: { readonly findings: readonly ReportedFin
 }
 
 function FindingBody({ finding }: { readonly finding: ReportedFinding }) {
-  const { sentence, line, fix, diff, withFix, scenario, noRun, rule, source } = finding
+  const { line, fix, diff, withFix, scenario, noRun, rule, source } = finding
   return (
     <div className="doctor-prose">
-      <p>
-        <RichTextView richText={sentence} /> <LineLink line={line} />
-      </p>
       {fix && diff && (
         <div className="doctor-fix">
           <p className="doctor-note">
@@ -70,6 +70,7 @@ function FindingBody({ finding }: { readonly finding: ReportedFinding }) {
       {noRun && <p className="doctor-note">{noRun}</p>}
       <div className="doctor-buttons">
         {scenario && <RunButton scenario={scenario} />}
+        <LineLink line={line} />
         <details className="more">
           <summary>Rule and source</summary>
           <p>{rule}</p>

@@ -10,6 +10,9 @@ import { Findings, SeverityLabel, UpgradeChanges } from './Findings.tsx'
 import { SettingsTable } from './SettingsTable.tsx'
 import { LineLink } from './TextBox.tsx'
 
+/** More notes would push the findings out of view. */
+const MAX_OPEN_NOTES = 2
+
 /** The report of one component at a time, and the notes about the whole text. */
 export function ReportView({ report }: { readonly report: Report }) {
   const title = useDoctor((state) => state.section)
@@ -57,7 +60,7 @@ export function ReportView({ report }: { readonly report: Report }) {
         </p>
       ))}
       {notes.length > 0 && (
-        <details className="card doctor-fold" open={!shown}>
+        <details className="card doctor-fold" open={!shown || notes.length <= MAX_OPEN_NOTES}>
           <summary>{formatCount(notes.length, 'note')} on the text</summary>
           <ul className="doctor-list">
             {notes.map(({ line, says }, index) => (
@@ -78,7 +81,7 @@ function summaryOf({ settings, verdict }: SectionReport): string {
     const { length } = settings.filter((setting) => setting.status === status)
     return length > 0 ? `${length} ${status}` : []
   })
-  const read = `Settings: ${counts.join(', ') || 'none'}.`
+  const read = counts.length > 0 ? `Settings: ${counts.join(', ')}.` : 'All checked settings have their default values.'
   return verdict.verdict === 'rejected' ? `${read} The runs assume that the errors are fixed.` : read
 }
 
