@@ -59,7 +59,7 @@ Passwords, JAAS and host names are dropped. To see a run, pass its link in quote
 
 ${describeOptions(options)}
 
-Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage or unreadable input.`,
+Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage, unreadable input or a check that did not run.`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
     if (positionals.length !== 1) throw new UsageError('Specify 1 configuration file, or - for standard input.')
@@ -77,7 +77,8 @@ Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage or unreada
     if (report.sections.length === 0) throw new InputError(report.failures.join('\n'))
     terminal.write(format(report, values.base ?? DEFAULT_BASE, uriOf(file)))
     for (const failure of report.failures) terminal.warn(failure)
-    return report.sections.some(({ severity }) => severity === 'broken') ? EXIT.findings : EXIT.fine
+    if (report.sections.some(({ severity }) => severity === 'broken')) return EXIT.findings
+    return report.failures.length > 0 ? EXIT.unusable : EXIT.fine
   },
 }
 

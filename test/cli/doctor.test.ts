@@ -32,6 +32,14 @@ test.each([
   expect(await command(line, input)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
 
+test('a check that did not run exits with 2, unless something is broken', async () => {
+  expect(await doctor('--kafka 3.9 --to 3.8')).toMatchObject({
+    code: 2,
+    stdout: expect.stringContaining('Not checked'),
+  })
+  expect((await doctor('--kafka 4.0 --to 3.8')).code).toBe(1)
+})
+
 test('a byte order mark is reported', async () => {
   expect((await doctor('--kafka 3.9', `\uFEFF${SHORT_DELIVERY}`)).stdout).toMatch(/Line 1: .*byte order mark/)
 })
