@@ -9,6 +9,9 @@ import { EventQueue } from '../src/core/engine/eventQueue.ts'
 import { runToEnd } from '../src/core/engine/simulation.ts'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/core/random.ts'
+import { quickReport } from '../src/doctor/diagnose.ts'
+import { readInput } from '../src/doctor/input/read.ts'
+import { definitionsOf } from '../src/kafka/verdicts/definitions.ts'
 import { labs } from '../src/labs/index.ts'
 import type { LabEngine } from '../src/labs/lab.ts'
 import { loadEngine } from '../src/labs/loadEngine.ts'
@@ -16,6 +19,7 @@ import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { runInputsOf } from '../src/scenario/compile.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
+import { MAX_PASTED_LENGTH } from '../src/scenario/link/pasted.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
 
 const ROUNDS = 9
@@ -151,6 +155,7 @@ function benchBadLinks(): void {
   const bad = [
     ['far too long', `c1.z.${'A'.repeat(50_000)}`],
     ['an inflate bomb', `c1.z.${bomb}.00000000`],
+    ['many quote marks', 'c1.z.'.padEnd(MAX_PASTED_LENGTH, '> ')],
     ['garbage', '%%%%~~~~not-a-link'],
     ['a broken checksum', 'c1.e.two-dead.1&latency=7.00000000'],
   ] as const
@@ -158,11 +163,20 @@ function benchBadLinks(): void {
   for (const [name, link] of bad) print(`  ${name.padEnd(50)}${fixed(median(() => void decode(link))).padStart(10)}`)
 }
 
+function benchConfigurationCheck(): void {
+  const lines = [...definitionsOf('broker', '4.4')]
+    .flatMap(([key, definition]) => (definition.default ? `${key}=${definition.default}` : []))
+    .slice(0, 40)
+  const ms = median(() => void quickReport(readInput(lines.join('\n')), { kafka: '4.4' }))
+  print(`\nconfiguration check of ${lines.length} lines, without the runs: ${fixed(ms)} ms`)
+}
+
 benchQueues()
 benchRuns()
 benchReplays()
 benchLinks()
 benchBadLinks()
+benchConfigurationCheck()
 const reports = import.meta.glob<(print: (line: string) => void, time: typeof median) => void>(
   '../src/labs/*/bench/report.ts',
   {

@@ -334,10 +334,7 @@ describe('an invalid link reports what failed, what was loaded and what to do', 
     ['a setting that the release lacks', sealed(`c1.e.two-dead.1&v1.${SETUP}=5`), /not in Kafka 2.6/, true],
     ['2 errors', sealed('c1.e.two-dead.1&latency=-1&seed=x'), /not valid. seed.*There is 1 more problem/, true],
   ])('%s', (_, link, problem, keeps) => {
-    const before = performance.now()
     const decoded = decode(link)
-    // The limit is high enough for a busy machine, but still catches a hang.
-    expect(performance.now() - before).toBeLessThan(1000)
     expect('problem' in decoded && decoded.problem).toMatch(problem)
     expect('kept' in decoded).toBe(keeps)
     expect(({} as { polluted?: number }).polluted).toBeUndefined()

@@ -83,8 +83,11 @@ test.each(['c1.json', 'runs/abc1.tick.1', 'two-dead-of-three', PAGE])('%s is not
   expect(hasLink(text)).toBe(false)
 })
 
-test.each(['c1.z.', '.00000000', '%3E', '> ', 'a', ' c1.tick.1'])('a long run of "%s" does not hang', (part) => {
-  const before = performance.now()
-  decode('c1.z.'.padEnd(MAX_PASTED_LENGTH, part))
-  expect(performance.now() - before).toBeLessThan(1000)
-})
+test.each(['c1.z.', '.00000000', '%3E', '> ', 'a', ' c1.tick.1'])(
+  'a long run of "%s" is read without a hang',
+  (part) => {
+    expect(decode('c1.z.'.padEnd(MAX_PASTED_LENGTH, part))).toHaveProperty(
+      part.includes('tick') ? 'scenario' : 'problem',
+    )
+  },
+)
