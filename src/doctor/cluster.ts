@@ -4,6 +4,9 @@ import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import type { Configuration } from './check.ts'
 
+/** The assumed time until a partition has a new leader, in ms. */
+export const FAILOVER = 15_000
+
 /** The broker in the same file, or else one of the same release with default settings. */
 export const brokerFor = ({ kafka, others }: Configuration): GivenConfig =>
   others.find(({ component }) => component === 'broker') ?? { component: 'broker', kafka, given: {} }

@@ -94,7 +94,9 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
   if (verdictOf(config).verdict === 'rejected') return { findings: [...rejections, ...unknown], upgrade: [] }
   const setups = rejections.length > 0 ? baselinesOf(config, context) : []
   // A later lab is more specific to the component: Requests follows Connections.
-  const scenario = setups.map((setup) => scenarioOf(setup, { 'The fix': config })).findLast(Boolean)
+  const scenario = setups
+    .map((setup) => scenarioOf(setup, { 'your corrected configuration': config }))
+    .findLast(Boolean)
   const checked = await runChecks(config, context)
   return {
     findings: [...rejections.map((finding) => ({ scenario, ...finding })), ...checked, ...unknown],

@@ -40,20 +40,21 @@ export async function runChecks(
   config: Configuration,
   { doctors, run, fail }: RunContext,
 ): Promise<readonly Finding[]> {
-  const findings: Finding[] = []
+  const findings = new Map<string, Finding>()
   for (const check of [unitCheck, ...doctors.flatMap(({ checks }) => checks)]) {
     if (!check.components.includes(config.component)) continue
     const { id, title, rule, source } = check
     const outcome = await check.examine(config, run).catch((error) => fail(title, error))
-    if (outcome) findings.push({ id, title, rule, source, ...outcome })
+    // Several labs can have the same check. The first that shows it in a run counts.
+    if (outcome && !findings.get(id)?.scenario) findings.set(id, { id, title, rule, source, ...outcome })
   }
-  return findings.map((finding) => ({ ...finding, severity: severityOf(finding, config) }))
+  return [...findings.values()].map((finding) => ({ ...finding, severity: severityOf(finding, config) }))
 }
 
 /** Whether a finding adds nothing to an earlier one: it has the same lab and fix, or says that the same check is fine. */
 function repeats({ id, severity, fix, scenario }: Finding, earlier: Finding): boolean {
   if (severity === 'fine') return id.split('-')[0] === earlier.id && earlier.severity === 'broken'
-  if (severity === 'broken' || scenario?.lab !== earlier.scenario?.lab) return false
+  if (severity === 'broken' || id === unitCheck.id || scenario?.lab !== earlier.scenario?.lab) return false
   return fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
 }
 

@@ -1,9 +1,10 @@
 // The table of what Kafka makes of each setting of a file.
 
-import { definitionOf } from '../kafka/verdicts/definitions.ts'
 import type { Verdict } from '../kafka/verdicts/types.ts'
 import { valueIn } from '../kafka/verdicts/verdict.ts'
 import type { Configuration } from './check.ts'
+import { definitionIn } from './definition.ts'
+import { isChecked } from './input/keys.ts'
 import type { Section } from './input/types.ts'
 import type { SettingLine } from './report.ts'
 import { suggestedKey } from './unknownKeys.ts'
@@ -20,8 +21,8 @@ function statusOf(key: string, config: Configuration, verdict: Verdict): Status 
     const hint = similar ? `Did you mean ${similar}?` : 'Only a plugin or your own code can read it.'
     return { status: 'unknown', says: `Kafka ignores it. ${hint}` }
   }
-  const definition = definitionOf(config.component, config.kafka, key)
-  if (!definition) return { status: 'not checked' }
+  const definition = definitionIn(config, key)
+  if (!definition) return { status: 'not checked', ...(isChecked(key) && { says: 'The runs use its value.' }) }
   const used = valueIn(config, key)
   const says = [
     ...verdict.notes.flatMap((note) => (note.key === key ? note.says : [])),
@@ -40,7 +41,9 @@ export function settingLinesOf(section: Section, config: Configuration, verdict:
   const inFile = section.entries.map(({ key, value, line, hidden }): SettingLine => {
     const result = statusOf(key, config, verdict)
     if (!hidden) return { key, line, given: value, ...result }
-    return { key, line, status: result.status, says: result.says ?? 'Its value is left out of this report.' }
+    // Of a value such as a class name, nothing is left to validate.
+    const status = result.status === 'accepted' && !isChecked(key) ? 'not checked' : result.status
+    return { key, line, status, says: result.says ?? 'Its value is left out of this report.' }
   })
   const adjusted = Object.keys(verdict.effective).filter((key) => !Object.hasOwn(config.given, key))
   return [...inFile, ...adjusted.map((key) => ({ key, ...statusOf(key, config, verdict) }))]

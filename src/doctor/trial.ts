@@ -25,8 +25,9 @@ export type TrialResult<Measure> = {
   readonly fix?: Fix
 }
 
-const GIVEN = 'Your configuration'
-const FIXED = 'The fix'
+/** The names of the variants. They are lowercase, because headlines use them inside a sentence. */
+export const GIVEN = 'your configuration'
+export const FIXED = 'the fix'
 
 export const changeTo = (key: string, value: string | number): Change => ({ key, value: String(value) })
 

@@ -5,8 +5,8 @@ import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts
 import { parseTypedNumber, unitOfSetting } from '../core/text/typedNumber.ts'
 import { definitionOf } from '../kafka/verdicts/definitions.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import type { Change, Check, Configuration, Outcome } from './check.ts'
-import { withChanges } from './trial.ts'
+import type { Change, Check, Configuration, Outcome, Runner } from './check.ts'
+import { runTrial, type Trial, withChanges } from './trial.ts'
 
 /** What a rejected text probably means: `30000` for `30s`, `3e4`, `30,000`, `"30000"` and `30000 # comment`. */
 export function intendedValue(key: string, text: string): string | undefined {
@@ -29,7 +29,10 @@ function intendedNumber(key: string, text: string): string | undefined {
 }
 
 const SECOND = 1000
-const SUSPECT_BELOW_MS = 100
+export const SUSPECT_BELOW_MS = 100
+
+/** With this latency in ms, a round trip is longer than any suspect timeout. */
+export const SLOW_LATENCY = SUSPECT_BELOW_MS / 2
 
 /** The given timeouts whose default is at least 1 s. Backoffs, commits and flushes can be short on purpose. */
 const timeoutsOf = ({ component, kafka, given }: Configuration): readonly string[] =>
@@ -80,7 +83,28 @@ export function unitOutcomeOf(config: Configuration): Outcome | undefined {
   }
 }
 
-/** A lab adds this check for the other components, with a run. */
+type UnitTrial<Measure> = Omit<Trial<Measure>, 'candidates'> & {
+  /** A sentence about a run. */
+  describe(measure: Measure): string
+}
+
+/** The finding with a run. Undefined unless one of `keys` is suspect, does harm in the run, and has a fix. */
+export async function showUnitMistake<Measure>(
+  config: Configuration,
+  run: Runner,
+  keys: readonly string[],
+  trial: UnitTrial<Measure>,
+): Promise<Outcome | undefined> {
+  const suspects = timeoutsBelow(config, SUSPECT_BELOW_MS)
+  if (!suspects.some((key) => keys.includes(key))) return undefined
+  const result = await runTrial(config, run, { ...trial, candidates: unitFixesOf(config) })
+  if (!result?.after) return undefined
+  const { scenario, before, after, fix } = result
+  const sentence = [...describeSuspects(config, suspects), ` ${trial.describe(before)}`]
+  return { severity: 'risky', keys: suspects, sentence, scenario, fix, withFix: [trial.describe(after)] }
+}
+
+/** The labs repeat this check with a run, for the settings that they simulate. */
 export const unitCheck: Check = {
   id: 'M21',
   title: 'Units of timeouts',

@@ -8,6 +8,7 @@ import { isOtherKafkaKey, otherKeysOf } from '../kafka/verdicts/names.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import type { CheckTexts, Configuration, Finding, Fix } from './check.ts'
+import { definitionIn } from './definition.ts'
 import { withChanges } from './trial.ts'
 import { intendedValue } from './units.ts'
 
@@ -82,14 +83,14 @@ export function suggestedKey(config: Configuration, key: string): string | undef
 }
 
 /** Where the key is a setting, as a sentence. Undefined if nowhere. */
-function describeHome({ component, kafka }: Configuration, key: string): string | undefined {
-  if (keysOf(component).includes(key)) {
-    const releases = releasesOf(component).filter((release) => definitionOf(component, release, key))
+function describeHome(config: Configuration, key: string): string | undefined {
+  const { component, kafka } = config
+  const releases = releasesOf(component).filter((release) => definitionIn({ ...config, kafka: release }, key))
+  if (releases.length > 0) {
     return compareVersions(kafka, releases[0]) < 0
       ? `It exists from Kafka ${releases[0]}.`
       : `It was removed after Kafka ${releases.at(-1)}.`
   }
-  if (isOtherKafkaKey(component, key)) return 'It exists only in other releases.'
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
   const owners = ownersOf(key)
   return owners.length > 0 ? `It is a setting of ${formatList(owners)}.` : undefined

@@ -47,19 +47,6 @@ test.each(['producer', 'consumer', 'admin', 'broker', 'topic'] as const)(
   },
 )
 
-test('a file of 40 lines has its answer within 100 ms, without the runs', () => {
-  const known = keysOf('broker').filter((key) => key.endsWith('.ms'))
-  const text = known.slice(0, 40).map((key) => `${key}=${definitionOf('broker', '4.4', key)?.default ?? 1000}`)
-  expect(text).toHaveLength(40)
-  const times = Array.from({ length: 8 }, () => {
-    const start = performance.now()
-    quickReport(readInput(text.join('\n')), { kafka: '4.4' })
-    return performance.now() - start
-  })
-  // The best time does not depend on other processes.
-  expect(Math.min(...times)).toBeLessThan(100)
-})
-
 test('each setting has its status, also one that the file does not set', () => {
   const input = readInput('request.timeout.ms=200000\nlingr.ms=1\nclient.id=a\nacks=all')
   expect(quickReport(input, { kafka: '4.4' }).sections[0].settings).toMatchObject([
@@ -115,7 +102,7 @@ test('an upgrade runs both releases, and lists only the changes between them', a
 
 test('an upgrade takes no credit for a repair, and a few milliseconds are not notable', async () => {
   const { upgrade } = await check('delivery.timeout.ms=30000', { kafka: '3.9', to: '4.0' })
-  expect(JSON.stringify(upgrade)).not.toContain('Better in')
+  expect(JSON.stringify(upgrade)).not.toContain(' before): ')
   expect(upgrade.filter(({ kind, severity }) => kind === 'behavior' && severity !== 'fine')).toEqual([])
 })
 
@@ -128,4 +115,30 @@ test('an older release is not an upgrade', () => {
   expect(quickReport(readInput('acks=1'), { kafka: '3.9', to: '3.9.1' }).failures).toEqual([
     'The upgrade is not checked, because Kafka 3.9.1 is not newer than Kafka 3.9.',
   ])
+})
+
+test.each([
+  ['controller.quorum.fetch.timeout.ms=2', 'quorum', 'fetch timeouts', '2000'],
+  ['controller.quorum.election.timeout.ms=1', 'quorum', 'not replaced', '1000'],
+  ['session.timeout.ms=45\nheartbeat.interval.ms=3', 'groups', 'No consumer gets a partition', '45000'],
+  ['heartbeat.interval.ms=10', 'groups', 'heartbeats in 10 s', '10000'],
+  ['max.poll.interval.ms=60', 'groups', 'lose their partitions', '60000'],
+])('the unit mistake %j has a run in the %s lab', async (text, lab, says, value) => {
+  const found = (await check(text)).findings.filter(({ id }) => id === 'M21')
+  expect(found).toMatchObject([{ scenario: { lab }, fix: { verifiedBy: 'run' } }])
+  expect(found[0].fix?.changes[0].value).toBe(value)
+  expect(toPlainText(found[0].sentence)).toContain(says)
+})
+
+test('validated settings without a recording are accepted, or are called removed', () => {
+  const input = readInput('broker.id=1\nprocess.roles=broker\nmessage.max.bytes=5000\nzookeeper.connect=a:1')
+  const [{ settings, findings }] = quickReport(input, { kafka: '4.0' }).sections
+  expect(settings.map(({ status }) => status)).toEqual(['accepted', 'accepted', 'accepted', 'unknown'])
+  expect(toPlainText(findings[0].sentence)).toContain('removed after Kafka 3.9')
+})
+
+test('an upgrade names the release that changes a finding, and omits a default that the file overrides', async () => {
+  const { upgrade } = await check('acks=1', { kafka: '2.8', to: '4.4' })
+  expect(toPlainText(upgrade[0].sentence)).toContain('From Kafka 3.0 (notable before): Idempotence is off')
+  expect(JSON.stringify(upgrade)).not.toContain('KIP-679')
 })

@@ -3,7 +3,7 @@
 import { formatCount } from '../../core/text/grammar.ts'
 import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
-import { brokerFor } from '../cluster.ts'
+import { brokerFor, FAILOVER } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -15,8 +15,6 @@ const POLL = 'max.poll.interval.ms'
 
 /** When Linux 6.5 and later stop sending SYNs by default, in ms. */
 const KERNEL_TIMEOUT = 131_000
-/** A typical time until a partition has a new leader, in ms. */
-const FAILOVER = 15_000
 /** As a count, Integer.MAX_VALUE means no limit. */
 const UNLIMITED = 2_147_483_647
 /** Jitter adds up to 20% (ClusterConnectionStates). */

@@ -7,7 +7,7 @@ import { type ConfigComponent, configComponents } from '../../kafka/verdicts/typ
 
 /** Settings that have no definition here, but that a check reads. */
 const EXTRA: { readonly [component in ConfigComponent]?: readonly string[] } = {
-  broker: ['process.roles', 'node.id', 'broker.id', 'zookeeper.connect'],
+  broker: ['process.roles', 'node.id', 'broker.id', 'message.max.bytes', 'zookeeper.connect'],
   consumer: ['partition.assignment.strategy'],
   topic: ['replication.factor'],
   'old-consumer': ['zookeeper.connect'],

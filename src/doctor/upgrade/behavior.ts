@@ -1,32 +1,18 @@
 // The behavior that an upgrade changes for a configuration, with runs of both releases.
 
 import { reportOf } from '../../export/report.ts'
-import { listedRelease } from '../../kafka/releases.ts'
 import { verdictOf } from '../../kafka/verdicts/verdict.ts'
-import { detailsOf, labOf } from '../../labs/lab.ts'
-import { type Configuration, type Finding, type Runner, type Setup, severities } from '../check.ts'
+import { labOf } from '../../labs/lab.ts'
+import type { Configuration, Finding, Runner, Setup, Severity } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'
 import { repair } from '../repair.ts'
 import type { UpgradeChange } from '../report.ts'
 import { scenarioOf } from '../trial.ts'
-import { hasComponent, isNewer } from './releases.ts'
-
-/** Matches the sentences of release notes that are about the simulator, or say that nothing changed. */
-const NOT_A_CHANGE = /behaves? as in|\brecord(ed|ings)\b|not modeled|same results/
+import { releaseNotesOf } from './releaseNotes.ts'
+import { bisectChangePoint, hasComponent } from './releases.ts'
 
 /** Results that differ by less than this part count as the same. */
 const TOLERANCE = 0.2
-
-function releaseNotesOf(setup: Setup, from: string, to: string): readonly string[] {
-  const releases = labOf(setup).form.releases.filter(({ draft }) => !draft)
-  const [first, last] = [from, to].map((kafka) => listedRelease(releases, kafka)?.id ?? kafka)
-  return releases.flatMap(({ id, name }) => {
-    if (!isNewer(id, first) || isNewer(id, last)) return []
-    const sentences = detailsOf(setup).releaseNotes[id].split(/(?<=\.) /)
-    const changes = sentences.filter((sentence) => !NOT_A_CHANGE.test(sentence))
-    return changes.length > 0 ? `${name}: ${changes.join(' ')}` : []
-  })
-}
 
 async function compareRuns(
   setup: Setup,
@@ -50,15 +36,31 @@ async function compareRuns(
   return [{ kind: 'behavior', severity: isSimilar ? 'fine' : 'notable', sentence, scenario }]
 }
 
-/** The findings of the new release whose severity differs from that in the old one. */
-function changedFindings(before: readonly Finding[], after: readonly Finding[], to: string): UpgradeChange[] {
-  return after.flatMap(({ id, severity, keys, sentence, scenario }): UpgradeChange[] => {
-    const formerly = before.find((finding) => finding.id === id)?.severity ?? 'fine'
-    if (severity === formerly) return []
-    const trend = severities.indexOf(severity) < severities.indexOf(formerly) ? 'Worse' : 'Better'
-    const text = [`${trend} in Kafka ${to}: `, ...sentence]
-    return [{ kind: 'behavior', severity, keys, sentence: text, ...(scenario && { scenario }) }]
+function upgradedTo(config: Configuration, kafka: string): Configuration {
+  const others = config.others.map((other) => ({ ...other, kafka })).filter(hasComponent)
+  return repair({ ...config, kafka, others }).config
+}
+
+const severityIn = (findings: readonly Finding[], id: string): Severity =>
+  findings.find((finding) => finding.id === id)?.severity ?? 'fine'
+
+/** The release from which a finding of the release `to` has its severity. */
+async function firstReleaseWith(
+  { id, severity }: Finding,
+  config: Configuration,
+  to: string,
+  context: RunContext,
+): Promise<string> {
+  const doctors = context.doctors.map((doctor) => ({
+    ...doctor,
+    checks: doctor.checks.filter((check) => check.id === id),
+  }))
+  const { since } = await bisectChangePoint(config.kafka, to, async (kafka) => {
+    const upgraded = upgradedTo(config, kafka)
+    if (verdictOf(upgraded).verdict === 'rejected') return false
+    return severityIn(await runChecks(upgraded, { ...context, doctors }), id) === severity
   })
+  return since
 }
 
 /** Kafka must accept `config`, and `findings` are those of its checks. The details of all labs must be loaded. */
@@ -69,14 +71,20 @@ export async function behaviorChanges(
   context: RunContext,
 ): Promise<readonly UpgradeChange[]> {
   if (!hasComponent({ ...config, kafka: to })) return []
-  const others = config.others.map((other) => ({ ...other, kafka: to })).filter(hasComponent)
-  const upgraded = repair({ ...config, kafka: to, others }).config
+  const upgraded = upgradedTo(config, to)
   const setups = baselinesOf(config, context)
   const changes: UpgradeChange[] = []
   if (verdictOf(upgraded).verdict !== 'rejected') {
     // What the repair improves is not due to the release.
     const isAsGiven = ({ keys }: Finding): boolean => keys.every((key) => upgraded.given[key] === config.given[key])
-    changes.push(...changedFindings(findings, (await runChecks(upgraded, context)).filter(isAsGiven), to))
+    for (const finding of (await runChecks(upgraded, context)).filter(isAsGiven)) {
+      const { id, severity, keys, scenario } = finding
+      const formerly = severityIn(findings, id)
+      if (severity === formerly) continue
+      const since = await firstReleaseWith(finding, config, to, context)
+      const sentence = [`From Kafka ${since} (${formerly} before): `, ...finding.sentence]
+      changes.push({ kind: 'behavior', severity, keys, sentence, ...(scenario && { scenario }) })
+    }
     const newSetups = baselinesOf(upgraded, context)
     for (const setup of setups) {
       const until = Math.max(setup.until, newSetups.find(({ lab }) => lab === setup.lab)?.until ?? 0)
@@ -84,7 +92,7 @@ export async function behaviorChanges(
       changes.push(...((await compared.catch((error) => context.fail('Upgrade', error))) ?? []))
     }
   }
-  for (const note of new Set(setups.flatMap((setup) => releaseNotesOf(setup, config.kafka, to))))
+  for (const note of new Set(setups.flatMap((setup) => releaseNotesOf(setup, config, to))))
     changes.push({ kind: 'behavior', severity: 'fine', sentence: [note] })
   return changes
 }

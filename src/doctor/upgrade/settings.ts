@@ -2,10 +2,11 @@
 
 import { formatList } from '../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../core/text/richText.ts'
-import { definitionOf, keysOf } from '../../kafka/verdicts/definitions.ts'
+import { keysOf } from '../../kafka/verdicts/definitions.ts'
 import type { Definition, GivenConfig, Rejection } from '../../kafka/verdicts/types.ts'
 import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Severity } from '../check.ts'
+import { definitionIn } from '../definition.ts'
 import { componentNames } from '../headline.ts'
 import type { UpgradeChange } from '../report.ts'
 import { changePoint, hasComponent } from './releases.ts'
@@ -67,17 +68,17 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
     const sentence = [`From Kafka ${since}, `, ...sentenceOf(now ?? 'none', formerly ?? 'none')]
     changes.push({ kind, severity, keys: [key], sentence })
   }
-  const definitionIn = (kafka: string) => definitionOf(config.component, kafka, key)
+  const declaredIn = (kafka: string) => definitionIn(inRelease(config, kafka), key)
   const stateIn = (kafka: string): string => {
-    const definition = definitionIn(kafka)
-    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'no longer a setting'
+    const definition = declaredIn(kafka)
+    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'removed'
   }
   const usedIn = (kafka: string) =>
     valueIn(inRelease(config, kafka), key)?.replaceAll(/org\.apache\.[a-z.]+/g, '') || undefined
   const isGiven = Object.hasOwn(config.given, key)
   if (isGiven) compare('verdict', 'notable', stateIn, (now) => [code(key), ` is ${now}.`])
-  if (!definitionIn(config.kafka) || !definitionIn(to)) return changes
-  const hasNewDefault = !isGiven && definitionIn(to)?.default !== definitionIn(config.kafka)?.default
+  if (!declaredIn(config.kafka) || !declaredIn(to)) return changes
+  const hasNewDefault = !isGiven && declaredIn(to)?.default !== declaredIn(config.kafka)?.default
   // A rejected configuration has no adjusted values to compare.
   if (hasNewDefault || isAccepted)
     compare(hasNewDefault ? 'default' : 'verdict', 'notable', usedIn, (now, formerly) => [
@@ -85,7 +86,7 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
       code(key),
       ` is ${now} instead of ${formerly}.`,
     ])
-  const rangeIn = (kafka: string) => describeRange(definitionIn(kafka))
+  const rangeIn = (kafka: string) => describeRange(declaredIn(kafka))
   // A release that declares no range may still validate the value in another way.
   if (isGiven && rangeIn(to) !== UNLIMITED)
     compare('range', 'fine', rangeIn, (now, formerly) => [code(key), ` must be ${now} (before: ${formerly}).`])
@@ -120,7 +121,8 @@ export function settingChanges(config: GivenConfig, to: string): readonly Upgrad
   }
   const isAccepted = [config.kafka, to].every((kafka) => verdictOf(inRelease(config, kafka)).verdict !== 'rejected')
   const verdicts = verdictChanges(config, to)
-  const otherKeys = keysOf(config.component).filter((key) => verdicts.every(({ keys }) => keys?.[0] !== key))
+  const keys = new Set([...keysOf(config.component), ...Object.keys(config.given)])
+  const otherKeys = [...keys].filter((key) => verdicts.every((change) => change.keys?.[0] !== key))
   return [
     ...verdicts,
     ...otherKeys.flatMap((key) => changesOfKey(config, to, key, isAccepted)),

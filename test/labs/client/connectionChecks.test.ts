@@ -7,6 +7,7 @@ import { configOf, examine } from '../../support/doctor.ts'
 const BASE = 'reconnect.backoff.ms'
 const MAX = 'reconnect.backoff.max.ms'
 const RETRY = 'retry.backoff.ms'
+const API = 'default.api.timeout.ms'
 const BLOCK = 'max.block.ms'
 const REQUEST = 'request.timeout.ms'
 
@@ -26,6 +27,9 @@ test.each([
   ['M18', 'producer', '4.4', { [BLOCK]: 0 }, 'risky', 'also fails if all servers are healthy'],
   ['M18', 'producer', '2.6', {}, 'risky', 'metadata arrives after 131.1 s'],
   ['M21', 'producer', '4.4', { [REQUEST]: 30, 'delivery.timeout.ms': 120 }, 'risky', 'send() fails after 60 s'],
+  ['M18', 'consumer', '4.4', { [API]: 5000 }, 'risky', 'partitionsFor() throws a TimeoutException after 5001 ms'],
+  ['M18', 'consumer', '2.6', {}, 'risky', 'after 60 s'],
+  ['M18', 'admin', '3.9', { [API]: 5000, [REQUEST]: 5000 }, 'risky', 'listTopics() throws'],
   ['M21', 'producer', '4.4', { [SETUP]: 10 }, 'risky', 'send() succeeds only after'],
   ['M21', 'consumer', '3.9', { [REQUEST]: 30 }, 'risky', 'partitionsFor() fails'],
   ['M21', 'admin', '4.4', { [REQUEST]: 30 }, 'risky', 'listTopics() fails'],

@@ -99,6 +99,13 @@ testCheck('processing', [
   ['0.9 cannot limit a batch', consumer({}, '0.9'), 'risky', `${SESSION}=30000`],
 ])
 
+test('a fix names the session timeout if that limits the batch', async () => {
+  const outcome = await examine('processing', consumer({ ...cooperative, [POLL]: 30_000, [SESSION]: 6000 }))
+  expect(outcome?.withFix?.[0]).toContain(
+    `a batch of 2.9 s and a heartbeat interval of 3 s must also fit into ${SESSION}=6000`,
+  )
+})
+
 testCheck('crash', [
   ['the default of 2.8', consumer({}, '2.8'), 'fine', `${SESSION}=10000`],
   ['a session just under a minute', consumer({ [SESSION]: 57_000 }), 'fine'],

@@ -5,11 +5,11 @@ import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { SETUP, world } from '../presets/world.ts'
 import { analyzeRun } from '../results/analysis.ts'
-import { setTo, wholeSecondsAbove } from './parts.ts'
+import { wholeSecondsAbove } from './parts.ts'
 
 /** With this seed, jitter adds almost its full 20%, and only Kafka 0.8.2 picks the unreachable server again. */
 const SEED = 427
@@ -25,7 +25,7 @@ export const unreachableBootstrapServer = ({ assumed }: Configuration): Setup =>
 })
 
 /** Enough ms to time out 1 attempt and get metadata from another server. */
-function timeToMoveOn(config: Configuration): number {
+export function timeToMoveOn(config: Configuration): number {
   if (!hasSetting(config, SETUP)) return AFTER_KERNEL_TIMEOUT
   const setup = Math.max(0, numberIn(config, SETUP))
   // The client detects the timeout at its next poll, and then backs off.
@@ -35,10 +35,10 @@ function timeToMoveOn(config: Configuration): number {
 }
 
 /** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
-function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
+export function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
   const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
   const canShorten = hasSetting(config, SETUP) && half < numberIn(config, SETUP) && half > 3 * config.assumed.handshake
-  return [...(canShorten ? [[setTo(SETUP, half)]] : []), [setTo(blockKey, timeToMoveOn(config))]]
+  return [...(canShorten ? [[changeTo(SETUP, half)]] : []), [changeTo(blockKey, timeToMoveOn(config))]]
 }
 
 export const bootstrapCheck: Check = {

@@ -2,11 +2,12 @@
 
 import type { LabDoctor } from '../../../doctor/check.ts'
 import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
+import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'
 import { handshakeCheck } from './handshake.ts'
 import { clientUnitCheck } from './units.ts'
 
 export const doctor: LabDoctor = {
-  checks: [clientUnitCheck, handshakeCheck, bootstrapCheck, ...growthChecks],
+  checks: [clientUnitCheck, handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks],
   baseline: (config) => (config.component === 'producer' ? unreachableBootstrapServer(config) : undefined),
 }

@@ -6,13 +6,13 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial, type TrialResult } from '../../../doctor/trial.ts'
+import { changeTo, runTrial, type TrialResult } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
-import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo } from './parts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED } from './parts.ts'
 
 type Pair = readonly [base: string, max: string]
 
@@ -81,7 +81,7 @@ async function constantReconnect(config: Configuration, run: Runner, cause: Rich
     measure: pausesOf,
     isGood: grows,
     candidates: [
-      ...(base > 0 ? [[setTo(reconnect[1], Math.max(1000, 2 * base))]] : []),
+      ...(base > 0 ? [[changeTo(reconnect[1], Math.max(1000, 2 * base))]] : []),
       removals.slice(0, 1),
       removals,
     ],
@@ -143,7 +143,7 @@ const setupCheck: Check = {
     if (!hasSetting(config, SETUP) || Math.min(base, max) <= 0) return undefined
     if (base < max) return fine(setup, `The setup timeout may grow ${rangeOf([base, max])}.`)
     // Someone who lowers only the maximum wants a shorter timeout.
-    const change = SETUP in config.given ? setTo(SETUP_MAX, 2 * base) : setTo(SETUP, Math.ceil(max / 2))
+    const change = SETUP in config.given ? changeTo(SETUP_MAX, 2 * base) : changeTo(SETUP, Math.ceil(max / 2))
     const trial = await runTrial(config, run, {
       ...connectionsOfAnyClient,
       title: 'A broker drops all packets',
@@ -181,7 +181,7 @@ const retryCheck: Check = {
       world: world(1, 0, { faults: [refuses], selectOvershootMs: 0 }),
       measure: pausesOf,
       isGood: ([first]) => first >= base,
-      candidates: [[setTo(retry[1], base)]],
+      candidates: [[changeTo(retry[1], base)]],
     })
     const describeRun = ([first]: readonly number[]) =>
       `A client retries a failed metadata update after ${formatLimit(first)}.`

@@ -6,12 +6,12 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn, verdictOf } from '../../../kafka/verdicts/verdict.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
-import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, wholeSecondsAbove } from './parts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, wholeSecondsAbove } from './parts.ts'
 
 /** What the setup timeout covers in this release, and how many ms that takes. */
 function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; readonly ms: number } {
@@ -69,7 +69,7 @@ export const handshakeCheck: Check = {
       measure,
       isGood: ({ timedOut, successAt }) => timedOut === 0 && successAt !== undefined,
       candidates: [
-        targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => setTo(key, target)),
+        targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => changeTo(key, target)),
       ],
     })
     const cause = [settingIn(config, keys[0]), ` is shorter than ${assumption}.`]

@@ -1,11 +1,9 @@
 // What the checks of connection settings share.
 
 import type { RichTextPart } from '../../../core/text/richText.ts'
-import type { Change, Outcome, Setup } from '../../../doctor/check.ts'
+import type { Outcome, Setup } from '../../../doctor/check.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
-
-export const setTo = (key: string, ms: number): Change => ({ key, value: String(ms) })
 
 export const wholeSecondsAbove = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000
 

@@ -4,15 +4,13 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import type { Check } from '../../../doctor/check.ts'
 import { runTrial } from '../../../doctor/trial.ts'
-import { unitCheck, unitFixesOf, unitOutcomeOf } from '../../../doctor/units.ts'
+import { SLOW_LATENCY, unitCheck, unitFixesOf, unitOutcomeOf } from '../../../doctor/units.ts'
 import { world } from '../presets/world.ts'
 import { produceWorkload, sendAt } from '../requests/presets/parts.ts'
 import { resultOf } from '../requests/results/result.ts'
 import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { clients } from './parts.ts'
 
-/** A round trip is then longer than any suspect timeout. */
-const LATENCY = 50
 const UNTIL = 130_000
 
 export const clientUnitCheck: Check = {
@@ -26,10 +24,10 @@ export const clientUnitCheck: Check = {
     const workload = isCall ? { kind, known: false } : produceWorkload([sendAt()], { topicKnown: false })
     const trial = await runTrial(config, run, {
       lab: 'requests',
-      title: `A healthy broker with ${LATENCY} ms latency`,
+      title: `A healthy broker with ${SLOW_LATENCY} ms latency`,
       seed: 1,
       until: UNTIL,
-      world: world(1, 0, { latency: LATENCY, workload }),
+      world: world(1, 0, { latency: SLOW_LATENCY, workload }),
       measure: (trace, scenario) => ({
         ...resultOf(trace, scenario),
         hasLostConnection: connectionAttemptsIn(trace, trace.rows).some(({ end }) => end.endsWith('timeout')),
@@ -47,7 +45,7 @@ export const clientUnitCheck: Check = {
         : ` ${verb} after ${formatDuration(ms)}.`,
     ]
     const effect = [
-      ` With a healthy broker and ${LATENCY} ms latency, `,
+      ` With a healthy broker and ${SLOW_LATENCY} ms latency, `,
       ...describeRun(before.tone === 'good' ? 'succeeds only' : 'fails', before.headline),
     ]
     const { severity, keys, sentence } = outcome

@@ -7,8 +7,17 @@ import { consumerCrashes, crashCheck } from './crash.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { processingCheck } from './processing.ts'
 import { sessionLimitsCheck } from './sessionLimits.ts'
+import { groupUnitCheck } from './units.ts'
 
 export const doctor: LabDoctor = {
-  checks: [sessionLimitsCheck, heartbeatCheck, processingCheck, blockingCallCheck, crashCheck, brokerHeartbeatCheck],
+  checks: [
+    groupUnitCheck,
+    sessionLimitsCheck,
+    heartbeatCheck,
+    processingCheck,
+    blockingCallCheck,
+    crashCheck,
+    brokerHeartbeatCheck,
+  ],
   baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),
 }

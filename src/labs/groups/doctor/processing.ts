@@ -84,10 +84,20 @@ export const processingCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) =>
-          `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}.${world.config.protocol === 'cooperative' ? ' With cooperative rebalancing, a batch must also fit into the session timeout.' : ''}`,
+          `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}. ${describeMargin(after.world)}`,
       ),
     }
   },
+}
+
+/** Why a fix leaves more room than 1 batch needs. */
+function describeMargin(fixed: GroupWorld): string {
+  const { fullBatch, limitKey } = checkBatches(fixed)
+  const { heartbeatInterval, sessionTimeout, maxPollInterval, protocol } = fixed.config
+  const fits = `of ${formatDuration(fullBatch)} and a heartbeat interval of ${formatDuration(heartbeatInterval)}`
+  return protocol === 'cooperative' && sessionTimeout < maxPollInterval - fullBatch
+    ? `A cooperative consumer sends no heartbeats while it rejoins, so a batch ${fits} must also fit into ${keys.sessionTimeout}=${sessionTimeout}. A longer session allows larger batches.`
+    : `As a margin for a rebalance, 2 batches ${fits} fit into ${limitKey}.`
 }
 
 const describeRebalance = ({ config }: GroupWorld): string =>

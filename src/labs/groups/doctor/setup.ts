@@ -99,6 +99,15 @@ export const rowsOfKind = (trace: Trace, kind: number): number[] =>
 /** A topic without new records, so that commitSync() does not restart the session timer. */
 export const idleTopic: Partial<Group> = { recordEvery: 3_600_000 }
 
+/** The rows in which a consumer's heartbeats reach the coordinator. */
+export const heartbeatRows = (trace: Trace, consumer: number): number[] =>
+  rowsOfKind(trace, SESSION).filter(
+    (row) =>
+      subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + consumer &&
+      timeOfRow(trace, row) > 0 &&
+      wordAt(trace, row, 0) === 'Heartbeat',
+  )
+
 /** When a consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
 export async function heartbeatTime(
   config: Configuration,
@@ -109,14 +118,7 @@ export async function heartbeatTime(
   const scenario = scenarioOf(setup, { given: config })
   if (!scenario) return FAULT_AT
   const [trace] = await run(scenario)
-  const row = rowsOfKind(trace, SESSION)
-    .filter(
-      (each) =>
-        subjectOf(trace, each) === FIRST_CONSUMER_SUBJECT + consumer &&
-        timeOfRow(trace, each) > 0 &&
-        wordAt(trace, each, 0) === 'Heartbeat',
-    )
-    .at(1)
+  const row = heartbeatRows(trace, consumer).at(1)
   return row === undefined ? FAULT_AT : timeOfRow(trace, row)
 }
 

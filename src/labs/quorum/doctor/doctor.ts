@@ -7,9 +7,10 @@ import { failoverCheck, leaderStops } from './failover.ts'
 import { idleFetchCheck } from './idleFetch.ts'
 import { lostResponseCheck } from './lostResponse.ts'
 import { isQuorumVoter, requestsExpireAtOnce } from './setup.ts'
+import { quorumUnitCheck } from './units.ts'
 
 export const doctor: LabDoctor = {
-  checks: [idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
+  checks: [quorumUnitCheck, idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
     withNearestRelease(check, controllerReleases, isQuorumVoter),
   ),
   baseline: (config) => (isQuorumVoter(config) && !requestsExpireAtOnce(config) ? leaderStops(config) : undefined),

@@ -86,7 +86,7 @@ async function noSpareReplica(config: Configuration, run: Runner): Promise<Toler
   const label = ` (3 replicas with min ISR ${minIsr(config)} stand for your ${factorOf(config)} with ${minIsrOf(config)})`
   const result = await runTrial(config, run, {
     ...partitionSetup(title + (isExact ? '' : label), schedule, minIsr),
-    adapt: (each) => (each === config && !isExact ? { name: 'The equivalent configuration' } : {}),
+    adapt: (each) => (each === config && !isExact ? { name: 'the equivalent configuration' } : {}),
     measure: (trace) => ackedRecords(trace).length,
     isGood: (acknowledged) => acknowledged > 0,
     candidates: [tolerantSettings(config)],

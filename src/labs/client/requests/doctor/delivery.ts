@@ -3,9 +3,18 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import { FAILOVER } from '../../../../doctor/cluster.ts'
 import { deliveryTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
 import { settingIn } from '../../../../doctor/sentences.ts'
-import { changeTo, runTrial, scenarioOf, type TrialResult, withChanges } from '../../../../doctor/trial.ts'
+import {
+  changeTo,
+  FIXED,
+  GIVEN,
+  runTrial,
+  scenarioOf,
+  type TrialResult,
+  withChanges,
+} from '../../../../doctor/trial.ts'
 import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
 import { releasesOf } from '../../../../kafka/verdicts/definitions.ts'
 import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict.ts'
@@ -14,9 +23,6 @@ import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
 import { describeFate, fateOf, isDelivered, type RecordFate, recordEvidenceOf, recordSetup } from './recordTrial.ts'
 
 const RETRIES = 'retries'
-
-/** The assumed time until a partition has a new leader, in ms. */
-const FAILOVER = 15_000
 
 /** The leader drops all packets, and another broker takes over `lasts` ms later. */
 export const failoverSetup = (config: Configuration, lasts = FAILOVER): Setup =>
@@ -78,7 +84,7 @@ export const upgradeCheck: Check = {
         delivery,
         ` is valid now, but is rejected from ${name}. There, linger.ms + request.timeout.ms is ${sum}.`,
       ],
-      scenario: scenarioOf(failoverSetup(config), { 'Your configuration': config, [`The fix on ${name}`]: fixed }),
+      scenario: scenarioOf(failoverSetup(config), { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
       fix: { changes, verifiedBy: 'verdict' },
       withFix: [`${name} accepts the value.`],
     }

@@ -1,0 +1,65 @@
+// Checks that the first call of a consumer or an admin client survives an unreachable bootstrap server.
+
+import { toPlainText } from '../../../core/text/richText.ts'
+import { hasSetting } from '../../../doctor/bars/parts.ts'
+import type { Check, Configuration, Runner, Setup } from '../../../doctor/check.ts'
+import { settingIn } from '../../../doctor/sentences.ts'
+import { runTrial, scenarioOf } from '../../../doctor/trial.ts'
+import { SETUP } from '../presets/world.ts'
+import { REQUEST } from '../requests/presets/parts.ts'
+import { apiCallResult } from '../requests/results/apiCall.ts'
+import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
+import { candidatesFor, timeToMoveOn, unreachableBootstrapServer } from './bootstrap.ts'
+
+const API = 'default.api.timeout.ms'
+
+/** With this seed, jitter adds almost its full 20%. */
+const SEED = 405
+
+/** The first server depends on the release, so a short run finds it. Undefined if the lab cannot simulate the client. */
+async function firstServerUnreachable(config: Configuration, run: Runner): Promise<Setup | undefined> {
+  const { title, world } = unreachableBootstrapServer(config)
+  const workload = { kind: config.component === 'admin' ? 'admin' : 'consumer', known: false } as const
+  const setup: Setup = { lab: 'requests', title, seed: SEED, until: 1000, world: { ...world, workload } }
+  const probe = scenarioOf(setup, { given: config })
+  if (!probe) return undefined
+  const [trace] = await run(probe)
+  const first = connectionAttemptsIn(trace, trace.rows).at(0)
+  if (!first) return undefined
+  const faults = world.faults.map((fault) => ({ ...fault, node: first.host }))
+  return { ...setup, until: 2 * timeToMoveOn(config), world: { ...setup.world, faults } }
+}
+
+export const firstCallCheck: Check = {
+  id: 'M18',
+  title: 'The first call and an unreachable bootstrap server',
+  rule: 'A call waits up to default.api.timeout.ms. The client tries 1 bootstrap server at a time, and moves on after the setup timeout (10 s by default, with 20% jitter). Before 2.7, it waits for the kernel.',
+  source: 'NetworkClient.leastLoadedNode; KIP-601',
+  components: ['consumer', 'admin'],
+  async examine(config, run) {
+    const limitKey = hasSetting(config, API) ? API : REQUEST
+    const setup = await firstServerUnreachable(config, run)
+    if (!setup) return undefined
+    const trial = await runTrial(config, run, {
+      ...setup,
+      measure: apiCallResult,
+      isGood: ({ tone }) => tone === 'good',
+      candidates: candidatesFor(config, limitKey),
+    })
+    // If more time does not help, the cause is another setting.
+    if (trial?.before.headline === undefined || (trial.before.tone !== 'good' && !trial.fix)) return undefined
+    const { scenario, before, after, fix } = trial
+    return {
+      severity: fix ? 'risky' : 'fine',
+      keys: [limitKey, SETUP].filter((key) => hasSetting(config, key)),
+      sentence: [
+        'With ',
+        settingIn(config, limitKey),
+        `, ${toPlainText(before.caller)} if the first bootstrap server that the client tries drops all packets.`,
+      ],
+      scenario,
+      fix,
+      withFix: after && [`${toPlainText(after.caller)}.`],
+    }
+  },
+}
