@@ -28,7 +28,6 @@ test.each([
   ['M18', 'producer', '2.6', {}, 'risky', 'metadata arrives after 131.1 s'],
   ['M21', 'producer', '4.4', { [REQUEST]: 30, 'delivery.timeout.ms': 120 }, 'risky', 'send() fails after 60 s'],
   ['M18', 'consumer', '4.4', { [API]: 5000 }, 'risky', 'partitionsFor() throws a TimeoutException after 5001 ms'],
-  ['M18', 'consumer', '2.6', {}, 'risky', 'after 60 s'],
   ['M18', 'admin', '3.9', { [API]: 5000, [REQUEST]: 5000 }, 'risky', 'listTopics() throws'],
   ['M21', 'producer', '4.4', { [SETUP]: 10 }, 'risky', 'send() succeeds only after'],
   ['M21', 'consumer', '3.9', { [REQUEST]: 30 }, 'risky', 'partitionsFor() fails'],
@@ -66,3 +65,11 @@ test.each([
 test('no fix is offered for Kafka 0.8.2, which never leaves an unreachable server', async () => {
   expect(await examine('M18', configOf('producer', '0.8.2', {}))).toMatchObject({ severity: 'risky', fix: undefined })
 })
+
+test.each(['consumer', 'admin'] as const)(
+  'M18: the defaults of the %s are enough from Kafka 2.7',
+  async (component) => {
+    expect((await examine('M18', configOf(component, '2.6', {})))?.severity).toBe('risky')
+    expect((await examine('M18', configOf(component, '2.7', {})))?.severity).toBe('fine')
+  },
+)

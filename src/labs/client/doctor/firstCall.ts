@@ -42,15 +42,18 @@ export const firstCallCheck: Check = {
     if (!setup) return undefined
     const trial = await runTrial(config, run, {
       ...setup,
-      measure: apiCallResult,
+      measure: (trace) => ({ ...apiCallResult(trace), attempts: connectionAttemptsIn(trace, trace.rows) }),
       isGood: ({ tone }) => tone === 'good',
       candidates: candidatesFor(config, limitKey),
     })
-    // If more time does not help, the cause is another setting.
-    if (trial?.before.headline === undefined || (trial.before.tone !== 'good' && !trial.fix)) return undefined
+    if (trial?.before.headline === undefined) return undefined
     const { scenario, before, after, fix } = trial
+    const fails = before.tone !== 'good'
+    const movedOn = before.attempts.some(({ host, row }) => row < before.row && host !== before.attempts[0].host)
+    // If the healthy servers fail too, the cause is another setting.
+    if (fails && movedOn && !fix) return undefined
     return {
-      severity: fix ? 'risky' : 'fine',
+      severity: fails ? 'risky' : 'fine',
       keys: [limitKey, SETUP].filter((key) => hasSetting(config, key)),
       sentence: [
         'With ',
