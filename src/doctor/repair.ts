@@ -53,7 +53,9 @@ function describeRejection(step: Step): RichTextParts {
   const showsValue = !needsAuthor(rejection) && rejection.shape !== 'name-unknown'
   const what = key === undefined ? 'This configuration' : code(showsValue ? `${key}=${config.given[key]}` : key)
   const when = rejection.stage === 'timer' ? 'is accepted, but fails later' : 'fails'
-  return [what, ` ${when} with ${rejection.exception.at(-1)}. ${rejection.says}${describeFirstRelease(step)}`]
+  const says = rejection.says.replace(`For ${key}, Kafka`, 'Kafka')
+  const hint = key && config.given[key].includes('#') ? ' A comment needs its own line.' : ''
+  return [what, ` ${when} with ${rejection.exception.at(-1)}. ${says}${hint}${describeFirstRelease(step)}`]
 }
 
 function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Finding {

@@ -60,7 +60,10 @@ const ownersOf = (key: string): readonly string[] =>
 const sortedWords = (key: string): string => key.split('.').sort().join()
 
 function findSuggestion({ component, kafka }: Configuration, key: string): string | undefined {
-  const known = [...keysOf(component).filter((each) => definitionOf(component, kafka, each)), ...otherKeysOf(component)]
+  const known = [
+    ...keysOf(component).filter((each) => definitionOf(component, kafka, each)),
+    ...otherKeysOf(component, kafka),
+  ]
   const alias = librdkafkaKeys.get(key) ?? aliases.get(key)
   const related = [alias, `controller.${key}`, `log.${key}`, key.replace(/^log\./, ''), `default.${key}`]
   const exact = related.find((each) => each !== undefined && each !== key && known.includes(each))
@@ -85,7 +88,9 @@ export function suggestedKey(config: Configuration, key: string): string | undef
 /** Where the key is a setting, as a sentence. Undefined if nowhere. */
 function describeHome(config: Configuration, key: string): string | undefined {
   const { component, kafka } = config
-  const releases = releasesOf(component).filter((release) => definitionIn({ ...config, kafka: release }, key))
+  const releases = releasesOf(component).filter(
+    (release) => definitionIn({ ...config, kafka: release }, key) || isOtherKafkaKey(component, key, release),
+  )
   if (releases.length > 0) {
     return compareVersions(kafka, releases[0]) < 0
       ? `It exists from Kafka ${releases[0]}.`

@@ -142,3 +142,12 @@ test('an upgrade names the release that changes a finding, and omits a default t
   expect(toPlainText(upgrade[0].sentence)).toContain('From Kafka 3.0 (notable before): Idempotence is off')
   expect(JSON.stringify(upgrade)).not.toContain('KIP-679')
 })
+
+test.each([
+  ['ssl.trustore.location=a', 'Did you mean ssl.truststore.location?'],
+  ['log.retention.hour=1', 'Did you mean log.retention.hours?'],
+  ['inter.broker.protocol.version=3.9', 'removed after Kafka 3.9'],
+])('the name in %s is explained, although its value is not checked', (line, says) => {
+  const [{ findings }] = quickReport(readInput(`node.id=1\n${line}`), { kafka: '4.0' }).sections
+  expect(toPlainText(findings[0].sentence)).toContain(says)
+})

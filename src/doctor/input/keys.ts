@@ -2,7 +2,7 @@
 
 import { similarWord } from '../../core/text/spelling.ts'
 import { keysOf } from '../../kafka/verdicts/definitions.ts'
-import { isOtherKafkaKey } from '../../kafka/verdicts/names.ts'
+import { isOtherKafkaKey, otherKeysOf } from '../../kafka/verdicts/names.ts'
 import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
 
 /** Settings that have no definition here, but that a check reads. */
@@ -21,6 +21,7 @@ export const squash = (name: string): string => name.toLowerCase().replace(/[._-
 
 const byComponent = new Map(configComponents.map((each) => [each, new Set([...keysOf(each), ...(EXTRA[each] ?? [])])]))
 const checked = new Set([...byComponent.values()].flatMap((keys) => [...keys]))
+const unchecked = [...new Set(configComponents.flatMap((each) => [...otherKeysOf(each)]))]
 const bySquashed = new Map([...checked].map((key) => [squash(key), key]))
 const vocabulary = new Set([
   ...[...checked].flatMap((key) => key.split('.')),
@@ -33,14 +34,17 @@ export const isChecked = (key: string): boolean => checked.has(key)
 export const hasKey = (component: ConfigComponent, key: string): boolean =>
   byComponent.get(component)?.has(key) || isOtherKafkaKey(component, key)
 
-export const isKafkaKey = (key: string): boolean => configComponents.some((component) => hasKey(component, key))
+/** Any name of a security setting counts, so that its typos get a suggestion. */
+export const isKafkaKey = (key: string): boolean =>
+  /^(ssl|sasl|security)\./.test(key) || configComponents.some((component) => hasKey(component, key))
 
 /** The checked setting for a name such as `lingerMs`, or `METADATA_MAX_AGE` without its unit. */
 export const keyNamed = (name: string): string | undefined =>
   bySquashed.get(squash(name)) ?? bySquashed.get(`${squash(name)}ms`)
 
-/** The key itself if Kafka has it, or else the checked setting that it is a typo of. */
-export const intendedKey = (key: string): string | undefined => (isKafkaKey(key) ? key : similarWord(key, [...checked]))
+/** The key itself if Kafka has it, or else the setting that it is a typo of. */
+export const intendedKey = (key: string): string | undefined =>
+  isKafkaKey(key) ? key : (similarWord(key, [...checked]) ?? similarWord(key, unchecked))
 
 /** Java also reads a stray host name or a line of a password as a key. Those fail this test. */
 export function looksLikeSetting(key: string): boolean {
