@@ -45,8 +45,12 @@ export async function buildLib() {
           chunkFileNames: '[name]-[hash].js',
           postBanner: ({ fileName }) => (fileName === 'cli.js' ? '#!/usr/bin/env node' : ''),
           comments: false,
-          // For the size limit of the package. Callers see the names of classes, such as ScenarioError.
-          minify: { compress: true, mangle: { keepNames: { class: true, function: false } }, codegen: true },
+          // For the size limit of the package. Node prints the class and the source line of an uncaught error.
+          minify: {
+            compress: true,
+            mangle: { keepNames: { class: true, function: false } },
+            codegen: { removeWhitespace: false },
+          },
         },
       },
     },

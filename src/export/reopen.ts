@@ -11,8 +11,8 @@ import { limits } from '../scenario/scenario.ts'
 export type ExportRead = FileRead & { readonly check?: string | undefined }
 
 const USE_ORIGINAL = 'Use the file as it was exported, with its scenario column.'
-/** Captures the separator, which a spreadsheet program may have changed. */
-const CSV_HEADER = /^"?variant"?([,;\t])/
+/** A spreadsheet program may change the separator, and may read the byte order mark as Windows-1252. */
+const CSV_HEADER = /^"?(?:ï»¿)?variant"?([,;\t])/
 const JSON_STRING_OR_PUNCTUATION = /"[^"\\]*(?:\\.[^"\\]*)*"?|[{}[\],]/g
 
 /** Reads an exported file, or its start. Undefined if the text is not an export. All labs must be loaded. */

@@ -71,6 +71,11 @@ describe('CSV', () => {
     expect(await command('run -', saved)).toMatchObject({ code: 0, stderr: SAME })
   })
 
+  test('opens after a spreadsheet has read it in the wrong encoding', async () => {
+    const saved = Buffer.from(`\ufeff${await exported('csv')}`).toString('latin1')
+    expect(readExport(saved)).toMatchObject({ scenario: typed })
+  })
+
   test.each([
     ['variant,index\r\nA,1\r\n', 'has no scenario'],
     ['variant,scenario\r\nA,c1.z.abc\r\n', 'scenario column is damaged'],
