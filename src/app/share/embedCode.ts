@@ -6,7 +6,7 @@ import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { urlOf } from './link.ts'
 
 /** The room for title, headline, legend, axis and zoom history in a frame that is 800 px wide, in pixels. */
-const HEIGHT_AROUND_LANES = 280
+const HEIGHT_AROUND_LANES = 250
 
 /** The HTML that shows a link in another page. */
 export function embedCode(state: AppState, link: string): string {
