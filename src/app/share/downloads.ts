@@ -1,7 +1,6 @@
 // The entries of the Share menu that download a file.
 
 import { toCsv } from '../../export/csv.ts'
-import type { Format } from '../../export/formats.ts'
 import { toJson } from '../../export/json.ts'
 import { type SvgImage, toSvg } from '../../image/svg.ts'
 import { fileText } from '../state/files.ts'
@@ -26,7 +25,7 @@ const BYTE_ORDER_MARK = '\ufeff'
 
 export const currentImage = (): SvgImage => toSvg(currentSnapshot(), { theme: appState().theme })
 
-function eventsAs(format: Format): Promise<Blob> {
+function eventsAs(format: typeof toCsv): Promise<Blob> {
   const { scenario, traces } = currentSnapshot()
   return collectText(format(scenario, traces, { events: true }))
 }
