@@ -176,26 +176,31 @@ test('a run that reaches the event limit stops with a notice', async ({ page }) 
   await expect(page.getByRole('listbox', { name: 'Events' }).getByRole('option').first()).toBeVisible()
 })
 
-test('the page makes no external requests and logs no errors', async ({ page, context }) => {
-  const others: string[] = []
-  const noise: string[] = []
-  context.on('request', (request) => {
-    if (!request.url().startsWith(test.info().project.use.baseURL ?? 'http://127.0.0.1')) others.push(request.url())
+test.describe(() => {
+  // Playwright logs a warning when it blocks a service worker.
+  test.use({ serviceWorkers: 'allow' })
+
+  test('the page makes no external requests and logs no errors', async ({ page, context }) => {
+    const others: string[] = []
+    const noise: string[] = []
+    context.on('request', (request) => {
+      if (!request.url().startsWith(test.info().project.use.baseURL ?? 'http://127.0.0.1')) others.push(request.url())
+    })
+    page.on('console', (message) => {
+      if (message.type() === 'error' || message.type() === 'warning') noise.push(message.text())
+    })
+    page.on('pageerror', (error) => noise.push(error.message))
+    await openLab(page)
+    await openAllSettings(page)
+    await setting(page, SETUP, NEW).fill('2000')
+    await pictured(page)
+    await page.getByRole('button', { name: 'Done' }).click()
+    await chooseFromMenu(page, 'Help and keys')
+    await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()
+    expect(page.workers()).toHaveLength(1)
+    expect(others).toEqual([])
+    expect(noise).toEqual([])
   })
-  page.on('console', (message) => {
-    if (message.type() === 'error' || message.type() === 'warning') noise.push(message.text())
-  })
-  page.on('pageerror', (error) => noise.push(error.message))
-  await openLab(page)
-  await openAllSettings(page)
-  await setting(page, SETUP, NEW).fill('2000')
-  await pictured(page)
-  await page.getByRole('button', { name: 'Done' }).click()
-  await chooseFromMenu(page, 'Help and keys')
-  await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()
-  expect(page.workers()).toHaveLength(1)
-  expect(others).toEqual([])
-  expect(noise).toEqual([])
 })
 
 test('print shows the whole timeline in the light theme without controls', async ({ browser }) => {

@@ -1,13 +1,26 @@
+import { useState } from 'react'
 import { Icon } from '../controls/Icon.tsx'
 import { appState, setAppState } from '../state/state.ts'
+import { pageIsQuiet } from './quiet.ts'
 
 /** Offers a new version that is already downloaded. */
 export default function UpdateNotice() {
+  const [isAccepted, setAccepted] = useState(false)
+  const accept = (): void => {
+    setAccepted(true)
+    void switchToUpdate()
+  }
+  if (isAccepted)
+    return (
+      <div className="notice warn" role="status">
+        <p>Updating Timeout Lab…</p>
+      </div>
+    )
   return (
     <div className="notice warn" role="status">
       <p>
         A new version of Timeout Lab is available.{' '}
-        <button type="button" className="link" onClick={acceptUpdate}>
+        <button type="button" className="link" onClick={accept}>
           Reload to update
         </button>
       </p>
@@ -20,7 +33,9 @@ export default function UpdateNotice() {
 
 const dismiss = (): void => setAppState({ update: undefined })
 
-function acceptUpdate(): void {
+async function switchToUpdate(): Promise<void> {
+  // The click itself can load scripts. In Chromium, a request restarts the old worker as it stops, which stalls the update.
+  await pageIsQuiet()
   const { update } = appState()
   // Another tab may have accepted it already.
   if (update?.state !== 'installed') return location.reload()

@@ -1,10 +1,8 @@
 // Registers the service worker (scripts/offline) and reports a new version in the app state.
 
 import { setAppState } from '../state/state.ts'
+import { pageIsQuiet } from './quiet.ts'
 import { WORKER_FILE } from './workerFile.ts'
-
-/** The first screen counts as complete once it is drawn and has loaded no file for this long. */
-const QUIET_MS = 1000
 
 /** Makes the built page available offline. If the browser lacks or refuses service workers, the page works online. */
 export function startOffline(): void {
@@ -31,12 +29,6 @@ async function register(): Promise<void> {
 }
 
 async function firstScreenIdle(): Promise<void> {
-  const loadedFiles = (): number => performance.getEntriesByType('resource').length
-  let before: number | undefined
-  while (before !== loadedFiles()) {
-    if (document.documentElement.dataset.ready) before = loadedFiles()
-    await new Promise((resolve) => setTimeout(resolve, QUIET_MS))
-  }
-  // Safari has no idle callbacks.
-  if ('requestIdleCallback' in window) await new Promise((resolve) => requestIdleCallback(resolve))
+  while (!document.documentElement.dataset.ready) await new Promise((resolve) => setTimeout(resolve, 100))
+  await pageIsQuiet()
 }

@@ -1,0 +1,37 @@
+// The command must draw what the page shows for the same scenario.
+
+import { expect, test } from 'vitest'
+import { currentSnapshot } from '../../src/app/share/snapshot.ts'
+import { navigateToScenario } from '../../src/app/state/addressBar.ts'
+import { expectNewScenario, retryRun } from '../../src/app/state/run.ts'
+import type { Snapshot } from '../../src/export/snapshot.ts'
+import { snapshotOf } from '../../src/export/snapshotOf.ts'
+import { labs } from '../../src/labs/index.ts'
+import { labOf } from '../../src/labs/lab.ts'
+import type { View } from '../../src/scenario/scenario.ts'
+import { openLab, shown } from '../support/page.ts'
+
+const views: readonly (View | undefined)[] = [
+  undefined,
+  { from: 1, to: 3, selected: [1, 5], axis: 'linear', allMessages: true },
+  { playhead: 2, overlay: [1, 0], allLanes: true, selected: [0, 9_000_000] },
+]
+
+const viewIn = ({ scenario, traces, groups, ...view }: Snapshot) => ({
+  ...view,
+  shown: view.shown.map(({ lanes }) => lanes.map(({ id }) => id)),
+})
+
+test.each(labs)('a snapshot of the $name lab has the view that the page opens with', ({ name }) => {
+  for (const view of views) {
+    const scenario = { ...labOf({ lab: name }).presets[0].scenario, seed: 7, ...(view && { view }) }
+    openLab(labOf({ lab: 'client' }).form.newScenario())
+    navigateToScenario(scenario)
+    // The fake worker replies before the view is applied.
+    expectNewScenario()
+    retryRun()
+    const inPage = currentSnapshot()
+    const { url, date } = inPage
+    expect(viewIn(snapshotOf(scenario, shown().answers, { url, date }))).toEqual(viewIn(inPage))
+  }
+})
