@@ -84,7 +84,7 @@ test('a file that is dropped on the page or on the check is checked', async ({ p
     .click()
   await expect(answer(page)).toContainText('consumer')
   await dropFile(page, '.doctor textarea', 'long.txt', `${'# comment\n'.repeat(30_000)}linger.ms=-1`)
-  await expect(check(page)).toContainText(/too long to edit.*rejects.*Line 30001/)
+  await expect(check(page)).toContainText(/too long to edit.*rejects.*Line 30001/s)
   await expect(page.locator('main .notice')).toHaveCount(0)
 })
 
