@@ -2,7 +2,7 @@
 
 import { addressAt, DEFAULT_PORT } from './server.ts'
 
-const DEFAULT_BASE = addressAt(DEFAULT_PORT)
+export const DEFAULT_BASE = addressAt(DEFAULT_PORT)
 
 export const baseOption = { value: 'URL', help: `the address of the page (default: ${DEFAULT_BASE})` } as const
 

@@ -7,6 +7,7 @@ import { LoadError } from './app/controls/ErrorBoundary.tsx'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
 import { firstResult, requestFirstRun, startWorker } from './app/state/run.ts'
 import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
+import { errorMessage } from './core/errorMessage.ts'
 import { labs } from './labs/index.ts'
 import { labsInLink } from './scenario/link/link.ts'
 import { createWorker, createWorkerClient } from './worker/client.ts'
@@ -31,9 +32,7 @@ async function firstScreen(): Promise<ReactNode> {
   return embed ? <embed.default /> : <App />
 }
 
-const loadError = (error: unknown): ReactNode => (
-  <LoadError reason={error instanceof Error ? error.message : String(error)} />
-)
+const loadError = (error: unknown): ReactNode => <LoadError reason={errorMessage(error)} />
 
 void firstScreen()
   .catch(loadError)

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { relative, sep } from 'node:path'
 import { parseTypedNumber } from '../../src/core/text/typedNumber.ts'
-import { type Assumptions, defaultAssumptions } from '../../src/doctor/check.ts'
+import { type Assumptions, defaultAssumptions, MAX_ASSUMED_MS } from '../../src/doctor/check.ts'
 import { fullReport } from '../../src/doctor/diagnose.ts'
 import { toJson } from '../../src/doctor/formats/json.ts'
 import { toMarkdown } from '../../src/doctor/formats/markdown.ts'
@@ -14,11 +14,8 @@ import { exactVersions, kafkaVersionIn, patchesOf } from '../../src/kafka/versio
 import { runDirectly } from '../../src/labs/loadEngine.ts'
 import { choiceOf, describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from '../command.ts'
+import { DEFAULT_BASE } from '../pageAddress.ts'
 import { readText, STDIN } from '../readText.ts'
-import { addressAt, DEFAULT_PORT } from '../server.ts'
-
-const DEFAULT_BASE = addressAt(DEFAULT_PORT)
-const MAX_ASSUMED_MS = 86_400_000
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson, sarif: toSarif }))
 const components = new Map<string, ConfigComponent>(configComponents.map((name) => [name, name])).set(

@@ -1,5 +1,6 @@
 // Dispatches a recorded case to its layer and formats the result as one line.
 
+import { errorMessage } from '../../src/core/errorMessage.ts'
 import doubted from '../../test/golden/doubted.json' with { type: 'json' }
 import { replayCell, replayCount } from './checkerResults.ts'
 import { replayClientCall, validateCallCase } from './clientCalls.ts'
@@ -73,7 +74,7 @@ export function replayRecording(recording: Recording): ReplayResult {
     if (difference === undefined) return { passed: true }
     return 'reason' in difference ? aside(difference.what, difference.reason) : failed(formatDifference(difference))
   } catch (error) {
-    return failed(`crashed: ${error instanceof Error ? error.message : String(error)}`)
+    return failed(`crashed: ${errorMessage(error)}`)
   }
 }
 

@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import { errorMessage } from '../../src/core/errorMessage.ts'
 import { casesOf, isCheckerResults } from './checkerResults.ts'
 import type { Recording } from './recording.ts'
 import { isObject } from './shape.ts'
@@ -19,7 +20,7 @@ export function readRecordings(file: string): Recording[] | string {
       ? cases.filter(isRecording)
       : `${file}: case ${odd + 1} lacks one of ${requiredKeys.slice(0, -1).join(', ')} and ${requiredKeys.at(-1)}.`
   } catch (error) {
-    return `${file} cannot be read: ${error instanceof Error ? error.message : String(error)}`
+    return `${file} cannot be read: ${errorMessage(error)}`
   }
 }
 
@@ -42,7 +43,7 @@ function parseCase(line: string, nth: number): unknown {
   try {
     return JSON.parse(line)
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error)
+    const why = errorMessage(error)
     throw new Error(`line ${nth} is not a valid case (${why}). Use 1 case per line, or a document of search results.`)
   }
 }

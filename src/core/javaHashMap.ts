@@ -1,12 +1,8 @@
 // Reproduces the iteration order of Java's HashMap and HashSet with string keys, for the places where Kafka iterates
 // over one.
 
-/**
- * Computes String.hashCode of the key in decimal (h = 31 * h + char, wrapped to 32 bits), then spreads the bits as
- * HashMap.hash does.
- */
-function spread(key: number): number {
-  const text = String(key)
+/** Computes String.hashCode (h = 31 * h + char, wrapped to 32 bits), then spreads the bits as HashMap.hash does. */
+export function spreadHash(text: string): number {
   let h = 0
   for (let i = 0; i < text.length; i++) h = (Math.imul(31, h) + text.charCodeAt(i)) | 0
   return h ^ (h >>> 16)
@@ -48,7 +44,7 @@ export class JavaHashMap<V> {
     if (keys.length < 2) return keys
     if (newestFirst) keys.reverse()
     const mask = this.capacity - 1
-    return keys.sort((a, b) => (spread(a) & mask) - (spread(b) & mask))
+    return keys.sort((a, b) => (spreadHash(String(a)) & mask) - (spreadHash(String(b)) & mask))
   }
 
   /** The values in the iteration order of their keys. */

@@ -30,3 +30,6 @@ export const remaining = (deadline: Instant, now: Instant): Ms => (deadline > no
 
 /** The later of two instants. */
 export const later = (a: Instant, b: Instant): Instant => Math.max(a, b) as Instant
+
+/** Rounds a time in ms up to a multiple of 1000. */
+export const ceilToSeconds = (time: number): number => Math.ceil(time / 1000) * 1000

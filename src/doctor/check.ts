@@ -18,6 +18,9 @@ export type Assumptions = {
   readonly resendAfter?: number
 }
 
+/** The upper limit of each assumption. */
+export const MAX_ASSUMED_MS = 86_400_000
+
 export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idleLimit: 240_000, timePerRecord: 100 }
 
 export type Configuration = GivenConfig & {

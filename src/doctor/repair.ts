@@ -3,7 +3,7 @@
 import { code, type RichTextParts } from '../core/text/richText.ts'
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { Rejection } from '../kafka/verdicts/types.ts'
-import { verdictOf } from '../kafka/verdicts/verdict.ts'
+import { rejectionsOf, verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import type { Change, Configuration, Finding } from './check.ts'
 import { isAboutOneValue, rejectionTexts } from './rejectionTexts.ts'
@@ -12,11 +12,6 @@ import { withChanges } from './trial.ts'
 
 /** `config` has the changes of the earlier steps. */
 type Step = { readonly config: Configuration; readonly rejection: Rejection; readonly changes: readonly Change[] }
-
-function rejectionsOf(config: Configuration): readonly Rejection[] {
-  const { rejections, later } = verdictOf(config)
-  return later ? [...rejections, later] : rejections
-}
 
 const identityOf = ({ shape, involved }: Rejection): string => `${shape} ${involved.join()}`
 

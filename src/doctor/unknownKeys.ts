@@ -86,7 +86,7 @@ export function suggestedKey(config: Configuration, key: string): string | undef
 }
 
 /** Where the key is a setting, as a sentence. Undefined if nowhere. */
-function describeHome(config: Configuration, key: string): string | undefined {
+function describeWhereValid(config: Configuration, key: string): string | undefined {
   const { component, kafka } = config
   const releases = releasesOf(component).filter(
     (release) => definitionIn({ ...config, kafka: release }, key) || isOtherKafkaKey(component, key, release),
@@ -111,19 +111,19 @@ function fixOf(config: Configuration, key: string, meant: string | undefined): F
 }
 
 function findingsOf(config: Configuration, key: string): readonly Finding[] {
-  const home = describeHome(config, key)
+  const whereValid = describeWhereValid(config, key)
   const meant = suggestedKey(config, key)
   // Serializers and other plugins have settings of their own.
-  if (!home && !meant) return []
+  if (!whereValid && !meant) return []
   const usedDefault = meant && !(meant in config.given) && definitionOf(config.component, config.kafka, meant)?.default
   const sentence: RichTextParts = [
     `Kafka ${config.kafka} ignores `,
     code(key),
-    home ? ` here. ${home}` : '.',
+    whereValid ? ` here. ${whereValid}` : '.',
     ...(meant ? [' Did you mean ', code(meant), '?'] : []),
     ...(usedDefault ? [` Its default of ${usedDefault} applies.`] : []),
   ]
-  const severity = !home && usedDefault && usedDefault !== config.given[key].trim() ? 'risky' : 'notable'
+  const severity = !whereValid && usedDefault && usedDefault !== config.given[key].trim() ? 'risky' : 'notable'
   const noRun = 'An ignored setting has no effect on a run.'
   return [{ ...texts, severity, keys: [key], sentence, noRun, fix: fixOf(config, key, meant) }]
 }

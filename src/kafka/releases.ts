@@ -1,7 +1,7 @@
 // The Kafka releases and drafts that can be simulated, grouped by what was recorded: clients, KRaft controllers and
 // replicated partitions. Each lab defines how the releases behave.
 
-import { compareVersions, minorOf, patchesOf } from './versions.ts'
+import { compareVersions, lastPatchOf, minorOf, patchesOf } from './versions.ts'
 
 export type Release = {
   /** The id in scenarios and links. */
@@ -158,7 +158,7 @@ const allReleases: readonly Release[] = [...clientReleases, ...controllerRelease
 /** The release, patch release or draft with this id. Undefined if the list (default: all labs) does not cover it. */
 export function releaseById(id: string, list = allReleases): Release | undefined {
   const listed = listedRelease(list, id)
-  return listed === undefined || listed.id === id ? listed : release(id, patchesOf(id).at(-1) ?? id)
+  return listed === undefined || listed.id === id ? listed : release(id, lastPatchOf(id))
 }
 
 /** The name of a release for use in a sentence. Falls back to the id if the release is unknown. */

@@ -14,6 +14,9 @@ export const exactVersions: readonly string[] = lastPatches.split(/\s/).flatMap(
 export const patchesOf = (version: string): string[] =>
   exactVersions.filter((exact) => `${exact}.`.startsWith(`${version}.`))
 
+/** The newest patch release that a version stands for. A version that does not exist is returned as it is. */
+export const lastPatchOf = (version: string): string => patchesOf(version).at(-1) ?? version
+
 /** The first two parts of a version: `3.5` for `3.5.1`. */
 export const minorOf = (version: string): string => version.split('.', 2).join('.')
 

@@ -2,6 +2,7 @@
 // simulation is a bug, which is caught and reported only here.
 
 import type { Simulation } from '../core/engine/simulation.ts'
+import { errorMessage } from '../core/errorMessage.ts'
 import { FNV_START, fnvBytes } from '../core/fnv.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
 import { buffersOf, type Trace } from '../core/trace/trace.ts'
@@ -103,7 +104,7 @@ function digestOf(traces: readonly Trace[]): number {
 }
 
 function reportCrash({ id }: WorkerRequest, error: unknown): void {
-  const message = error instanceof Error ? error.message : String(error)
+  const message = errorMessage(error)
   post({ kind: 'crashed', id, message, at: running?.now() ?? 0 })
   running = undefined
 }

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from 'react'
+import { errorMessage } from '../../core/errorMessage.ts'
 
 type Props = { readonly children: ReactNode }
 type State = { readonly lost?: string }
@@ -8,7 +9,7 @@ export class ErrorBoundary extends Component<Props, State> {
   override state: State = {}
 
   static getDerivedStateFromError(error: unknown): State {
-    return { lost: error instanceof Error ? error.message : String(error) }
+    return { lost: errorMessage(error) }
   }
 
   override render(): ReactNode {

@@ -2,7 +2,7 @@
 
 import { useId, useState } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
-import { type Assumptions, defaultAssumptions } from '../../doctor/check.ts'
+import { type Assumptions, defaultAssumptions, MAX_ASSUMED_MS } from '../../doctor/check.ts'
 import { componentNames } from '../../doctor/headline.ts'
 import { isNewer } from '../../doctor/upgrade/releases.ts'
 import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
@@ -22,7 +22,7 @@ const assumptionFields: readonly AssumptionField[] = [
   { key: 'timePerRecord', label: 'Processing time per record' },
   { key: 'resendAfter', label: 'The application resends after' },
 ]
-const bounds = { name: 'The time', unit: 'ms', min: 1, max: 86_400_000 } as const
+const bounds = { name: 'The time', unit: 'ms', min: 1, max: MAX_ASSUMED_MS } as const
 
 const titleOf = (component: ConfigComponent): string => capitalize(componentNames[component])
 

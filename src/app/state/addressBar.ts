@@ -1,5 +1,6 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
+import { errorMessage } from '../../core/errorMessage.ts'
 import { clipRange, sameRange } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
 import { labs } from '../../labs/index.ts'
@@ -112,7 +113,7 @@ const reportLinkError = (problem: string): void => setAppState({ notice: { kind:
 
 /** Reports that a lab's scripts failed to load. */
 export function reportLoadError(error: unknown): void {
-  const why = error instanceof Error ? error.message : String(error)
+  const why = errorMessage(error)
   reportLinkError(`A part of the page could not be loaded: ${why}. Reload the page.`)
 }
 

@@ -1,6 +1,7 @@
 // The state of the configuration check. The text may hold secrets, so it stays in memory: never in the URL or in storage.
 
 import { create } from 'zustand'
+import { errorMessage } from '../../core/errorMessage.ts'
 import type { Runner } from '../../doctor/check.ts'
 import { fullReport, quickReport } from '../../doctor/diagnose.ts'
 import { readInput } from '../../doctor/input/read.ts'
@@ -85,7 +86,7 @@ async function check(isCurrent: () => boolean): Promise<void> {
     timer = setTimeout(() => useDoctor.setState({ input, report }), WAIT_FOR_RUNS_MS)
     finish(input, await fullReport(input, options, run))
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     finish(undefined, undefined, `The check failed: ${reason}. Copy your text and reload the page.`)
   }
 }

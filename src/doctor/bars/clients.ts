@@ -1,6 +1,7 @@
 // The bars of producers, consumers and admin clients.
 
 import { formatCount } from '../../core/text/grammar.ts'
+import { INT_MAX } from '../../kafka/settings/settings.ts'
 import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
 import { brokerFor, FAILOVER } from '../cluster.ts'
@@ -16,7 +17,7 @@ const POLL = 'max.poll.interval.ms'
 /** When Linux 6.5 and later stop sending SYNs by default, in ms. */
 const KERNEL_TIMEOUT = 131_000
 /** As a count, Integer.MAX_VALUE means no limit. */
-const UNLIMITED = 2_147_483_647
+const UNLIMITED = INT_MAX
 /** Jitter adds up to 20% (ClusterConnectionStates). */
 const MAX_JITTER = 1.2
 

@@ -5,7 +5,7 @@ import { formatNumber } from '../../core/text/number.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../kafka/verdicts/types.ts'
 import { numberIn } from '../../kafka/verdicts/verdict.ts'
-import { compareVersions, patchesOf } from '../../kafka/versions.ts'
+import { compareVersions, lastPatchOf } from '../../kafka/versions.ts'
 import type { Bar, BarGroup } from '../report.ts'
 
 type Details = { readonly conflict?: string | false; readonly inside?: readonly Bar[] }
@@ -25,7 +25,7 @@ export const hasSetting = ({ component, kafka }: GivenConfig, key: string): bool
 
 /** Whether the release is older than `version`. */
 export const isBefore = ({ kafka }: GivenConfig, version: string): boolean =>
-  compareVersions(patchesOf(kafka).at(-1) ?? kafka, version) < 0
+  compareVersions(lastPatchOf(kafka), version) < 0
 
 /** NaN if the release ignores the key, or if the value is no whole number. */
 export const usedNumber = (config: GivenConfig, key: string): number =>

@@ -3,6 +3,7 @@
 import { capitalize } from '../../core/text/grammar.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import { componentNames } from '../headline.ts'
 import { type Group, groupsOf } from './components.ts'
 import { intendedKey, isChecked } from './keys.ts'
 import type { AddNote, Pair } from './pair.ts'
@@ -10,9 +11,6 @@ import { entryOf } from './redact.ts'
 import type { Entry, Section } from './types.ts'
 
 const MAX_SCOPES = 100
-
-const nameOf = (component: ConfigComponent): string =>
-  component.replace('old-', 'Scala ').replace('admin', 'admin client')
 
 function scopesOf(pairs: readonly Pair[], note: AddNote): Pair[][] {
   const scopes = new Map<string | undefined, Pair[]>()
@@ -48,7 +46,7 @@ export function selectGroups(pairs: readonly Pair[], wanted: ConfigComponent | u
   const matching = groups.filter(({ component }) => component === (wanted ?? component))
   if (!wanted || matching.length > 0 || groups.length === 0) return matching
   const unnamed = scopes.filter((scope) => scope.every(({ component }) => !component))
-  if (unnamed.length === 0) note(1, `The file has no ${nameOf(wanted)} settings. Choose another component.`)
+  if (unnamed.length === 0) note(1, `The file has no ${componentNames[wanted]} settings. Choose another component.`)
   return unnamed.map((scope) => ({ component: wanted, pairs: scope }))
 }
 
@@ -100,12 +98,12 @@ export function sectionsOf(groups: readonly Group[], kafka: string, note: AddNot
       if (own)
         note(
           own.line,
-          `The ${nameOf(component)} in line ${same.entries[0].line} has the same settings, so they are checked once.`,
+          `The ${componentNames[component]} in line ${same.entries[0].line} has the same settings, so they are checked once.`,
         )
       continue
     }
     const count = [...sections.values()].filter((section) => section.component === component).length
-    const title = capitalize(nameOf(component)) + (count > 0 ? ` ${count + 1}` : '')
+    const title = capitalize(componentNames[component]) + (count > 0 ? ` ${count + 1}` : '')
     sections.set(signature, { title, format: pairs[0].format, component, entries })
   }
   return [...sections.values()]

@@ -2,11 +2,10 @@
 
 import { releasesOf } from '../../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../kafka/verdicts/types.ts'
-import { compareVersions, exactVersions, patchesOf } from '../../kafka/versions.ts'
+import { compareVersions, exactVersions, lastPatchOf } from '../../kafka/versions.ts'
 
 type ChangePoint = { readonly before: string; readonly since: string }
 
-const lastPatchOf = (version: string): string => patchesOf(version).at(-1) ?? version
 const indexOf = (version: string): number => exactVersions.indexOf(lastPatchOf(version))
 const seriesOf = (exact: string): string => exact.slice(0, exact.lastIndexOf('.'))
 

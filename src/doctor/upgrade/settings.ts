@@ -4,7 +4,7 @@ import { formatList } from '../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../core/text/richText.ts'
 import { keysOf } from '../../kafka/verdicts/definitions.ts'
 import type { Definition, GivenConfig, Rejection } from '../../kafka/verdicts/types.ts'
-import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
+import { rejectionsOf, valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Severity } from '../check.ts'
 import { definitionIn } from '../definition.ts'
 import { componentNames } from '../headline.ts'
@@ -21,10 +21,7 @@ function inRelease(config: GivenConfig, kafka: string): GivenConfig {
   return copy
 }
 
-function errorsIn(config: GivenConfig, kafka: string): readonly Rejection[] {
-  const { rejections, later } = verdictOf(inRelease(config, kafka))
-  return later ? [...rejections, later] : rejections
-}
+const errorsIn = (config: GivenConfig, kafka: string): readonly Rejection[] => rejectionsOf(inRelease(config, kafka))
 
 function verdictChanges(config: GivenConfig, to: string): UpgradeChange[] {
   // Kafka can report the same mistake in another way after the upgrade.

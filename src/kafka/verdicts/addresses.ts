@@ -1,20 +1,27 @@
 // The form of addresses (Utils.getHost, ClientUtils.parseAndValidateAddresses, QuorumConfig). No name is looked up.
 
 import { INT_MAX } from '../settings/settings.ts'
-import { ILLEGAL_ARGUMENT, isSet, isSince, itemsOf, type Judgment, numberOf, type Refusal, reject } from './judgment.ts'
-
-type Fault = Omit<Refusal, 'involved'>
+import {
+  ILLEGAL_ARGUMENT,
+  isSet,
+  isSince,
+  itemsOf,
+  type Judgment,
+  numberOf,
+  reject,
+  type ValueError,
+} from './judgment.ts'
 
 export const VOTERS = 'controller.quorum.voters'
 const SERVERS = 'bootstrap.servers'
 const CONTROLLERS = 'bootstrap.controllers'
 const MAX_PORT = 65_535
 
-const badForm: Fault = { shape: 'address', says: 'Each address must have the form host:port.' }
-const badPort: Fault = { shape: 'address', says: `A port must be at most ${MAX_PORT}.` }
+const badForm: ValueError = { shape: 'address', says: 'Each address must have the form host:port.' }
+const badPort: ValueError = { shape: 'address', says: `A port must be at most ${MAX_PORT}.` }
 
 /** What Java throws for a port that is out of range. */
-const uncaughtPort = (port: number): Fault => ({
+const uncaughtPort = (port: number): ValueError => ({
   ...badPort,
   throws: port > INT_MAX ? 'NumberFormatException' : ILLEGAL_ARGUMENT,
   keys: [],
@@ -27,25 +34,25 @@ function portOf(judgment: Judgment, address: string): number | undefined {
   return port === undefined ? undefined : Number(port)
 }
 
-function endpointFault(judgment: Judgment, address: string, malformed: Fault): Fault | undefined {
+function endpointError(judgment: Judgment, address: string, malformed: ValueError): ValueError | undefined {
   const port = portOf(judgment, address)
   if (port === undefined) return malformed
   return port > MAX_PORT ? uncaughtPort(port) : undefined
 }
 
-function voterFault(judgment: Judgment, voter: string): Fault | undefined {
+function voterError(judgment: Judgment, voter: string): ValueError | undefined {
   const malformed = { shape: 'address', says: 'Each voter must have the form id@host:port, with a number as its ID.' }
   const [id, address, ...rest] = voter.split('@')
   if (!address || rest.length > 0) return malformed
   if (!/^[+-]?\d+$/.test(id) || Number(id) > INT_MAX) return { ...malformed, keys: [] }
-  return endpointFault(judgment, address, malformed)
+  return endpointError(judgment, address, malformed)
 }
 
-/** The first fault in the voters or the bootstrap servers of a quorum. */
-export function quorumAddressFault(judgment: Judgment, key: string, text: string): Fault | undefined {
+/** The first error in the voters or the bootstrap servers of a quorum. */
+export function quorumAddressError(judgment: Judgment, key: string, text: string): ValueError | undefined {
   const malformed = isSince(judgment, '3.9') ? badForm : { ...badForm, keys: [] }
   return itemsOf(text)
-    .map((item) => (key === VOTERS ? voterFault(judgment, item) : endpointFault(judgment, item, malformed)))
+    .map((item) => (key === VOTERS ? voterError(judgment, item) : endpointError(judgment, item, malformed)))
     .find(Boolean)
 }
 
@@ -53,7 +60,7 @@ export function quorumAddressFault(judgment: Judgment, key: string, text: string
 const isUnresolvable = (judgment: Judgment, address: string): boolean =>
   /\.invalid\.?:\d+$/i.test(address) || (!isSince(judgment, '0.9') && /[/\s;]/.test(address))
 
-function bootstrapFault(judgment: Judgment, addresses: readonly string[]): Fault | undefined {
+function bootstrapError(judgment: Judgment, addresses: readonly string[]): ValueError | undefined {
   if (addresses.length === 0) return { shape: 'address', says: 'Kafka requires at least 1 address.' }
   const ports = addresses.map((address) => portOf(judgment, address))
   // With a resolve timeout, the network client resolves the addresses later.
@@ -80,6 +87,6 @@ export function checkBootstrap(judgment: Judgment): void {
     reject(judgment, { shape: 'address', stage: 'constructor', involved: [SERVERS, CONTROLLERS], says })
     return
   }
-  const fault = bootstrapFault(judgment, itemsOf(values[key]).filter(Boolean))
-  if (fault) reject(judgment, { stage: 'constructor', keys: [SERVERS], involved: [key], ...fault })
+  const error = bootstrapError(judgment, itemsOf(values[key]).filter(Boolean))
+  if (error) reject(judgment, { stage: 'constructor', keys: [SERVERS], involved: [key], ...error })
 }

@@ -1,13 +1,13 @@
 // Looks up what a release declares about its settings.
 
-import { compareVersions, patchesOf } from '../versions.ts'
+import { compareVersions, lastPatchOf } from '../versions.ts'
 import { recorded, recordedReleases } from './recorded.ts'
 import type { ConfigComponent, Definition } from './types.ts'
 
 /** The recorded release whose rules a version has: 3.9.2 for 3.9, and 3.9.0 for 3.9.1. */
 export function recordedReleaseOf(kafka: string): string {
   if (recordedReleases.includes(kafka)) return kafka
-  const exact = patchesOf(kafka).at(-1) ?? kafka
+  const exact = lastPatchOf(kafka)
   return recordedReleases.findLast((each) => compareVersions(each, exact) <= 0) ?? recordedReleases[0]
 }
 

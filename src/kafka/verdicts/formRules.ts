@@ -1,4 +1,4 @@
-// Applies the rules that the forms use (X1 to X8) to a complete configuration.
+// Applies the rules that the forms use (settings/crossValidation.ts) to a complete configuration.
 
 import { applyRules, type ValidationContext, type Warning } from '../settings/crossValidation.ts'
 import { type ExplainedField, withMessage } from '../settings/messages.ts'

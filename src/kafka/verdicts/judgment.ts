@@ -1,4 +1,4 @@
-// A verdict in the making: what the rules read, and how they reject a configuration.
+// The state from which a verdict is built: what the rules read, and how they reject a configuration.
 
 import { compareVersions } from '../versions.ts'
 import type { ConfigComponent, Definition, GivenConfig, Rejection, Settings, Verdict } from './types.ts'
@@ -51,6 +51,9 @@ export const itemsOf = (text = ''): readonly string[] => (text === '' ? [] : tex
 /** By default, the configuration class throws a ConfigException that names all involved keys. */
 export type Refusal = Pick<Rejection, 'shape' | 'involved' | 'says'> &
   Partial<Pick<Rejection, 'stage' | 'keys' | 'exception'>> & { readonly throws?: string }
+
+/** What is wrong with a single value. The caller adds its key. */
+export type ValueError = Omit<Refusal, 'involved'>
 
 /** A form shows its message beside the setting. A rejection is also shown alone, so it names the setting. */
 const sentenceOf = ({ says, involved: [key] }: Refusal): string =>

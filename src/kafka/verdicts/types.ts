@@ -41,7 +41,7 @@ export type Definition = {
 export type Rejection = {
   /** The kind of error, as the recordings name it: `below-minimum`, `X2`. */
   readonly shape: string
-  readonly stage: 'config' | 'constructor' | 'quorum' | 'timer'
+  readonly stage: 'config' | 'constructor' | 'timer'
   /** Class names, outermost first. */
   readonly exception: readonly string[]
   /** The settings that Kafka's message names. */

@@ -10,7 +10,7 @@ import { checkConsumer } from './rules/consumer.ts'
 import { checkProducer } from './rules/producer.ts'
 import { checkOldConsumer, checkOldProducer } from './rules/scalaClients.ts'
 import { checkTopic, rejectUnknownNames } from './rules/topic.ts'
-import type { ConfigComponent, GivenConfig, Verdict } from './types.ts'
+import type { ConfigComponent, GivenConfig, Rejection, Verdict } from './types.ts'
 import { allDefinitionsOf, isUnrecordedKey } from './unrecorded.ts'
 import { parseValues } from './values.ts'
 
@@ -73,6 +73,12 @@ export function verdictOf(config: GivenConfig): Verdict {
   const verdict = rejections.length > 0 ? 'rejected' : accepted
   const unknown = unknownKeys(config, judgment)
   return { verdict, rejections, ...(later && { later }), effective, constant, unknown, warns, notes }
+}
+
+/** The rejections, followed by the error that occurs only when a timer starts. */
+export function rejectionsOf(config: GivenConfig): readonly Rejection[] {
+  const { rejections, later } = judgmentOf(config)
+  return later ? [...rejections, later] : rejections
 }
 
 /** The adjusted, given or default value. Undefined if only other releases have the setting. acks=-1 is `all`. */

@@ -64,7 +64,7 @@ testCheck('M16', [
   ['the consumer protocol', consumer(newProtocol)],
 ])
 
-test('M16: a changed limit of the broker has no run', async () => {
+test('a changed limit of the broker has no run', async () => {
   expect(await examine('M16', withBroker({}, { [`group.max.${SESSION}`]: 30_000 }))).toMatchObject({
     severity: 'broken',
     noRun: expect.stringContaining('default limits'),

@@ -1,5 +1,6 @@
 // The checks of KafkaConfig.validateValues for the listeners that each KRaft role requires.
 
+import { formatList } from '../../../core/text/grammar.ts'
 import { ILLEGAL_ARGUMENT, isSince, itemsOf, type Judgment, reject, textOf } from '../judgment.ts'
 
 const ROLES = 'process.roles'
@@ -33,7 +34,7 @@ export function checkControllerListener(judgment: Judgment): void {
   const named = isSince(judgment, '3.1') ? [NAMES, LISTENERS] : [NAMES]
   const missing = (isController ? [NAMES, LISTENERS] : [NAMES]).filter((key) => judgment.unset.includes(key))
   if (missing.length > 0) {
-    const says = `KRaft requires ${missing.join(' and ')}.`
+    const says = `KRaft requires ${formatList(missing)}.`
     reject(judgment, { ...thrown, keys: isController ? named : [NAMES], involved: missing, says })
     return
   }

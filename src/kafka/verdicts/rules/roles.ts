@@ -1,5 +1,6 @@
 // The checks of KafkaConfig.validateValues for a server's ID, its roles and its quorum.
 
+import { formatList } from '../../../core/text/grammar.ts'
 import { VOTERS } from '../addresses.ts'
 import {
   ILLEGAL_ARGUMENT,
@@ -73,7 +74,7 @@ function checkQuorumIsKnown(judgment: Judgment): void {
     shape: 'roles',
     keys: [ROLES, ...sources],
     involved: [VOTERS, ROLES],
-    says: `KRaft requires ${sources.join(' or ')}.`,
+    says: `KRaft requires ${formatList(sources, 'or')}.`,
   })
 }
 

@@ -1,5 +1,6 @@
 // The checks of LogConfig.validate.
 
+import { spreadHash } from '../../../core/javaHashMap.ts'
 import {
   ILLEGAL_ARGUMENT,
   INVALID_CONFIGURATION,
@@ -14,9 +15,7 @@ import {
 function bucketOf(key: string, count: number): number {
   let buckets = 16
   while (count >= buckets * 0.75) buckets *= 2
-  let hash = 0
-  for (let at = 0; at < key.length; at++) hash = (Math.imul(hash, 31) + key.charCodeAt(at)) | 0
-  return (hash ^ (hash >>> 16)) & (buckets - 1)
+  return spreadHash(key) & (buckets - 1)
 }
 
 /** LogConfig.validateNames walks the hash table, before any value is parsed. */

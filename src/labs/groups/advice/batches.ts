@@ -1,5 +1,6 @@
 // Computes which batch size or timeout is enough, without a run. Times are in ms.
 
+import { ceilToSeconds } from '../../../core/time.ts'
 import { INT_MAX } from '../../../kafka/settings/settings.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -70,8 +71,7 @@ export function fixesFor(world: GroupWorld): readonly Fix[] {
   if (verdict === 'enough') return []
   // A fault's batch takes its time regardless of its size.
   const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= timeThatFits(world)
-  const raise = (key: string, from: number, to: number): Fix =>
-    to > from ? [{ key, value: Math.ceil(to / 1000) * 1000 }] : []
+  const raise = (key: string, from: number, to: number): Fix => (to > from ? [{ key, value: ceilToSeconds(to) }] : [])
   return [
     canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : [],
     [...raise(limitKey, maxPollInterval, needed), ...raise(settingKeys.sessionTimeout, sessionTimeout, neededSession)],

@@ -1,5 +1,6 @@
 // The group in which configurations are tried: 2 consumers with 1 partition each. Times are in ms.
 
+import { ceilToSeconds } from '../../../core/time.ts'
 import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
@@ -58,7 +59,7 @@ export const groupSetup = (
   lab: 'groups',
   title,
   seed: 1,
-  until: Math.ceil(until / 1000) * 1000,
+  until: ceilToSeconds(until),
   world: worldWithGroup(2, { partitions: 2, recordEvery: 1000, ...group }, faults),
   settings: groupSettings,
 })

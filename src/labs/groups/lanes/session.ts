@@ -44,11 +44,11 @@ export class SessionTrack {
     this.teeth.end(this.changedAt, this.startRow, label)
   }
 
-  /** Draws the timer down to 0. It was last restarted `silent` ms ago. */
-  expire(at: number, row: number, silent: number): void {
+  /** Draws the timer down to 0. It was last restarted `sinceRestart` ms ago. */
+  expire(at: number, row: number, sinceRestart: number): void {
     // A restarted consumer has its own session while that of its previous process runs out.
     if (this.teeth.deadline > at && Number.isFinite(this.teeth.deadline)) return
-    const from = Math.max(at - silent, this.changedAt)
+    const from = Math.max(at - sinceRestart, this.changedAt)
     this.stop(from)
     this.teeth.set(from, row, at)
     this.teeth.end(at, row, SESSION_TIMER)

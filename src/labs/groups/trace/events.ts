@@ -30,7 +30,7 @@ export const BATCH = kind('BATCH', { records: 'count', takes: 'ms' }, undefined,
 export const LONG_BATCH = kind('LONG_BATCH', { records: 'count', takes: 'ms' })
 /** The cause is its LONG_BATCH row. */
 export const BATCH_DONE = kind('BATCH_DONE', { records: 'count' })
-/** The consumer gives up its membership. `since` is the time since the last poll. */
+/** The consumer ends its membership. `since` is the time since the last poll. */
 export const POLL_TIMEOUT = kind('POLL_TIMEOUT', { since: 'ms' })
 /** `sync` is 1 if commitSync() throws, and 0 for an auto-commit. */
 export const COMMIT_FAILED = kind('COMMIT_FAILED', { error: 'word', sync: 'count' })

@@ -1,6 +1,7 @@
 // Checks that the timeouts leave enough time for a Fetch that waits at the leader. Times are in ms.
 
 import { formatDuration } from '../../../core/text/duration.ts'
+import { ceilToSeconds } from '../../../core/time.ts'
 import type { Change, Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, type Trial } from '../../../doctor/trial.ts'
@@ -9,7 +10,6 @@ import type { Fault } from '../../../scenario/faults.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {
-  ceilToSeconds,
   formatDisruptions,
   idleFetchFits,
   idleFetchTime,

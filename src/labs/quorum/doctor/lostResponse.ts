@@ -1,5 +1,6 @@
 // Checks whether a follower retries a lost Fetch before its fetch timeout expires.
 
+import { ceilToSeconds } from '../../../core/time.ts'
 import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
@@ -8,7 +9,6 @@ import { suggestedTimeoutsFor } from '../scenario/advice.ts'
 import { loseMessage } from '../scenario/presetParts.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {
-  ceilToSeconds,
   formatDisruptions,
   idleFetchFits,
   idleFetchTime,

@@ -1,6 +1,7 @@
 // The quorum on which configurations are tried: 3 voters at the assumed latency. Times are in ms.
 
 import { formatCount } from '../../../core/text/grammar.ts'
+import { ceilToSeconds } from '../../../core/time.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { Configuration, Setup } from '../../../doctor/check.ts'
 import { mayHaveRole, usesZooKeeper } from '../../../doctor/cluster.ts'
@@ -36,8 +37,6 @@ export const idleFetchFits = (config: Configuration): boolean =>
 
 /** A run would then retry without a pause, until it reaches the event limit. */
 export const requestsExpireAtOnce = (config: Configuration): boolean => numberIn(config, REQUEST) <= 0
-
-export const ceilToSeconds = (ms: number): number => Math.ceil(ms / 1000) * 1000
 
 export const quorumSetup = (
   config: Configuration,

@@ -1,5 +1,6 @@
 // Runs promise checks in a worker. A check runs in slices, so that it can be paused and resumed.
 
+import { errorMessage } from '../../../core/errorMessage.ts'
 import { PromiseCheck } from '../promises/promise.ts'
 import type { PartitionRequest, PartitionResponse } from './messages.ts'
 
@@ -49,7 +50,7 @@ export function createRequestHandler(
       act()
       return true
     } catch (error) {
-      post({ kind: 'failed', id, message: error instanceof Error ? error.message : String(error) })
+      post({ kind: 'failed', id, message: errorMessage(error) })
       return false
     }
   }

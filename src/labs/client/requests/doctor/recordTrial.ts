@@ -1,6 +1,7 @@
 // What the producer's checks share: a world in which a record meets a fault, and what becomes of that record.
 
 import { formatDuration } from '../../../../core/text/duration.ts'
+import { ceilToSeconds } from '../../../../core/time.ts'
 import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
 import type { TrialResult } from '../../../../doctor/trial.ts'
@@ -42,14 +43,14 @@ type Incident = {
 export function recordSetup(config: Configuration, { title, lasts, idle = 0, faults }: Incident): Setup {
   const { latency } = config.assumed
   const linger = numberIn(config, LINGER)
-  const at = Math.min(Math.ceil((linger + 10 * latency + 1) / 1000) * 1000, LONGEST_RUN / 2) + idle
+  const at = Math.min(ceilToSeconds(linger + 10 * latency + 1), LONGEST_RUN / 2) + idle
   // Kafka 0.8.2 has no request timeout.
   const request = numberIn(config, REQUEST) || 0
   return {
     lab: 'requests',
     title,
     seed: 1,
-    until: at + Math.min(Math.ceil((linger + lasts + request + RECOVERY) / 1000) * 1000, LONGEST_RUN),
+    until: at + Math.min(ceilToSeconds(linger + lasts + request + RECOVERY), LONGEST_RUN),
     world: produceWorld(3, produceWorkload([sendAt(), sendAt(at)]), faults(at), { latency }),
   }
 }

@@ -58,7 +58,7 @@ export function collideWithCommit(self: Process): void {
   if (drawUpTo(self, 'lost heartbeat', 1) === 1) restartHeartbeatInterval(self)
 }
 
-/** When the heartbeat thread gives up on an application that does not poll, or Infinity. */
+/** When the heartbeat thread detects that the poll timer has expired, or Infinity. */
 export function pollDeadline(self: Process): number {
   const { config, behavior } = self.context.world
   if (!behavior.heartbeatThread || self.state !== 'STABLE') return Infinity
