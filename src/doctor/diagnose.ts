@@ -109,7 +109,7 @@ const completeRuns =
   (run: Runner): Runner =>
   async (scenario) => {
     const traces = await run(scenario)
-    if (traces.some(({ ended }) => ended === 'rows' || ended === 'events an instant'))
+    if (traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
       throw new Error('the run reached an event limit')
     return traces
   }

@@ -54,7 +54,9 @@ export async function runChecks(
 /** Whether a finding adds nothing to an earlier one: it has the same lab and fix, or says that the same check is fine. */
 function repeats({ id, severity, fix, scenario }: Finding, earlier: Finding): boolean {
   if (severity === 'fine') return id.split('-')[0] === earlier.id && earlier.severity === 'broken'
-  if (severity === 'broken' || id === unitCheck.id || scenario?.lab !== earlier.scenario?.lab) return false
+  // A wrong unit and disabled idempotence are news even if the fix is not.
+  if (severity === 'broken' || id === unitCheck.id || id === 'M5' || scenario?.lab !== earlier.scenario?.lab)
+    return false
   return fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
 }
 

@@ -32,6 +32,7 @@ const librdkafkaKeys = new Map<string, string | undefined>([
   ['topic.metadata.refresh.interval.ms', 'metadata.max.age.ms'],
   ['metadata.broker.list', 'bootstrap.servers'],
   ['compression.codec', 'compression.type'],
+  ['sasl.mechanisms', 'sasl.mechanism'],
   ['socket.keepalive.enable', undefined],
   ['socket.nagle.disable', undefined],
   ['queue.buffering.max.messages', undefined],
@@ -98,7 +99,9 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   }
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
   const owners = ownersOf(key)
-  return owners.length > 0 ? `It is a setting of ${formatList(owners)}.` : undefined
+  const mayBeShared = /^(producer|consumer|admin)$/.test(component) && /producers|consumers/.test(owners.join())
+  const advice = mayBeShared ? ' Keep it if they use this file too.' : ''
+  return owners.length > 0 ? `It is a setting of ${formatList(owners)}.${advice}` : undefined
 }
 
 /** Renames the key, or removes it if it has no use here. Undefined if its value is hidden or would be rejected. */

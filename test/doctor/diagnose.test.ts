@@ -151,3 +151,15 @@ test.each([
   const [{ findings }] = quickReport(readInput(`node.id=1\n${line}`), { kafka: '4.0' }).sections
   expect(toPlainText(findings[0].sentence)).toContain(says)
 })
+
+test('retries=0 is also reported as the reason that idempotence is off', async () => {
+  const { findings } = await check('retries=0')
+  expect(findings.filter(({ severity }) => severity !== 'fine').map(({ id }) => id)).toEqual(['M3', 'M5'])
+})
+
+test('a run that stops at the limit of steps counts as failed', async () => {
+  const { failures } = await fullReport(readInput('acks=1'), {}, async (scenario) =>
+    (await runDirectly(scenario)).map((trace) => ({ ...trace, ended: 'steps' as const })),
+  )
+  expect(failures).toContainEqual(expect.stringContaining('event limit'))
+})

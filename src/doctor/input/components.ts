@@ -81,7 +81,9 @@ function cut(pairs: readonly Pair[], components: readonly ConfigComponent[]): Gr
 function groupUnnamed(pairs: readonly Pair[], note: AddNote): Group[] {
   const component = guessComponent(pairs)
   const owners = [...ownersOf(pairs).values()]
-  const components = [...new Set(owners)].filter((each) => owners.filter((o) => o === each).length >= MIN_OWN_KEYS)
+  // Each file of a client has its own address.
+  const needed = pairs.filter(({ key }) => key === 'bootstrap.servers').length > 1 ? 1 : MIN_OWN_KEYS
+  const components = [...new Set(owners)].filter((each) => owners.filter((o) => o === each).length >= needed)
   if (components.length < 2 || component.startsWith('old-')) return [{ component, pairs }]
   const areFiles = keysIn(pairs).length < pairs.length || components.includes('broker')
   const groups = (areFiles && cut(pairs, components)) || share(pairs, components)

@@ -2,8 +2,10 @@
 
 import { capitalize } from '../../core/text/grammar.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
-import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import type { ConfigComponent, GivenConfig } from '../../kafka/verdicts/types.ts'
+import { rejectionsOf } from '../../kafka/verdicts/verdict.ts'
 import { componentNames } from '../headline.ts'
+import { hasComponent } from '../upgrade/releases.ts'
 import { type Group, groupsOf } from './components.ts'
 import { intendedKey, isChecked } from './keys.ts'
 import type { AddNote, Pair } from './pair.ts'
@@ -71,6 +73,29 @@ function withoutDefaults({ component, pairs }: Group, kafka: string): Pair[] {
   return pairs.filter((pair) => !isDefault(pair) || (hasBackoff && pair.key === 'reconnect.backoff.max.ms'))
 }
 
+/** A conflict with the default of a placeholder is no mistake of the file, if a small or a large value resolves it. */
+function withoutUndecided(
+  entries: Entry[],
+  open: readonly Pair[],
+  target: Omit<GivenConfig, 'given'>,
+  note: AddNote,
+): Entry[] {
+  const config = { ...target, given: Object.fromEntries(entries.map(({ key, value }) => [key, value])) }
+  if (open.length === 0 || !hasComponent(config)) return entries
+  const conflictsWith = (value?: string): string[] => {
+    const tried = value === undefined ? {} : Object.fromEntries(open.map(({ key }) => [key, value]))
+    return rejectionsOf({ ...config, given: { ...config.given, ...tried } }).flatMap(({ involved }) =>
+      open.some(({ key }) => involved.includes(key)) ? involved : [],
+    )
+  }
+  const [withDefault, withSmall, withLarge] = [undefined, '1', '1000000000'].map(conflictsWith)
+  return entries.filter(({ key, line }) => {
+    if (!withDefault.includes(key) || (withSmall.includes(key) && withLarge.includes(key))) return true
+    note(line, `Whether ${key} is valid depends on a value that is not in this file. The check uses the default.`)
+    return false
+  })
+}
+
 /** The same for brokers that differ only in their ID, unless only one of them is a voter. */
 function signatureOf(component: ConfigComponent, entries: readonly Entry[]): string {
   const voters = `,${entries.find(({ key }) => key === 'controller.quorum.voters')?.value}`
@@ -86,11 +111,14 @@ export function sectionsOf(groups: readonly Group[], kafka: string, note: AddNot
   const sections = new Map<string, Section>()
   for (const group of groups) {
     const { component, pairs } = group
-    const entries = withoutOverridden(withoutDefaults(group, kafka), note).flatMap((pair) => {
+    const winners = withoutOverridden(withoutDefaults(group, kafka), note)
+    const known = winners.flatMap((pair) => {
       const entry = entryOf(pair)
       if (!entry) note(pair.line, `The value of ${pair.key} is not in this file. The check uses the default.`)
       return entry ?? []
     })
+    const open = winners.filter(({ key, value }) => value === undefined && isChecked(key) && key.endsWith('.ms'))
+    const entries = withoutUndecided(known, open, { component, kafka }, note)
     const signature = signatureOf(component, entries)
     const same = sections.get(signature)
     if (same) {

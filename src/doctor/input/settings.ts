@@ -58,7 +58,9 @@ function settingOf(written: Pair, note: AddNote): Pair | undefined {
 /** The pairs that are settings, or were meant to be. Their keys are safe to show. */
 export function settingsIn(pairs: readonly Pair[], note: AddNote): Pair[] {
   const isApplication = pairs.some(({ key }) => isSpringKey(key))
-  const worker = pairs.find(({ key }) => key === 'connector.class' || key === 'key.converter')
+  const worker = pairs.find(
+    ({ key }) => key === 'connector.class' || key === 'key.converter' || key.endsWith('.storage.replication.factor'),
+  )
   if (worker) note(worker.line, 'Of Kafka Connect, only the producer., consumer. and admin. settings are checked.')
   let unknown = 0
   let unchecked = 0

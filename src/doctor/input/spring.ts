@@ -54,6 +54,8 @@ export function fromSpring(pair: Pair, note: AddNote): Pair | undefined {
   const short = squash(name)
   const key = RENAMED.get(short) ?? keyNamed(name) ?? ''
   if (isChecked(key) && squash(SHORT_NAMES[component]).split(/\s+/).includes(short)) {
+    // An empty number is bound as null, which leaves the setting unset.
+    if (pair.value === '' && /(retries|size|memory|interval|wait|records)$/.test(short)) return undefined
     return {
       ...placed,
       key,

@@ -34,6 +34,15 @@ function showsKafkaMap(key: string, { name, path }: Leaf): boolean {
   return isChecked(key) && (!isCommon || /(kafka|producer|consumer|topics,\d+)$/i.test(path.join()))
 }
 
+/** What the tool passes on for a value without quotes. Spring Boot reads YAML 1.1, in which `no` is false. */
+function plainValue({ name, path, value, template }: Leaf, isSpring: boolean): Partial<Pair> {
+  if (value === undefined || !/: %v,?$/.test(template) || (path.length === 0 && !isSpring)) return {}
+  // Compose takes a variable without a value from the shell.
+  if (value === '' && isVariable(name)) return { value: undefined }
+  if (/^[1-9]\d*(_\d+)+$/.test(value)) return { value: value.replaceAll('_', ''), writtenValue: value }
+  return isSpring && /^(yes|on|no|off)$/i.test(value) ? { value: String(/^(yes|on)$/i.test(value)) } : {}
+}
+
 /** A file inside a block scalar, as in a ConfigMap. */
 function readEmbedded(leaf: Leaf, note: AddNote): Pair[] {
   const { name, value = '', line, blockIndent = '' } = leaf
@@ -66,8 +75,8 @@ function readDocument(leaves: readonly Leaf[], id: number, format: Syntax, note:
   const embedded = new Set<string | undefined>()
   return found.flatMap(({ leaf, key, path }): Pair[] => {
     const { name, value, line, template } = leaf
-    const pair = { written: name, value, line, format, template }
     const springKey = /(?:^|\.)(spring\.kafka\..*)/.exec(fullName(leaf))?.[1]
+    const pair = { written: name, value, line, format, template, ...plainValue(leaf, springKey !== undefined) }
     if (springKey) return [{ ...pair, key: springKey, scope: 'spring', ...profile }]
     if (leaf.blockIndent !== undefined && !isKafkaKey(key) && !isVariable(key)) {
       // Aliases may repeat a file any number of times.

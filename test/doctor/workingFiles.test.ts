@@ -1,0 +1,40 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have such placeholders
+// Files that work in practice, and similar ones that do not.
+
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../src/core/text/richText.ts'
+import { quickReport } from '../../src/doctor/diagnose.ts'
+import { readInput } from '../../src/doctor/input/read.ts'
+
+const check = (text: string) => quickReport(readInput(text), {})
+
+test.each([
+  ['spring.kafka.producer:\n  properties:\n    request.timeout.ms: 20_000', 'fine'],
+  ['spring.kafka.producer:\n  properties:\n    request.timeout.ms: "20_000"', 'broken'],
+  ['spring.kafka.consumer:\n  enable-auto-commit: no', 'fine'],
+  ['spring.kafka.producer.acks=all\nspring.kafka.producer.retries=', 'fine'],
+  ['environment:\n  KAFKA_BROKER_ID:\n  KAFKA_MESSAGE_MAX_BYTES: 10_000_000', 'fine'],
+  ['request.timeout.ms=${TIMEOUT}\ndelivery.timeout.ms=10000', 'fine'],
+  ['session.timeout.ms=${TIMEOUT}\nheartbeat.interval.ms=60000', 'fine'],
+  ['linger.ms=${LINGER}\ndelivery.timeout.ms=10000', 'broken'],
+  ['A.bootstrap.servers=a:1\noffset.storage.replication.factor=1\nA.producer.linger.ms=5', 'fine'],
+])('%j is %s', (text, severity) => {
+  expect(check(text).sections).toMatchObject([{ severity }])
+})
+
+test('a setting that depends on a placeholder gets a note', () => {
+  const { notes } = check('request.timeout.ms=${TIMEOUT}\ndelivery.timeout.ms=10000')
+  expect(notes).toMatchObject([{ line: 1 }, { line: 2, says: expect.stringContaining('depends on a value') }])
+})
+
+test('two short client files are checked separately', () => {
+  const { sections } = check('bootstrap.servers=a:1\nacks=all\nbootstrap.servers=a:1\ngroup.id=g')
+  expect(sections.map(({ section }) => section.title)).toEqual(['Producer', 'Consumer'])
+})
+
+test.each([
+  ['session.timeout.ms=45000', 'Keep it if they use this file too.'],
+  ['sasl.mechanisms=PLAIN', 'librdkafka'],
+])('%s may be meant for another client', (line, says) => {
+  expect(toPlainText(check(`acks=all\n${line}`).sections[0].findings[0].sentence)).toContain(says)
+})
