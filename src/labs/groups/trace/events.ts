@@ -47,8 +47,8 @@ export const RESPONSE = kind('RESPONSE', { api: 'word', error: 'word' })
 export const SESSION = kind('SESSION', { api: 'word', timeout: 'ms' }, undefined, 'quiet')
 /** The rule is NEW_MEMBER or STATIC_RETURN. */
 export const ADDED = kind('ADDED', {})
-/** `silent` is the time since the session timer last restarted, which a commit does without a SESSION row. */
-export const REMOVED = kind('REMOVED', { silent: 'ms' })
+/** `since` is the time since the session timer last restarted, which a commit does without a SESSION row. */
+export const REMOVED = kind('REMOVED', { since: 'ms' })
 
 // The subject is the coordinator.
 export const STATE = kind('STATE', { state: 'word', generation: 'count', members: 'count' })

@@ -75,7 +75,7 @@ export function checkPollTimer(self: Process): void {
   dropMembership(self, 'UNKNOWN_MEMBER_ID', row)
 }
 
-/** After a silence that `row` ends: if its session has run out, the consumer asks whether it is still a member. */
+/** `row` ends a time without heartbeats. If its session has expired, the consumer asks whether it is still a member. */
 export function checkSession(self: Process, row: number, { prefetched }: { readonly prefetched: boolean }): void {
   const { now, world } = self.context
   if (self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return

@@ -41,7 +41,7 @@ export type Process = {
   activity: Activity
   reading: readonly number[]
 
-  /** MemberState of AbstractCoordinator. The consumer protocol is in PREPARING_REBALANCE until its join is answered. */
+  /** MemberState of AbstractCoordinator. The consumer protocol is in PREPARING_REBALANCE until the join response. */
   state: 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE'
   /** The activity outside pauses and long batches. */
   standing: 'joining' | 'waiting' | 'polling'
@@ -69,7 +69,7 @@ export type Process = {
   lookupEndsAt: number
 
   polledAt: number
-  /** How late the heartbeat thread notices that the poll timer has expired. */
+  /** How late the heartbeat thread detects that the poll timer has expired. */
   pollCheckDelay: number
   /** The records that the application is processing, or 0 between batches. */
   batchSize: number
