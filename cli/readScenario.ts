@@ -7,7 +7,7 @@ import type { CheckSource } from '../src/export/compareCheck.ts'
 import { readExport, readFileText } from '../src/export/reopen.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { checkIn } from '../src/scenario/link/check.ts'
-import { decode } from '../src/scenario/link/link.ts'
+import { asRefusal, decode } from '../src/scenario/link/link.ts'
 import { hasLink } from '../src/scenario/link/pasted.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
 import type { Preset } from '../src/scenario/preset.ts'
@@ -104,7 +104,7 @@ function parseText(text: string, source: string, terminal: Terminal): Opened {
 function parseLink(link: string): Opened {
   const decoded = decode(link)
   if ('scenario' in decoded) return { scenario: decoded.scenario, check: checkIn(link), source: 'link' }
-  throw new InputError(decoded.problem)
+  throw new InputError(asRefusal(decoded.problem))
 }
 
 const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`

@@ -11,7 +11,7 @@ import type { Scenario } from '../src/scenario/scenario.ts'
 import type { OptionValues } from './arguments.ts'
 import { InputError, type Terminal } from './command.ts'
 import type { Opened } from './readScenario.ts'
-import { withSetting } from './setOption.ts'
+import { withSettings } from './setOption.ts'
 import { withKernel, withReleases } from './versionOptions.ts'
 
 export const scenarioOptions = {
@@ -47,7 +47,7 @@ export function withOptions(
   if (kernel !== undefined) scenario = withKernel(scenario, kernel, reader)
   if (seed !== undefined) scenario = withSeed(scenario, seed, reader)
   if (until !== undefined) scenario = withUntil(scenario, until, reader)
-  for (const assignment of set ?? []) scenario = withSetting(scenario, assignment, reader, warn)
+  if (set) scenario = withSettings(scenario, set, reader, warn)
   // Settings depend on each other, so only the end result is validated.
   if (kafka || set)
     for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)

@@ -4,7 +4,7 @@ import { formatList } from '../src/core/text/grammar.ts'
 import { matchWord, similarWord } from '../src/core/text/spelling.ts'
 import { parseTypedNumber, unitOfSetting } from '../src/core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../src/kafka/settings/form.ts'
-import { keyUnderProtocol } from '../src/kafka/settings/groupProtocol.ts'
+import { keyUnderProtocol, PROTOCOL_KEY } from '../src/kafka/settings/groupProtocol.ts'
 import { formerNames, type SettingRow, settingOf } from '../src/kafka/settings/settings.ts'
 import type { Value } from '../src/kafka/settings/types.ts'
 import { componentOf, labOf } from '../src/labs/lab.ts'
@@ -17,14 +17,29 @@ import type { Terminal } from './command.ts'
 
 const OPTION = '--set'
 
-/** Applies `key=value` to each variant whose release has the setting. It is a problem if none has it. */
-export function withSetting(scenario: Scenario, assignment: string, reader: Reader, warn: Terminal['warn']): Scenario {
-  const parsed = reader.take(parseAssignment(assignment, scenario))
-  if (!parsed) return scenario
-  const [key, text] = parsed
+type Assignment = readonly [key: string, text: string]
+
+/** Applies each `key=value`. The group protocol comes first, because it decides which setting holds a timeout. */
+export function withSettings(
+  scenario: Scenario,
+  texts: readonly string[],
+  reader: Reader,
+  warn: Terminal['warn'],
+): Scenario {
+  return texts
+    .map((text) => reader.take(parseAssignment(text, scenario)))
+    .filter((assignment) => assignment !== undefined)
+    .sort(([a], [b]) => Number(b === PROTOCOL_KEY) - Number(a === PROTOCOL_KEY))
+    .reduce((after, assignment) => withSetting(after, assignment, reader, warn), scenario)
+}
+
+/** Changes each variant whose release has the setting. It is a problem if none has it. */
+function withSetting(scenario: Scenario, [key, text]: Assignment, reader: Reader, warn: Terminal['warn']): Scenario {
   const component = componentOf(scenario.world.workload)
   const rows = scenario.variants.map(
-    ({ kafka }) => settingOf(kafka, key, component) ?? settingOf(kafka, formerNames[key] ?? key, component),
+    ({ kafka, config }) =>
+      settingOf(kafka, keyUnderProtocol(key, config.group), component) ??
+      settingOf(kafka, formerNames[key] ?? key, component),
   )
   for (const kafka of new Set(scenario.variants.flatMap(({ kafka }, index) => (rows[index] ? [] : kafka)))) {
     const problem = notInRelease(kafka, key, OPTION, component)
@@ -33,7 +48,7 @@ export function withSetting(scenario: Scenario, assignment: string, reader: Read
   }
   if (!labOf(scenario).form.settings.includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   for (const used of new Set(scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group))))
-    if (used !== key) warn(`${OPTION}: Variants with group.protocol=consumer use ${used} instead of ${key}.`)
+    if (used !== key) warn(`${OPTION}: In variants with group.protocol=consumer, ${key} sets the broker's ${used}.`)
   return rows.reduce((after, row, index) => {
     const value =
       row && reader.take(parseValue(row, row.key === formerNames.acks ? text.replace(/^all$/i, '-1') : text))
@@ -41,7 +56,7 @@ export function withSetting(scenario: Scenario, assignment: string, reader: Read
   }, scenario)
 }
 
-function parseAssignment(assignment: string, scenario: Scenario): Parsed<readonly [key: string, text: string]> {
+function parseAssignment(assignment: string, scenario: Scenario): Parsed<Assignment> {
   const refuse = (what: string, hint: string) => ({ problem: { path: OPTION, what, hint } })
   const [written, ...rest] = assignment.split('=').map((part) => part.trim())
   if (rest.length === 0) return refuse(`'${written}' has no value.`, 'Use KEY=VALUE, such as request.timeout.ms=5s.')

@@ -7,7 +7,7 @@ import { runScenario } from '../src/runs/runScenario.ts'
 import { KEEP_WORDING } from '../src/scenario/currentWording.ts'
 import { fromValue, textOfFile } from '../src/scenario/file.ts'
 import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
-import { decode, encode } from '../src/scenario/link/link.ts'
+import { asRefusal, decode, encode } from '../src/scenario/link/link.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
 import { limits, type Scenario as ParsedScenario } from '../src/scenario/scenario.ts'
 import { engines } from './labs.ts'
@@ -49,7 +49,7 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */
 export function fromLink(link: string): Scenario {
   const decoded = decode(link)
-  if ('problem' in decoded) throw inputError(decoded.problem)
+  if ('problem' in decoded) throw inputError(asRefusal(decoded.problem))
   return copyOf(decoded.scenario)
 }
 

@@ -6,14 +6,14 @@ import { matchWord } from '../core/text/spelling.ts'
 import { labOfInput, loadedLabs } from '../labs/lab.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
-import { readJson } from './file/json.ts'
+import { readJson, readStandardJson } from './file/json.ts'
 import { parse } from './parse/parse.ts'
 import { formatChoices, isObject } from './parse/reader.ts'
 import { limits, type Scenario } from './scenario.ts'
 
 export { toFile } from './file/write.ts'
 
-/** A scenario or all of its problems. `warnings` names the ignored keys, and is absent if there are none. */
+/** A scenario or all of its problems. `warnings` names what was ignored or is in doubt, and is absent if there are none. */
 export type FileRead = ({ readonly scenario: Scenario } | { readonly problems: readonly Problem[] }) & {
   readonly warnings?: readonly Problem[]
 }
@@ -48,11 +48,14 @@ export function fromFile(text: string): FileRead {
     return refuse(what, 'Check that it is a scenario file.')
   }
   const json = readJson(text)
-  return 'value' in json ? fromValue(json.value) : { problems: [json.problem] }
+  return 'value' in json ? readData(json.value, readStandardJson(text) ?? json.value) : { problems: [json.problem] }
 }
 
 /** Parses data with the same defaults and spellings as a file. Of saved results, it reads the `scenario` field. */
-export function fromValue(value: unknown): FileRead {
+export const fromValue = (value: unknown): FileRead => readData(value, value)
+
+/** `standard` is the same data as standard JSON has it. If that is a complete scenario, it opens as it is written. */
+function readData(value: unknown, standard: unknown): FileRead {
   const inner = writtenField(value, 'scenario')
   const data = isObject(inner) ? inner : value
   if (!isObject(data) || mainFields.every((key) => writtenField(data, key) === undefined))
@@ -61,11 +64,18 @@ export function fromValue(value: unknown): FileRead {
   const keepsWording = wordIn(data, wording, [keep]) !== undefined
   const skipped = keepsWording ? ['$schema', wording] : ['$schema']
   const reader = readerFor(data)
-  const parsed = parse(Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, skipped))), reader)
-  const warnings = reader.warnings()
+  const forgiving = parse(Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, skipped))), reader)
+  const strict = parse(standard)
+  const parsed = 'scenario' in strict ? strict : forgiving
+  const warnings = [...reader.warnings(), ...('scenario' in strict ? reader.problems.map(asWarning) : [])]
   const read = 'scenario' in parsed && !keepsWording ? { scenario: withCurrentWording(parsed.scenario) } : parsed
   return warnings.length > 0 ? { ...read, warnings } : read
 }
+
+const asWarning = (problem: Problem): Problem => ({
+  ...problem,
+  what: `${problem.what} It is read as in standard JSON, where a period starts a fraction.`,
+})
 
 /** The defaults depend on the lab and on the kind of workload. */
 function readerFor(data: unknown): ForgivingReader {

@@ -53,7 +53,7 @@ test.each([
   ['run missing.json', 'It does not exist.'],
   ['run .', 'It is a folder.'],
   ['run -', 'Standard input is empty.'],
-  ['run c1.e.two-dead.1&seed=3', 'The end of this link is missing.'],
+  ['run c1.e.two-dead.1&seed=3', 'The end of this link is missing. Copy the whole link again'],
   ['run two-dead --event', "There is no option '--event'. Use --events,"],
   ['run two-dead --events=no', '--events takes no value.'],
   ['run two-dead --seed --events', '--seed needs a value'],

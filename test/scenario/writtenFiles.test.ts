@@ -99,8 +99,6 @@ test.each(['30000', '30000.0', '3e4', '30,000', '"30 000"', '30s', '"0.5 min"'])
 test.each([
   ['{until: 30.000}', /^until: .*ambiguous/],
   ['{seed: "2s"}', /^seed: .*must be a number/],
-  ['{seed: 1, seed: 2}', /^seed: .*given twice/],
-  ['{seed: 1, Seed: 2}', /^seed: .*given twice/],
   ['{v: 2}', /newer version/],
   ['{lab: "qourum"}', /^lab: .*"quorum"/],
   ['{world: {kernel: 5}}', /^world.kernel: .*"release"/],
@@ -121,6 +119,31 @@ test.each([
   expect(problemsOf(text)).toEqual([expect.stringMatching(cause)])
 })
 
+test.each([
+  ['seed: 1, seed: 2, seed: 3', 'seed: 3'],
+  ['seed: 1, Seed: 2, seed: 3', 'seed: 3'],
+  ['lab: "client", Lab: "quorum"', 'lab: "quorum"'],
+  ['world: {nodes: 2}, world: {latency: 5}', 'world: {latency: 5}'],
+  ['variants: [{config: {retries: 1, producer: {retries: 2}}}]', 'variants: [{config: {retries: 2}}]'],
+  ['variants: [{config: {producer: {retries: 1}, retries: 2}}]', 'variants: [{config: {retries: 2}}]'],
+])('in %s the last value is used, with a warning', (repeated, last) => {
+  const { warnings, ...read } = fromFile(`{${repeated}}`)
+  expect(read).toEqual(fromFile(`{${last}}`))
+  expect(warnings?.map(describeProblem)).toEqual([expect.stringContaining('The last value is used.')])
+})
+
+test('a complete file in standard JSON opens with a warning about an ambiguous number', () => {
+  const text = toFile(presets[0])
+    .replace('"v": 1', '"v": 1.00')
+    .replace(/"seed": \d+/, '$&.000')
+  expect(fromFile(text)).toMatchObject({ scenario: presets[0], warnings: [{ path: 'seed' }] })
+})
+
+test('a complete file without a schedule has no steps', () => {
+  const saved = toFile(labOf({ lab: 'replication' }).presets[0].scenario)
+  expect(fromFile(saved.replace(/,\s*"schedule": ".*"/, ''))).toMatchObject({ scenario: { until: 1000 } })
+})
+
 test('saved results open as their scenario', () => {
   expect(fromValue({ lab: 'client', variants: [], scenario: presets[0] })).toEqual({ scenario: presets[0] })
 })
@@ -133,8 +156,8 @@ test('all problems are listed', () => {
     'seed',
     'world.jitter',
     'variants.0.kafka',
-    'variants.0.config.producer.linger.ms',
-    'variants.0.config.producer.acks',
+    'variants.0.config.linger.ms',
+    'variants.0.config.acks',
   ])
 })
 

@@ -31,7 +31,7 @@ const labelOf = (word: string): string =>
 /** The allowed value that the input spells, or else the input. */
 export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
   if (!isScalar(input) || values.includes(input)) return input
-  const text = String(input).replace(/^(\d+)\.0$/, '$1')
+  const text = String(input).replace(/^(\d+)\.0+$/, '$1')
   const flag = text.replace(/^\s*(yes|on|1)\s*$/i, 'true').replace(/^\s*(no|off|0)\s*$/i, 'false')
   const isLabel = (value: unknown) => matchWord(text, [labelOf(String(value))])
   return matchWord(text, values) ?? matchWord(flag, values) ?? values.find(isLabel) ?? input
@@ -40,6 +40,9 @@ export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
 export class ForgivingReader extends Reader {
   override readonly ignoresCase = true
   private readonly objects: KeysRead[] = []
+  private readonly repeatedPaths = new Set<string>()
+  /** Where the file has each setting, by its path under the component. */
+  private readonly writtenPaths = new Map<string, string>()
   private readonly lab: Lab
   private readonly defaults: Defaults
 
@@ -50,9 +53,11 @@ export class ForgivingReader extends Reader {
     this.defaults = defaultsOf(lab, kind)
   }
 
-  /** The keys that were ignored. */
+  /** The keys that were repeated or ignored. */
   warnings(): readonly Problem[] {
-    return warningsOf(this.objects)
+    const what = 'This field is given more than once. The last value is used.'
+    const repeated = [...this.repeatedPaths].map((path) => ({ path, what, hint: 'Keep 1 value.' }))
+    return [...repeated, ...warningsOf(this.objects)]
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
@@ -82,38 +87,69 @@ export class ForgivingReader extends Reader {
     for (const [written, value] of entries.slice(0, MAX_ENTRIES)) {
       const key = matchWord(written, keys)
       if (key === undefined) unknown.add(written.trim())
-      else if (value === null || value === undefined) continue
-      else if (!given.has(key)) given.set(key, value)
-      else if (given.get(key) !== value) this.add(childPath(path, key), 'This field is given twice.', 'Keep 1 value.')
+      else {
+        if (given.has(key) && given.get(key) !== value) this.repeatedPaths.add(childPath(path, key))
+        if (value === null || value === undefined) given.delete(key)
+        else given.set(key, value)
+      }
     }
     this.objects.push({ path, known: keys, unknown: [...unknown] })
     return given
   }
 
+  override settingPath(parent: string, component: Component, key: string): string {
+    const path = super.settingPath(parent, component, key)
+    return this.writtenPaths.get(path) ?? path
+  }
+
+  /** The settings of each section, in the order of the file. Settings outside a section have the path of `input`. */
+  private sections(input: unknown, path: string, component: Component): [path: string, settings: Entry[]][] {
+    const entries = Object.entries(this.object(input, path, SETTINGS_HINT) ?? {})
+    const names = sectionsOf(component)
+    const isSection = ([key, value]: Entry) => isObject(value) || matchWord(key, names) !== undefined
+    const used = this.known(entries.filter(isSection), path, names)
+    const sections: [string, Entry[]][] = [[path, []]]
+    for (const entry of entries) {
+      const name = matchWord(entry[0], names)
+      if (!isSection(entry)) sections[sections.length - 1][1].push(entry)
+      else if (name !== undefined && used.has(name) && used.get(name) === entry[1]) {
+        const at = childPath(path, name)
+        sections.push([at, Object.entries(this.object(entry[1], at, SETTINGS_HINT) ?? {})], [path, []])
+        used.delete(name)
+      }
+    }
+    return sections
+  }
+
+  /** The last value of each setting that the lab simulates. */
+  private givenSettings(input: unknown, path: string, component: Component): Map<string, unknown> {
+    const given = new Map<string, unknown>()
+    for (const [section, entries] of this.sections(input, path, component))
+      for (const [key, value] of this.known(entries, section, settingKeys)) {
+        const at = childPath(section, key)
+        this.writtenPaths.set(super.settingPath(path, component, key), at)
+        if (given.has(key) && given.get(key) !== value) this.repeatedPaths.add(at)
+        if (isIgnoredIn(component, key)) this.objects.push({ path: section, known: settingKeys, unknown: [key] })
+        else given.set(key, value)
+      }
+    return given
+  }
+
   /** A workload has only one component, so its settings may also be written without it. */
   override settings(input: unknown, path: string, component: Component): Entry[] {
-    const entries = Object.entries(this.object(input, path, SETTINGS_HINT) ?? {})
-    const sections = sectionsOf(component)
-    const isGroup = ([key, value]: Entry) => isObject(value) || matchWord(key, sections) !== undefined
-    const where = childPath(path, component)
-    const grouped = [...this.known(entries.filter(isGroup), path, sections)].flatMap(([section, values]) =>
-      Object.entries(this.object(values, childPath(path, section), SETTINGS_HINT) ?? {}),
-    )
-    const given = this.known([...grouped, ...entries.filter((each) => !isGroup(each))], where, settingKeys)
-    const ignored = [...given.keys()].filter((key) => isIgnoredIn(component, key))
-    this.objects.push({ path: where, known: settingKeys, unknown: ignored })
+    const given = this.givenSettings(input, path, component)
     const components = new Set(
       loadedLabs().flatMap(({ form }) => form.workloads.map((kind) => form.componentOf({ kind }))),
     )
     return [...given].flatMap(([key, written]): Entry[] => {
-      if (ignored.includes(key)) return []
       const value = asSimulatedChoice(key, written)
       if (typeof value !== 'string') return [[key, value]]
       // A parked setting can belong to another component.
       const row = [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)
       if (row === undefined) return [[key, value]]
       if (row.words) return [[key, asOneOf(value, row.words)]]
-      const number = this.take(parseTypedNumber(value, { name: key, unit: unitOfSetting(key) }, childPath(where, key)))
+      const at = this.settingPath(path, component, key)
+      const number = this.take(parseTypedNumber(value, { name: key, unit: unitOfSetting(key) }, at))
       return number === undefined ? [] : [[key, number]]
     })
   }
@@ -160,6 +196,13 @@ export class ForgivingReader extends Reader {
   }
 }
 
-/** A field of unchecked data, in any spelling of its key. */
+/** A field of unchecked data, in any spelling of its key. The last one counts. */
 export const writtenField = (input: unknown, key: string): unknown =>
-  isObject(input) ? fieldIn(input, matchWord(key, Object.keys(input)) ?? key) : undefined
+  isObject(input)
+    ? fieldIn(
+        input,
+        Object.keys(input)
+          .reverse()
+          .find((written) => matchWord(written, [key])) ?? key,
+      )
+    : undefined

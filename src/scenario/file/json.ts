@@ -11,6 +11,7 @@ const MAX_DEPTH = 100
 const STRING_OR_COMMENT = /"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?|(?:\/\/|#).*|\/\*[\s\S]*?(?:\*\/|$)/
 /** A field's value such as `3.9.1`, `30 s` or `30,000`. A key cannot start with a digit, so that comma is no separator. */
 const BARE_VALUE = /(:\s*)(\d(?:[\w. ]|,(?=\d)){0,63})(?=[,}/#\t\n])/
+const BARE_VERSION = /("(?:kafka|release)"\s*:\s*)(\d+\.\d+)/g
 const TOKEN = new RegExp(`${STRING_OR_COMMENT.source}|${BARE_VALUE.source}|[[\\]{}]`, 'g')
 const FENCED_BLOCK = /^([ \t]*(```|~~~)[^\n{]*(?=[\n{]))([\s\S]*?)(?:\2[ \t]*$|^[ \t]*\2|(?![\s\S]))/gm
 
@@ -21,7 +22,7 @@ const blank = (text: string): string => text.replace(/[^\n]/g, ' ')
 
 /**
  * Returns the data, or a problem with line and column. A number with a fraction stays text, because `3.10` can be a
- * version and `30.000` can mean 30000. A key that is repeated with another value is kept with a space appended.
+ * version and `30.000` can mean 30000. The earlier value of a repeated key is kept, with a space after the key.
  */
 export function readJson(file: string): Parsed<unknown> {
   const text = file.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
@@ -36,6 +37,16 @@ export function readJson(file: string): Parsed<unknown> {
   if (blocks.length > 1) return refuse(`This file has ${blocks.length} fenced scenarios.`, 'Keep 1 of them.')
   const [{ index, 1: opening, 3: body }] = blocks
   return parseJson(blank(text.slice(0, index) + opening) + body)
+}
+
+/** The data as standard JSON defines it, where `30.000` is 30. Versions stay text. Undefined if it is not JSON. */
+export function readStandardJson(file: string): unknown {
+  try {
+    return JSON.parse(file.replace(/^\ufeff/, '').replace(BARE_VERSION, '$1"$2"'))
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined
+    throw error
+  }
 }
 
 function parseJson(text: string): Parsed<unknown> {
@@ -76,9 +87,11 @@ function dataOf(node: ValueNode, bareValues: ReadonlyMap<number, string>): unkno
   for (const { name, value } of node.members) {
     const key = name.type === 'String' ? name.value : name.name
     const data = dataOf(value, bareValues)
-    if (!entries.has(key)) entries.set(key, data)
-    else if (!entries.has(`${key} `) && JSON.stringify(entries.get(key)) !== JSON.stringify(data))
-      entries.set(`${key} `, data)
+    if (entries.has(key) && JSON.stringify(entries.get(key)) !== JSON.stringify(data))
+      entries.set(`${key} `, entries.get(key))
+    // The order of the entries decides which value is used.
+    entries.delete(key)
+    entries.set(key, data)
   }
   return Object.fromEntries(entries)
 }

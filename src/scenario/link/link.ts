@@ -152,6 +152,10 @@ const partialRecovery = (what: string, scenario: Scenario | undefined, of: strin
     ? { problem: `${what} ${of} was loaded. ${CHECK_SCENARIO}`, kept: scenario }
     : decodeFailure(what, COPY_AGAIN)
 
+/** The `problem` of a link, for a caller that does not load the recovered part. */
+export const asRefusal = (problem: string): string =>
+  problem.replace(/The \w+ \w+ was loaded\. /, '').replace(CHECK_SCENARIO, COPY_AGAIN)
+
 /** Finds a preset by a name such as `two-dead.1`. */
 function namedPreset(name: string): Preset | undefined {
   const [, link = '', revision] = /^([a-z0-9-]{1,32})\.(\d{1,6})$/.exec(name) ?? []

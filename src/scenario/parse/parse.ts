@@ -148,9 +148,8 @@ function readSwitchOverrides(
 
 /** Reads a component's settings as [key, value, path]. Only checks that each value is a number, string or boolean. */
 function readSettings(input: unknown, path: string, component: Component, reader: Reader): [string, Value, string][] {
-  const client = childPath(path, component)
   return reader.settings(input, path, component).flatMap(([key, value]) => {
-    const at = childPath(client, key.slice(0, 80))
+    const at = reader.settingPath(path, component, key)
     if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
     reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
     return []
@@ -210,7 +209,7 @@ function reportIfConflicting(
   const refusal = fields.find((field) => field.key === key && field.verdict === 'rejected')
   if (refusal)
     reader.problems.push({
-      path: `${path}.${component}.${key}`,
+      path: reader.settingPath(path, component, key),
       what: refusal.says,
       hint: rejectionHint(refusal),
       kafka: 'refuses',

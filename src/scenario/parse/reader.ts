@@ -95,6 +95,11 @@ export class Reader {
     return { has, get: (key) => (has(key) ? plain[key] : undefined) }
   }
 
+  /** The path of a setting that `settings` returned. */
+  settingPath(parent: string, component: Component, key: string): string {
+    return childPath(childPath(parent, component), key.slice(0, 80))
+  }
+
   /** Reads the entries of `{ [component]: { [setting]: value } }`, without checking them. */
   settings(input: unknown, parent: string, component: Component): [string, unknown][] {
     const fields = this.fields(input, parent, [component])

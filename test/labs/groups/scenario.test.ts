@@ -1,7 +1,7 @@
 // Consumer group scenarios: files, links, edits and the input of a run.
 
 import { describe, expect, test } from 'vitest'
-import { withSetting } from '../../../cli/setOption.ts'
+import { withSettings } from '../../../cli/setOption.ts'
 import { settingInput } from '../../../src/app/scenario/inputs/settingInput.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { comparedVariant } from '../../../src/scenario/edit/compareRelease.ts'
@@ -54,6 +54,8 @@ describe('settings', () => {
     [withConfig({ [SESSION]: 3000 }), 'must be less than session.timeout.ms'],
     [withConfig({ ...consumerProtocol, [`group.consumer.${SESSION}`]: 5000 }), 'must be less than group.consumer.'],
     [withConfig({ 'heartbeat.interval.ms': 0 }), 'at least 1'],
+    [withConfig({ consumer: { [SESSION]: '5m' } }), `config.consumer.${SESSION}`],
+    [withConfig({ consumer: { 'heartbeat.interval.ms': '1h' } }), 'config.consumer.heartbeat.interval.ms'],
     [{ world: { nodes: 21 } }, 'The number of consumers must be at most 20.'],
     [{ world: { workload: { partitions: 201 } } }, 'at most 200'],
     [{ world: { faults: [{ kind: 'crash' }] } }, 'world.faults.0.node'],
@@ -62,7 +64,7 @@ describe('settings', () => {
   })
 
   test.each([
-    ['group', 'group.request.timeout.ms'],
+    ['group', 'consumer.request.timeout.ms'],
     ['consumer', 'consumer.max.poll.records'],
   ])('a %s workload warns about the consumer settings of the other lab', (kind, ignored) => {
     const consumer = { 'request.timeout.ms': 5000, 'max.poll.records': 10 }
@@ -85,10 +87,15 @@ describe('variants of both protocols', () => {
     expect(comparedVariant(mixed, '4.0').config).toEqual({ group: { [SESSION]: 9000 } })
   })
 
+  test.each([[[]], [['group.protocol=classic']]])('--set changes the session timeout of each, before %j', (more) => {
+    const edited = withSettings(mixed, [`${SESSION}=20s`, ...more], new Reader(), () => undefined)
+    expect([0, 1].map((variant) => groupWorldOf(edited, variant).config.sessionTimeout)).toEqual([20_000, 20_000])
+  })
+
   test('--set names the setting that the consumer protocol uses', () => {
     const warnings: string[] = []
-    withSetting(mixed, `${SESSION}=20s`, new Reader(), (text) => warnings.push(text))
-    expect(warnings).toEqual([expect.stringContaining(`use group.consumer.${SESSION}`)])
+    withSettings(mixed, [`${SESSION}=20s`], new Reader(), (text) => warnings.push(text))
+    expect(warnings).toEqual([expect.stringContaining(`sets the broker's group.consumer.${SESSION}`)])
   })
 })
 
