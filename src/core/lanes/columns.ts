@@ -2,7 +2,12 @@
 
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
-const INITIAL_CAPACITY = 32
+/** Most tracks are short, and V8 allocates a typed array of up to 64 bytes much faster than a larger one. */
+const INITIAL_CAPACITY = 8
+const GROWN_CAPACITY = 128
+/** The bytes of `from`, `to`, `row`, `label`, `tone` and `lost`. */
+const ENTRY_BYTES = 8 + 8 + 4 + 2 + 1 + 1
+
 /** A label is stored as the 16-bit index of its text. */
 const MAX_LABELS = 0xffff
 
@@ -201,7 +206,22 @@ export class TrackColumns {
     if (!this.sorted) this.sort()
     let n = this.length
     while (n > 0 && (this.from[n - 1] as number) > until) n--
-    const to = this.to.slice(0, n)
+    const canBeLost = this.mark === 'message' || this.mark === 'arrow'
+    // The columns share a buffer, because each buffer adds to the time of a transfer. Wide ones come first, for alignment.
+    const buffer = new ArrayBuffer(n * ENTRY_BYTES)
+    let offset = 0
+    const pack = <T extends Column>(
+      View: new (buffer: ArrayBuffer, offset: number, length: number) => T,
+      column: T,
+      length = n,
+    ): T => {
+      const view = new View(buffer, offset, length)
+      offset += view.byteLength
+      // subarray() would make V8 allocate a buffer for a short column.
+      view.set(column.length > INITIAL_CAPACITY ? column.subarray(0, length) : column.slice(0, length))
+      return view
+    }
+    const to = pack(Float64Array, this.to)
     // An arrow that is still in flight is not clipped, so that it keeps its slope.
     if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if ((to[i] as number) > until) to[i] = until
     return {
@@ -210,12 +230,12 @@ export class TrackColumns {
       ...this.traits,
       ...(this.isDetail && { detail: true }),
       ...(this.mark === 'fuse' && { deadline: this.deadline.slice(0, n) }),
-      from: this.from.slice(0, n),
+      from: pack(Float64Array, this.from),
       to,
-      tone: this.tone.slice(0, n),
-      label: this.label.slice(0, n),
-      row: this.row.slice(0, n),
-      lost: this.mark === 'message' || this.mark === 'arrow' ? this.lost.slice(0, n) : new Uint8Array(0),
+      row: pack(Int32Array, this.row),
+      label: pack(Uint16Array, this.label),
+      tone: pack(Uint8Array, this.tone),
+      lost: pack(Uint8Array, this.lost, canBeLost ? n : 0),
       ...(this.mark === 'arrow' && { arrival: this.arrival.slice(0, n) }),
     }
   }
@@ -238,7 +258,7 @@ export class TrackColumns {
   }
 
   private grow(): void {
-    const n = this.from.length * 2
+    const n = Math.max(this.from.length * 2, GROWN_CAPACITY)
     this.from = copyInto(new Float64Array(n), this.from)
     this.to = copyInto(new Float64Array(n), this.to)
     this.tone = copyInto(new Uint8Array(n), this.tone)

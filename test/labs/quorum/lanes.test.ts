@@ -294,5 +294,6 @@ test('the engine builds lanes whose buffers can be transferred', async () => {
   const buffers = laneBuffers(group)
   const deadlines = group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ deadline }) => deadline?.buffer ?? []))
   expect(deadlines.length).toBeGreaterThan(0)
+  for (const { from, row } of group.lanes.flatMap(({ tracks }) => tracks)) expect(row.buffer).toBe(from.buffer)
   expect(buffers).toEqual(expect.arrayContaining(deadlines))
 })
