@@ -111,12 +111,13 @@ export function parseField(
   return problem ? { problem } : parsed
 }
 
-/** `Use a whole number of at least 0.` */
+/** The values that both Kafka and the lab accept: `Use a whole number of at least 0.` */
 export function rangeHint(row: SettingRow): string {
   if (row.words)
     return `Use ${formatList(row.orInteger && row.component === 'topic' ? [...row.words, 'a number of replicas'] : row.words, 'or')}.`
-  if (row.max !== undefined) return `Use a whole number from ${row.min ?? -row.max - 1} to ${row.max}.`
-  return row.min === undefined ? 'Use a whole number.' : `Use a whole number of at least ${row.min}.`
+  const min = labMinimumOf(row)?.value ?? row.min
+  if (row.max !== undefined) return `Use a whole number from ${min ?? -row.max - 1} to ${row.max}.`
+  return min === undefined ? 'Use a whole number.' : `Use a whole number of at least ${min}.`
 }
 
 /** The problem with a setting's value, or undefined if both Kafka and the lab accept it. */
