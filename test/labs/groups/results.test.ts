@@ -12,6 +12,7 @@ import { sentenceOf } from '../../../src/results/names.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
+import { basePresetOf } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario, run, tracesOf } from '../../support/run.ts'
 
@@ -102,6 +103,22 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, says: R
 test.each(edits)('%s with %s', (id, _, change, says) => {
   const before = presetScenario(id)
   expect(firstScreen(renameOutdatedVariants(before, change(before)))).toMatch(says)
+})
+
+// biome-ignore format: a case is one line.
+const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, says: RegExp])[] = [
+  ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /^Consumer 2 is removed once with a 10 s/],
+  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*before the session of consumer 2 times out .*=45000/],
+  ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
+  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again\n.*max.poll.interval.ms=300000/],
+  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /before consumer 2 finishes its batch or times out .max.poll.interval.ms=300000/],
+  ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Other consumers stop for 4\d s with eager/],
+]
+
+test.each(ownScenarios)('a scenario without a preset: %s', (_, id, change, says) => {
+  const scenario = { ...change(presetScenario(id)), title: 'My consumer group' }
+  expect(basePresetOf(scenario)).toBeUndefined()
+  expect(firstScreen(scenario)).toMatch(says)
 })
 
 test('a run that reaches its event limit has no figure', () => {

@@ -3,29 +3,27 @@
 import { formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { formatNumber } from '../../../core/text/number.ts'
-import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf } from '../../../core/trace/trace.ts'
 import type { Headline, ResultTone } from '../../../results/result.ts'
 import type { LabResults } from '../../lab.ts'
-import { hasRule, nameAt } from '../explain/rows.ts'
-import { BATCH_SIZE } from '../trace/rules.ts'
+import { nameAt } from '../explain/rows.ts'
 import {
   amountOf,
   formatAmount,
   formatTime,
   formatTimes,
   isOpen,
+  keepsRebalancing,
   type Measure,
   mainMeasure,
   nobodyReads,
+  SIMILAR,
   toneOf,
 } from './measures.ts'
 import { describeReasons, reasonOf } from './reason.ts'
 import { type VariantRun, variantRuns } from './variantRun.ts'
 
 type Sentence = Headline['sentence']
-
-/** Unread times within this factor of each other are shown as one result. */
-const SIMILAR = 1.15
 
 export const headline: LabResults['headline'] = (scenario, traces, first, second = first) => {
   const all = variantRuns(scenario, traces)
@@ -94,13 +92,6 @@ function shortAmount(measure: Measure, run: VariantRun): string {
   return measure === 'unread' || (measure === 'stopped' && amount > 0)
     ? formatAmount(measure, run)
     : formatTimes(amount)
-}
-
-/** Timeouts have removed consumers repeatedly, and ordinary batches are still too long when the run ends. */
-function keepsRebalancing({ trace, world, timeouts, longBatches }: VariantRun): boolean {
-  const last = longBatches.at(-1)
-  if (last === undefined || timeouts.length <= world.consumers.length) return false
-  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 1) >= trace.until
 }
 
 /** `100` for `max.poll.records=100` after `max.poll.records=500`. */

@@ -3,9 +3,12 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
+import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
 import { formatResultDuration } from '../../../results/answer.ts'
 import type { ResultTone } from '../../../results/result.ts'
 import { basePresetOf } from '../../../scenario/findPreset.ts'
+import { hasRule } from '../explain/rows.ts'
+import { BATCH_SIZE } from '../trace/rules.ts'
 import { lengthOf } from './gaps.ts'
 import type { VariantRun } from './variantRun.ts'
 
@@ -39,14 +42,34 @@ const presetMeasures: { readonly [id: string]: Measure | undefined } = {
   'processed-twice': 'duplicates',
 }
 
-/**
- * The measure of the scenario's preset, unless it is 0 in all runs. Without a preset, the removals if only some runs
- * have any. Otherwise the unread time.
- */
+/** Unread times within this factor of each other are shown as one result. */
+export const SIMILAR = 1.15
+
+/** Timeouts have removed consumers repeatedly, and ordinary batches are still too long when the run ends. */
+export function keepsRebalancing({ trace, world, timeouts, longBatches }: VariantRun): boolean {
+  const last = longBatches.at(-1)
+  if (last === undefined || timeouts.length <= world.consumers.length) return false
+  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 1) >= trace.until
+}
+
+/** The measure that says the most about the runs of a scenario without a preset. */
+function measureWithoutPreset(runs: readonly VariantRun[]): Measure {
+  // To stay in the group is a success only for a consumer that is alive and reads again.
+  const goesDown = runs.some(({ world }) => world.faults.some(({ kind }) => kind === 'crash' || kind === 'close'))
+  const stays = runs.some((run) => run.timeouts.length === 0 && !isOpen('unread', run))
+  if (!goesDown && stays && runs.some(({ timeouts }) => timeouts.length > 0)) return 'removals'
+  if (runs.some(keepsRebalancing)) return 'rebalances'
+  const unread = runs.map((run) => amountOf('unread', run))
+  const stopped = runs.map((run) => amountOf('stopped', run))
+  const longest = Math.max(...unread)
+  const stopsDiffer = Math.max(...stopped) - Math.min(...stopped) > longest / 2
+  return stopsDiffer && longest <= SIMILAR * Math.min(...unread) ? 'stopped' : 'unread'
+}
+
+/** The measure that a scenario is about, or the unread time if that measure is 0 in all runs. */
 export function mainMeasure(runs: readonly VariantRun[]): Measure {
   const preset = basePresetOf(runs[0].scenario)
-  const withoutPreset = runs.some(({ timeouts }) => timeouts.length === 0) ? 'removals' : 'unread'
-  const measure = preset ? presetMeasures[preset.id] : withoutPreset
+  const measure = preset ? presetMeasures[preset.id] : measureWithoutPreset(runs)
   return measure && runs.some((run) => amountOf(measure, run) > 0) ? measure : 'unread'
 }
 

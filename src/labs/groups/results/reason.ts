@@ -49,7 +49,7 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   if (rejected !== undefined)
     return { row: rejected, says: 'Every join fails with INVALID_SESSION_TIMEOUT', settings: [keys.sessionTimeout] }
   const row = decidingRowOf(run.trace, gap)
-  if (gap.endRow < 0) return { row, says: 'The run ends before a consumer reads the partitions again' }
+  if (gap.endRow < 0) return { row, ...openGapReason(run, gap) }
   if (kindOf(run.trace, row) !== FAULT) return waitReason(run, row)
   // The chain of causes ends at a fault within the gap, so it does not tell why the gap started.
   const start = causeOf(run.trace, gap.startRow)
@@ -58,6 +58,25 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
     ? `${nameAt(run.trace, gap.startRow)} ${batch}`
     : clauseOf(run.trace, start > 0 ? start : gap.startRow)
   return { row, says: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`) }
+}
+
+/** Names the timeout that is still running when the run ends, if the gap waits for one. */
+function openGapReason(run: VariantRun, { consumer, from, startRow }: Gap): Reason {
+  const { trace, world } = run
+  const who = nameAt(trace, startRow)
+  const faults = world.faults.filter(
+    (fault) => fault.consumer === consumer && fault.at < trace.until && fault.until > from,
+  )
+  if ([...run.removals, ...run.pollTimeouts].every((row) => row < startRow)) {
+    if (faults.some(({ kind, until }) => ['crash', 'pause', 'cut link'].includes(kind) && until >= trace.until))
+      return { says: `The run ends before the session of ${who} times out`, settings: [keys.sessionTimeout] }
+    if (describeBatchAt(run, startRow, trace.until) && faults.every(({ kind }) => kind !== 'crash'))
+      return {
+        says: `The run ends before ${who} finishes its batch or times out`,
+        settings: [world.behavior.heartbeatThread ? keys.maxPollInterval : keys.sessionTimeout],
+      }
+  }
+  return { says: 'The run ends before a consumer reads the partitions again' }
 }
 
 const clauseOf = (trace: Trace, row: number): string => lowerFirst(eventText(trace, row)[0]).slice(0, -1)
@@ -103,12 +122,16 @@ function waitReason(run: VariantRun, row: number): Reason {
   return reason(`The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`)
 }
 
-/** Describes the long batch that the consumer of `row` is processing at that time, if any. */
-function describeBatchAt({ trace, longBatches }: VariantRun, row: number): string | undefined {
+/** Describes the long batch that the consumer of `row` has started by then, if it lasts until `at` ms. */
+function describeBatchAt(
+  { trace, longBatches }: VariantRun,
+  row: number,
+  at = timeOfRow(trace, row),
+): string | undefined {
   const batch = longBatches.findLast((each) => each < row && subjectOf(trace, each) === subjectOf(trace, row))
   if (batch === undefined) return undefined
   const takes = fieldOf(trace, batch, 1)
-  if (timeOfRow(trace, batch) + takes < timeOfRow(trace, row)) return undefined
+  if (timeOfRow(trace, batch) + takes < at) return undefined
   return Number.isFinite(takes) ? `needs ${formatDuration(takes)} for one batch` : 'never finishes its batch'
 }
 

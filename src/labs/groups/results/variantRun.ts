@@ -22,7 +22,18 @@ export type VariantRun = GroupMetrics & {
   readonly longestStop: Gap | undefined
 }
 
+const cache = new WeakMap<Trace, VariantRun>()
+
+/** Cached by trace, because several panels ask for it after each edit. */
 export function variantRun(trace: Trace, scenario: Scenario, variant: number): VariantRun {
+  const known = cache.get(trace)
+  const run =
+    known?.scenario === scenario && known.variant === variant ? known : measureVariant(trace, scenario, variant)
+  cache.set(trace, run)
+  return run
+}
+
+function measureVariant(trace: Trace, scenario: Scenario, variant: number): VariantRun {
   const world = groupWorldOf(scenario, variant)
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
