@@ -1,11 +1,12 @@
 // The inputs in which the variants of a scenario differ.
 
 import { formatMillis } from '../core/text/duration.ts'
-import { changedSysctls } from '../kafka/kernel/edit.ts'
+import { changedSysctls, hasSysctl } from '../kafka/kernel/edit.ts'
 import { kernelSummary } from '../kafka/kernel/summary.ts'
-import { sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
+import { type Sysctl, sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../kafka/kernel/types.ts'
 import { releaseName } from '../kafka/releases.ts'
+import { PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
 import { formerNames } from '../kafka/settings/settings.ts'
 import { effectiveValueOf } from '../kafka/settings/validation.ts'
 import { componentOf, labOf } from '../labs/lab.ts'
@@ -38,6 +39,12 @@ export function differencesOf(scenario: Scenario): Difference[] {
   return [...rows, ...worldRows(scenario)].filter(({ values }) => new Set(values).size > 1)
 }
 
+/** Without a choice of group protocol, a release uses the classic one. */
+const impliedValue = (key: string): string => (key === PROTOCOL_KEY ? 'classic' : MISSING)
+
+/** acks=-1 and acks=all mean the same. */
+const canonicalValue = (key: string, value: string): string => (key === 'acks' && value === '-1' ? 'all' : value)
+
 function settingRows(scenario: Scenario): Difference[] {
   const { variants, world } = scenario
   const { form } = labOf(scenario)
@@ -47,12 +54,12 @@ function settingRows(scenario: Scenario): Difference[] {
     const settings = variants.map((_, index) => settingValue(scenario, index, key))
     const marks = unused.map((each) => each?.find((mark) => mark.key === key))
     const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
+    const values = settings.map((setting, index) => marks[index]?.text ?? setting?.value ?? impliedValue(key))
     const isListed =
       variants.length === 1
         ? effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed
-        : settings.some((setting) => setting?.value !== settings[0]?.value)
+        : new Set(values.map((value) => canonicalValue(key, value))).size > 1
     if (!isListed || settings.every((setting, index) => !setting || marks[index])) return []
-    const values = settings.map((setting, index) => (setting ? (marks[index]?.text ?? setting.value) : MISSING))
     return [{ label, isKey: true, values }]
   })
 }
@@ -79,6 +86,10 @@ function worldRows(scenario: Scenario): Difference[] {
   ]
 }
 
+/** Linux takes the keepalive times in seconds. A scenario has them in ms. */
+const formatSysctl = (sysctl: Sysctl, value: number): string =>
+  sysctl === 'keepaliveIdle' || sysctl === 'keepaliveInterval' ? `${value / 1000} s` : String(value)
+
 function kernelRows(kernels: readonly Kernel[]): Difference[] {
   const linux = kernels.map((kernel) => ('release' in kernel ? kernel : undefined))
   const changed = new Set(linux.flatMap((kernel) => (kernel ? changedSysctls(kernel) : [])))
@@ -88,7 +99,9 @@ function kernelRows(kernels: readonly Kernel[]): Difference[] {
       (sysctl): Difference => ({
         label: sysctlNames[sysctl],
         isKey: true,
-        values: linux.map((kernel) => String((kernel && sysctlsOf(kernel)[sysctl]) ?? MISSING)),
+        values: linux.map((kernel) =>
+          kernel && hasSysctl(kernel.release, sysctl) ? formatSysctl(sysctl, sysctlsOf(kernel)[sysctl]) : MISSING,
+        ),
       }),
     ),
     {

@@ -35,7 +35,7 @@ export function legendBlock({ scenario, shown }: Snapshot, { width, palette, the
 /** The version, the date and the link. The link is also written out, because a PNG or a printout cannot be clicked. */
 export function sourceBlock({ url, date }: Snapshot, sheet: Sheet): Block {
   const style = { size: 12, color: sheet.palette.ink3 }
-  const source = paragraph(`Simulated with Timeout Lab for Apache Kafka ${version} on ${date}`, style, sheet)
+  const source = paragraph(`Simulated with Timeout Lab ${version} on ${date}`, style, sheet)
   if (url === undefined) return source
   const text = url.length > MAX_PRINTED_URL_LENGTH ? `${url.split('#')[0]}#… (the full link is too long to show)` : url
   const { xml, height } = paragraph(text, { ...style, color: sheet.palette.act }, sheet)

@@ -39,7 +39,20 @@ test.each([
   ['thousand-at-200', ['Fault: a Fetch response from n1 to n2 is lost', 'no', 'yes', 'no', 'yes']],
   ['kafka-1555-case-1', ['request.required.acks', '0', '1', '3', '-1']],
   ['consumer-crash', ['session.timeout.ms', '10000', '45000', 'not used']],
+  ['slow-batch', ['group.protocol', 'classic', 'consumer']],
+  ['slow-batch', ['group.consumer.session.timeout.ms', 'not used', '1500']],
+  ['consumer-crash', ['heartbeat.interval.ms', '3000', '3000', 'not used']],
+  ['rolling-restart', ['tcp_keepalive_time', '7200 s', '7200 s', '7200 s', '2 s']],
+  ['old-kernel-new-kernel', ['tcp_rto_max_ms', 'not available', 'not available', 'not available', '10000']],
 ])('%s has the row %j', (preset, row) => expect(tableOf(shownRun(preset))).toContainEqual(row))
+
+test.each([
+  ['-1', false],
+  ['1', true],
+])('acks=%s differs from acks=all: %s', (value, differs) => {
+  const variants = [value, 'all'].map((acks) => ({ name: acks, kafka: '2.7', config: { producer: { acks } } }))
+  expect(tableOf(shownRun('mute-broker', () => ({ variants }))).some(([label]) => label === 'acks')).toBe(differs)
+})
 
 test('the headline is about the pair that the user compares', () => {
   expect(render({ ...shownRun('syn-retries'), compared: [1, 2] })).toMatch(/<h3>.*31 s.*15 s.*<\/h3>/)

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { summaryOf } from '../../src/export/summary.ts'
+import { version } from '../../src/export/version.ts'
 import { palettes } from '../../src/image/palette.ts'
 import { toSvg } from '../../src/image/svg.ts'
 import { loadedLabs } from '../../src/labs/lab.ts'
@@ -22,7 +23,7 @@ for (const { name, presets } of loadedLabs()) {
     const snapshot = shownRun(presets[0].id)
     const { title, headline, variants, differences } = summaryOf(snapshot)
     const expected = [
-      [title, headline, snapshot.url, snapshot.date],
+      [title, headline, snapshot.url, `Timeout Lab ${version} on ${snapshot.date}`],
       variants.flatMap((variant) => [variant.name, variant.figure]),
       differences.flatMap(({ label, values }) => [label, ...values]),
       snapshot.shown.flatMap(({ lanes }) => lanes.map((lane) => lane.name)),
