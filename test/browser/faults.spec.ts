@@ -299,6 +299,12 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
       type: type as 'touchStart',
       touchPoints: x === undefined || y === undefined ? [] : [{ x, y }],
     })
+  // The result of an edit changes the elastic axis, which moves the faults.
+  const settledBoxOf = async (of: Locator): Promise<Pixels> => {
+    await pictured(page)
+    await framesLater(page)
+    return boxOf(of)
+  }
   const fault = page.locator('.timeline-fault').first()
   await fault.scrollIntoViewIfNeeded()
   const { x, y, height } = await boxOf(fault)
@@ -318,7 +324,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   await expect(chosen).toHaveAccessibleName(/^broker 3 drops all packets/)
 
   // The selected fault shows its drag handles.
-  const handle = await boxOf(page.locator('.timeline-fault.chosen > .timeline-fault-end.start'))
+  const handle = await settledBoxOf(page.locator('.timeline-fault.chosen > .timeline-fault-end.start'))
   await at('touchStart', handle.x + 3, handle.y + 10)
   for (let i = 1; i < 8; i++) await at('touchMove', handle.x + 3 + 8 * i, handle.y + 10)
   await at('touchEnd')
@@ -328,12 +334,15 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   // After the fault is deselected, touching its end selects it and starts the drag immediately.
   await page.keyboard.press('Escape')
   await expect(chosen).toHaveCount(0)
-  const before = await boxOf(band(page, /^broker 3 drops all packets/))
+  const added = band(page, /^broker 3 drops all packets/)
+  const endSeconds = async () => Number(/ to ([\d.]+)\ss$/.exec((await added.getAttribute('aria-label')) ?? '')?.[1])
+  const before = await settledBoxOf(added)
+  const secondsBefore = await endSeconds()
   const end = { x: before.x + before.width, y: before.y + before.height - 6 }
   await at('touchStart', end.x, end.y)
   for (let i = 1; i < 8; i++) await at('touchMove', end.x + 6 * i, end.y)
   await at('touchEnd')
   await expect(chosen).toHaveAccessibleName(/^broker 3 drops all packets/)
-  await expect.poll(async () => (await boxOf(chosen)).width).toBeGreaterThan(before.width)
+  await expect.poll(endSeconds).toBeGreaterThan(secondsBefore)
   await context.close()
 })
