@@ -35,7 +35,7 @@ const dismiss = (): void => setAppState({ update: undefined })
 
 async function switchToUpdate(): Promise<void> {
   // The click itself can load scripts. In Chromium, a request restarts the old worker as it stops, which stalls the update.
-  await pageIsQuiet()
+  if (appState().update?.state === 'installed') await pageIsQuiet()
   const { update } = appState()
   // Another tab may have accepted it already.
   if (update?.state !== 'installed') return location.reload()

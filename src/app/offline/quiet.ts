@@ -1,15 +1,17 @@
 const QUIET_MS = 1000
 
-const loadedFiles = (): number => performance.getEntriesByType('resource').length
-
-/** Resolves once the page has loaded no file for a second, and then is idle or another second has passed. */
-export async function pageIsQuiet(): Promise<void> {
-  let before: number
-  do {
-    before = loadedFiles()
-    await new Promise((resolve) => setTimeout(resolve, QUIET_MS))
-  } while (before !== loadedFiles())
-  // Safari has no idle callbacks. Without a timeout, Chromium may never call back after an input.
-  if ('requestIdleCallback' in window)
-    await new Promise((resolve) => requestIdleCallback(resolve, { timeout: QUIET_MS }))
+/** Resolves once the page has loaded no file for a second. */
+export function pageIsQuiet(): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      observer.disconnect()
+      resolve()
+    }
+    let timer = setTimeout(finish, QUIET_MS)
+    const observer = new PerformanceObserver(() => {
+      clearTimeout(timer)
+      timer = setTimeout(finish, QUIET_MS)
+    })
+    observer.observe({ type: 'resource' })
+  })
 }
