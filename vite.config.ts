@@ -58,12 +58,13 @@ const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/')
 const isShared = (id: string): boolean =>
   !/^labs\/\w+\/|modeled|^app\/(scenario\/form|sections)\/|settings\/texts|forms\.css/.test(inSource(id))
 
-/** Whether the first lab imports a module statically, directly or not. */
-function isInFirstLab(id: string, graph: Rolldown.ChunkingContext): boolean {
+/** The first lab that imports a module statically, directly or not. */
+function importingLab(id: string, graph: Rolldown.ChunkingContext): string | undefined {
   const importers = new Set([id])
   for (const each of importers)
     for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer)
-  return [...importers].map(inSource).includes(`labs/${labs[0].folder}/panels/index.tsx`)
+  const files = [...importers].map(inSource)
+  return labs.find(({ folder }) => files.includes(`labs/${folder}/panels/index.tsx`))?.name
 }
 
 /** The lab whose entry file is in a chunk, by the last part of its folder. */
@@ -73,8 +74,8 @@ const labIn = (moduleIds: readonly string[]): string | undefined =>
 /** `lab-quorum-page`, `lab-quorum-worker`, `dialog-Help`, `shared-page`. The budgets in .size-limit.mjs go by these names. */
 const chunkName =
   (thread: 'page' | 'worker') =>
-  ({ moduleIds, isDynamicEntry }: Rolldown.PreRenderedChunk): string => {
-    const lab = labIn(moduleIds)
+  ({ name, moduleIds, isDynamicEntry }: Rolldown.PreRenderedChunk): string => {
+    const lab = labIn(moduleIds) ?? labs.find((each) => each.name === name)?.name
     return `assets/${lab ? `lab-${lab}-${thread}` : isDynamicEntry ? 'dialog-[name]' : `shared-${thread}`}-[hash].js`
   }
 
@@ -175,9 +176,12 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'page', tags: ['$initial'] },
-            { name: (id, graph) => (isInFirstLab(id, graph) ? 'page' : null), minShareCount: 2, test: isShared },
-            // Otherwise the first lab is split into a file for each combination of the scripts that import from it.
-            { name: (id, graph) => (isInFirstLab(id, graph) ? 'first-lab' : null), minShareCount: 2 },
+            { name: (id, graph) => (importingLab(id, graph) ? 'page' : null), minShareCount: 2, test: isShared },
+            // Otherwise a lab is split into a file for each combination of the scripts that import from it.
+            ...labs.map(({ name }) => ({
+              name: (id: string, graph: Rolldown.ChunkingContext) => (importingLab(id, graph) === name ? name : null),
+              minShareCount: 2,
+            })),
           ],
         },
       },

@@ -2,16 +2,21 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { figure, OLD, openLab } from './lab.ts'
 
-test('the first screen takes at most 260 kB of script in 12 files, workers included', async ({ page }) => {
-  const sizes: Promise<number>[] = []
-  page.on('response', (response) => {
-    if (response.url().endsWith('.js')) sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
+// Requests is not listed: it also loads Connections, and is above this budget.
+for (const link of ['', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.1'])
+  test(`the first screen of #${link} takes at most 260 kB of script in 12 files, workers included`, async ({
+    page,
+  }) => {
+    const sizes: Promise<number>[] = []
+    page.on('response', (response) => {
+      if (response.url().endsWith('.js'))
+        sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
+    })
+    await openLab(page, link)
+    await page.waitForLoadState('networkidle')
+    expect(sizes.length).toBeLessThanOrEqual(12)
+    expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)
   })
-  await openLab(page)
-  await page.waitForLoadState('networkidle')
-  expect(sizes.length).toBeLessThanOrEqual(12)
-  expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)
-})
 
 for (const [link, ownPanel] of [
   ['c1.two-dead.1', '.fault-name'],
