@@ -1,4 +1,5 @@
 import { type Ref, useId, useState } from 'react'
+import { errorMessage } from '../../core/errorMessage.ts'
 import { useDetails } from '../controls/useDetails.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { type Copy, copies, type NotCopied } from './copies.ts'
@@ -30,7 +31,7 @@ export default function ShareMenu({ close, onStatus }: Props) {
   }
   const choose = (entry: Copy | Download): void =>
     void ('copy' in entry ? copy(entry) : download(entry)).catch((error: unknown) =>
-      finish({ text: `${entry.label} failed: ${error instanceof Error ? error.message : String(error)}` }),
+      finish({ text: `${entry.label} failed: ${errorMessage(error)}` }),
     )
   const item = (entry: Copy | Download) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
   if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
