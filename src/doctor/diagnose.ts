@@ -4,6 +4,7 @@ import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { labs } from '../labs/index.ts'
+import { labOf } from '../labs/lab.ts'
 import { loadDetails } from '../labs/loadDetails.ts'
 import { loadDoctors } from '../labs/loadDoctors.ts'
 import { barsOf } from './bars.ts'
@@ -15,7 +16,7 @@ import type { Input, Section } from './input/types.ts'
 import { repair } from './repair.ts'
 import type { Options, Report, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf } from './settingLines.ts'
-import { scenarioOf } from './trial.ts'
+import { FIXED, GIVEN, scenarioOf, withChanges } from './trial.ts'
 import { unknownKeyFindings } from './unknownKeys.ts'
 import { behaviorChanges } from './upgrade/behavior.ts'
 import { hasComponent, isNewer } from './upgrade/releases.ts'
@@ -87,6 +88,21 @@ export function quickReport(input: Input, options: Options): Report {
   return { ...frame, sections }
 }
 
+/** If the fix renames an ignored key to a simulated setting, adds the run with and without that setting. */
+function withRenameRun(finding: Finding, config: Configuration, context: RunContext): Finding {
+  const changes = finding.fix?.changes ?? []
+  const renamed = changes.find(({ value }) => value !== undefined)
+  if (!renamed) return finding
+  const fixed = withChanges(config, changes)
+  const setups = [config, fixed].flatMap(
+    (each) => baselinesOf(each, context).findLast((setup) => labOf(setup).form.settings.includes(renamed.key)) ?? [],
+  )
+  const longest = setups.sort((a, b) => b.until - a.until).at(0)
+  const scenario = longest && scenarioOf(longest, { [GIVEN]: config, [FIXED]: fixed })
+  const { noRun: _, ...rest } = finding
+  return scenario ? { ...rest, scenario } : finding
+}
+
 /** A rejected configuration cannot run, so the checks get the repaired one. */
 async function examine(given: Configuration, to: string | undefined, context: RunContext): Promise<Found> {
   const { config, findings: rejections } = repair(given)
@@ -99,7 +115,11 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
     .findLast(Boolean)
   const checked = await runChecks(config, context)
   return {
-    findings: [...rejections.map((finding) => ({ scenario, ...finding })), ...checked, ...unknown],
+    findings: [
+      ...rejections.map((finding) => ({ scenario, ...finding })),
+      ...checked,
+      ...unknown.map((finding) => withRenameRun(finding, config, context)),
+    ],
     upgrade: to ? await behaviorChanges(config, to, checked, context) : [],
   }
 }
