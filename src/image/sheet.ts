@@ -2,10 +2,10 @@
 
 import { assert } from '../core/assert.ts'
 import { type Tone, tones } from '../core/lanes/lane.ts'
-import type { Pen } from '../timeline/pen.ts'
+import type { CanvasApi } from '../timeline/canvasApi.ts'
 import { type Theme, type ToneStyle, themeFrom } from '../timeline/theme.ts'
 import { type Palette, palettes } from './palette.ts'
-import { SvgPen } from './svgPen.ts'
+import { SvgCanvas } from './svgCanvas.ts'
 import { element } from './xml.ts'
 
 export type Sheet = {
@@ -28,17 +28,17 @@ export function sheetOf(name: keyof typeof palettes, width: number): Sheet {
     assert(value !== undefined, `the palette has no ${key}`)
     return value
   }
-  const tile = (size: number, draw: (pen: Pen) => void): string => {
+  const tile = (size: number, draw: (canvas: CanvasApi) => void): string => {
     const id = `${name}-pattern-${patterns.length}`
-    const pen = new SvgPen()
-    draw(pen)
-    patterns.push(element('pattern', { id, width: size, height: size, patternUnits: 'userSpaceOnUse' }, pen.toXml()))
+    const canvas = new SvgCanvas()
+    draw(canvas)
+    patterns.push(element('pattern', { id, width: size, height: size, patternUnits: 'userSpaceOnUse' }, canvas.toXml()))
     return `url(#${id})`
   }
   const theme = themeFrom(token, tile, { scale: 1, isPrinting: true })
   // In grayscale, `setting` would look like `healthy`, and `plain` like `failed`.
   const changes: { [tone in Tone]?: Partial<ToneStyle> } = {
-    setting: { fill: tile(STRIPE_PERIOD, (pen) => drawStripe(pen, palette)) },
+    setting: { fill: tile(STRIPE_PERIOD, (canvas) => drawStripe(canvas, palette)) },
     plain: { edge: palette.backoff },
   }
   const looks = tones.map((tone, i) => ({ ...theme.looks[i], ...changes[tone] }))
@@ -46,10 +46,10 @@ export function sheetOf(name: keyof typeof palettes, width: number): Sheet {
 }
 
 /** The stripes are horizontal, because vertical ones would look like many short waits. */
-function drawStripe(pen: Pen, { config, card }: Palette): void {
-  pen.fillStyle = config
-  pen.fillRect(0, 0, STRIPE_PERIOD, STRIPE_PERIOD)
-  pen.fillStyle = card
-  pen.globalAlpha = 0.2
-  pen.fillRect(0, 0, STRIPE_PERIOD, STRIPE_PERIOD / 2)
+function drawStripe(canvas: CanvasApi, { config, card }: Palette): void {
+  canvas.fillStyle = config
+  canvas.fillRect(0, 0, STRIPE_PERIOD, STRIPE_PERIOD)
+  canvas.fillStyle = card
+  canvas.globalAlpha = 0.2
+  canvas.fillRect(0, 0, STRIPE_PERIOD, STRIPE_PERIOD / 2)
 }

@@ -1,6 +1,6 @@
 // Turns the path calls of a canvas into SVG path data.
 
-import type { Path } from '../timeline/pen.ts'
+import type { Path } from '../timeline/canvasApi.ts'
 import { rounded } from './xml.ts'
 
 export class SvgPath implements Path {

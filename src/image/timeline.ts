@@ -16,9 +16,9 @@ import { drawScene, type Scene } from '../timeline/scene.ts'
 import { withShownMessages } from '../timeline/shownMessages.ts'
 import { type Block, moved, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
+import { SvgCanvas } from './svgCanvas.ts'
 import { SvgPath } from './svgPath.ts'
-import { SvgPen } from './svgPen.ts'
-import { SvgPiles } from './svgPiles.ts'
+import { SvgPixelColumns } from './svgPixelColumns.ts'
 import { fontOf, textElement, textWidth } from './text.ts'
 import { variantLabels } from './variantLabels.ts'
 import { element } from './xml.ts'
@@ -62,10 +62,10 @@ export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet
 }
 
 function lanes(scene: Scene, axis: Axis, { theme }: Sheet): string {
-  const canvas = new SvgPen()
+  const canvas = new SvgCanvas()
   canvas.rect(-RIGHT_MARGIN / 2, 0, axis.width + 1.5 * RIGHT_MARGIN, scene.bottom)
   canvas.clip()
-  const paint = { canvas, newPath: () => new SvgPath(), piles: new SvgPiles(), axis, theme, density: 1 }
+  const paint = { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 }
   drawScene(paint, scene, (text, font) => textWidth(text, fontOf(font)))
   return canvas.toXml()
 }

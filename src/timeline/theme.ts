@@ -3,7 +3,7 @@
 // colors, the kernel's waits also have dots and every bar has a border.
 
 import { type Tone, tones } from '../core/lanes/lane.ts'
-import type { Pen } from './pen.ts'
+import type { CanvasApi } from './canvasApi.ts'
 
 export type FillStyle = string | CanvasPattern
 
@@ -77,7 +77,8 @@ export function themeFrom(
   const lookOf = (tone: Tone): ToneStyle => {
     const look = toneStyleOf(tone, token, tile)
     if (!forced && !isPrinting) return look
-    const fill = tone === 'kernel' ? tile(DOTS, (pen) => dots(pen, token('kernel'), token('kernel-ink'))) : look.fill
+    const fill =
+      tone === 'kernel' ? tile(DOTS, (canvas) => dots(canvas, token('kernel'), token('kernel-ink'))) : look.fill
     return { ...look, fill, edge: ink('ink') }
   }
   return {
@@ -102,7 +103,7 @@ export function themeFrom(
 }
 
 type Token = (name: string, otherwise?: string) => string
-type Tile = (size: number, draw: (pen: Pen) => void) => FillStyle
+type Tile = (size: number, draw: (canvas: CanvasApi) => void) => FillStyle
 
 function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
   const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => ({
@@ -118,10 +119,10 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
     case 'setting':
       return plain('config', 'config-ink')
     case 'backoff': {
-      const fill = tile(HATCH, (pen) => {
-        pen.fillStyle = token('card')
-        pen.fillRect(0, 0, HATCH, HATCH)
-        hatch(pen, token('backoff'), 1.8)
+      const fill = tile(HATCH, (canvas) => {
+        canvas.fillStyle = token('card')
+        canvas.fillRect(0, 0, HATCH, HATCH)
+        drawDiagonals(canvas, token('backoff'), 1.8)
       })
       return { ...plain('backoff', 'ink'), fill }
     }
@@ -133,7 +134,7 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
     case 'seeks':
       return plain('kernel', 'kernel-ink')
     case 'collateral': {
-      const fill = tile(HATCH, (pen) => crossHatch(pen, token('fail-soft'), token('fail')))
+      const fill = tile(HATCH, (canvas) => crossHatch(canvas, token('fail-soft'), token('fail')))
       return { ...plain('fail-soft', 'fail', 'fail'), fill, edge: token('fail') }
     }
     case 'failed':
@@ -147,45 +148,45 @@ function tileMaker(canvas: CanvasRenderingContext2D, density: number): Tile {
   return (size, draw) => {
     const sheet = document.createElement('canvas')
     sheet.width = sheet.height = Math.round(size * density)
-    const pen = sheet.getContext('2d')
-    if (!pen) return 'transparent'
-    pen.scale(sheet.width / size, sheet.height / size)
-    draw(pen)
+    const tile = sheet.getContext('2d')
+    if (!tile) return 'transparent'
+    tile.scale(sheet.width / size, sheet.height / size)
+    draw(tile)
     const pattern = canvas.createPattern(sheet, 'repeat')
     pattern?.setTransform(new DOMMatrix().scale(size / sheet.width, size / sheet.height))
     return pattern ?? 'transparent'
   }
 }
 
-function dots(pen: Pen, surface: string, ink: string): void {
-  pen.fillStyle = surface
-  pen.fillRect(0, 0, DOTS, DOTS)
-  pen.fillStyle = ink
-  pen.globalAlpha = 0.3
-  pen.beginPath()
-  pen.arc(2, 2, 0.9, 0, 2 * Math.PI)
-  pen.fill()
+function dots(canvas: CanvasApi, surface: string, ink: string): void {
+  canvas.fillStyle = surface
+  canvas.fillRect(0, 0, DOTS, DOTS)
+  canvas.fillStyle = ink
+  canvas.globalAlpha = 0.3
+  canvas.beginPath()
+  canvas.arc(2, 2, 0.9, 0, 2 * Math.PI)
+  canvas.fill()
 }
 
 /** Draws two crossing sets of thin lines, the pattern of the `collateral` tone. */
-function crossHatch(pen: Pen, surface: string, ink: string): void {
-  pen.fillStyle = surface
-  pen.fillRect(0, 0, HATCH, HATCH)
-  pen.globalAlpha = 0.25
-  hatch(pen, ink, 0.8)
-  pen.scale(-1, 1)
-  pen.translate(-HATCH, 0)
-  hatch(pen, ink, 0.8)
+function crossHatch(canvas: CanvasApi, surface: string, ink: string): void {
+  canvas.fillStyle = surface
+  canvas.fillRect(0, 0, HATCH, HATCH)
+  canvas.globalAlpha = 0.25
+  drawDiagonals(canvas, ink, 0.8)
+  canvas.scale(-1, 1)
+  canvas.translate(-HATCH, 0)
+  drawDiagonals(canvas, ink, 0.8)
 }
 
 /** Draws diagonal lines that rise to the right. They extend past the corners so that neighboring tiles join. */
-function hatch(pen: Pen, ink: string, thickness: number): void {
-  pen.strokeStyle = ink
-  pen.lineWidth = thickness
-  pen.beginPath()
+function drawDiagonals(canvas: CanvasApi, ink: string, thickness: number): void {
+  canvas.strokeStyle = ink
+  canvas.lineWidth = thickness
+  canvas.beginPath()
   for (const shift of [-HATCH, 0, HATCH]) {
-    pen.moveTo(shift - 1, HATCH + 1)
-    pen.lineTo(shift + HATCH + 1, -1)
+    canvas.moveTo(shift - 1, HATCH + 1)
+    canvas.lineTo(shift + HATCH + 1, -1)
   }
-  pen.stroke()
+  canvas.stroke()
 }

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { palettes } from '../../src/image/palette.ts'
-import { SvgPen } from '../../src/image/svgPen.ts'
-import { SvgPiles } from '../../src/image/svgPiles.ts'
+import { SvgCanvas } from '../../src/image/svgCanvas.ts'
+import { SvgPixelColumns } from '../../src/image/svgPixelColumns.ts'
 import { wrap, wrapAtMost } from '../../src/image/text.ts'
 
 test('the palettes have the colors of theme.css', () => {
@@ -13,16 +13,16 @@ test('the palettes have the colors of theme.css', () => {
 })
 
 test('restore ends the clipping, the transform and the styles', () => {
-  const pen = new SvgPen()
-  pen.save()
-  pen.rect(0, 0, 9, 9)
-  pen.clip()
-  pen.translate(3, 0)
-  pen.globalAlpha = 0.5
-  pen.fillRect(0, 0, 1, 1)
-  pen.restore()
-  pen.fillRect(0, 0, 1, 1)
-  expect(pen.toXml().split('\n').slice(-3)).toEqual([
+  const canvas = new SvgCanvas()
+  canvas.save()
+  canvas.rect(0, 0, 9, 9)
+  canvas.clip()
+  canvas.translate(3, 0)
+  canvas.globalAlpha = 0.5
+  canvas.fillRect(0, 0, 1, 1)
+  canvas.restore()
+  canvas.fillRect(0, 0, 1, 1)
+  expect(canvas.toXml().split('\n').slice(-3)).toEqual([
     '<rect x="0" y="0" width="1" height="1" fill="#000" transform="matrix(1 0 0 1 3 0)" opacity="0.5"/>',
     '</g>',
     '<rect x="0" y="0" width="1" height="1" fill="#000"/>',
@@ -30,11 +30,11 @@ test('restore ends the clipping, the transform and the styles', () => {
 })
 
 test('adjacent pixel columns of one color are merged, and those outside the row are ignored', () => {
-  const [pen, piles] = [new SvgPen(), new SvgPiles()]
+  const [canvas, piles] = [new SvgCanvas(), new SvgPixelColumns()]
   piles.begin(5)
   for (const x of [-1, 0, 1, 4, 5]) piles.add(x, 'red')
-  piles.draw(pen, { top: 7, height: 3 })
-  expect(pen.toXml()).toBe('<path d="M0 7h2v3h-2ZM4 7h1v3h-1Z" fill="red"/>')
+  piles.draw(canvas, { top: 7, height: 3 })
+  expect(canvas.toXml()).toBe('<path d="M0 7h2v3h-2ZM4 7h1v3h-1Z" fill="red"/>')
 })
 
 test('wrapping keeps a number with its unit, breaks long words and marks what it leaves out', () => {

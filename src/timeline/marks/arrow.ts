@@ -6,9 +6,9 @@
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Lane, tones } from '../../core/lanes/lane.ts'
+import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box, GroupBox } from '../layout.ts'
-import type { Path } from '../pen.ts'
 import type { ShownTrack } from '../shownMessages.ts'
 import type { Theme } from '../theme.ts'
 import { type ArrowPath, arrowPathOf, lostFractionOf, pathFractionAt } from './arrowPath.ts'

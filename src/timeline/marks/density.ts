@@ -2,9 +2,9 @@
 // large enough.
 
 import { type Tone, tones } from '../../core/lanes/lane.ts'
+import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Path } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { type DrawContext, type DrawMark, fillAnchoredAt, type LaneLabels } from './mark.ts'
 import { heightPerMark, meanCountsOf, stackOf } from './stacks.ts'

@@ -1,9 +1,9 @@
 // Draws a dot at an instant, such as when a timer fired.
 
 import { type Track, tones } from '../../core/lanes/lane.ts'
+import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Pen } from '../pen.ts'
 import type { Theme, ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, type LabelRows, labelOf } from './mark.ts'
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'
@@ -86,7 +86,7 @@ function fillDots({ canvas, theme }: DrawContext, xs: readonly number[], y: numb
   }
 }
 
-type Shape = (canvas: Pen, x: number, y: number, radius: number) => void
+type Shape = (canvas: CanvasApi, x: number, y: number, radius: number) => void
 
 /** A timer that fired is a circle. A side effect of it is a diamond. */
 const shapeOf = (tone: number): Shape => (tone === COLLATERAL ? addDiamond : addCircle)

@@ -2,15 +2,15 @@
 
 import type { Lane, Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
+import type { CanvasApi, Path } from '../canvasApi.ts'
 import type { LabelPlacer } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Path, Pen } from '../pen.ts'
 import { PATTERN_PERIOD, type Theme } from '../theme.ts'
 import type { Piles } from './pixelColumns.ts'
 
 export type DrawContext = {
   /** The origin is at the left edge of the plot and the top of the first group. */
-  readonly canvas: Pen
+  readonly canvas: CanvasApi
   readonly newPath: () => Path
   readonly axis: Axis
   readonly theme: Theme

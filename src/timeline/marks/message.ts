@@ -2,9 +2,9 @@
 // lost message is a small cross at its send time.
 
 import type { Track } from '../../core/lanes/lane.ts'
+import type { CanvasApi, Path } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Path, Pen } from '../pen.ts'
 import { addCross, CROSS, centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, isDense } from './visibleMarks.ts'
 
@@ -118,7 +118,7 @@ class MessageBatch {
   }
 }
 
-function stroke(canvas: Pen, path: Path, ink: string, thickness: number): void {
+function stroke(canvas: CanvasApi, path: Path, ink: string, thickness: number): void {
   canvas.strokeStyle = ink
   canvas.lineWidth = thickness
   canvas.stroke(path)

@@ -2,14 +2,14 @@
 // are written to an image 1 pixel high, which is stretched over the row. This takes one canvas call per track, however
 // many marks it has.
 
+import type { CanvasApi } from '../canvasApi.ts'
 import type { Box } from '../layout.ts'
-import type { Pen } from '../pen.ts'
 
-/** A row of pixel columns. Each kind of pen has its own implementation. */
+/** A row of pixel columns. Each kind of canvas has its own implementation. */
 export type Piles = {
   begin(width: number): void
   add(x: number, color: string): void
-  draw(canvas: Pen, box: Box): void
+  draw(canvas: CanvasApi, box: Box): void
 }
 
 export class PixelColumns implements Piles {

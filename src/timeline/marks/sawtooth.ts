@@ -7,9 +7,9 @@
 
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
+import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Path } from '../pen.ts'
 import { type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf, snapToPixel } from './mark.ts'
 import { minTimeLeft } from './minTimeLeft.ts'
 import { forEachVisibleMark, isDense } from './visibleMarks.ts'

@@ -1,9 +1,9 @@
 // Draws a state or a wait as a filled bar with a label.
 
 import type { Track } from '../../core/lanes/lane.ts'
+import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Pen } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
 import type { Piles } from './pixelColumns.ts'
@@ -89,7 +89,7 @@ function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, 
     outline(canvas, look.edge, { left, right: left + width, top, height }, [start, stop])
 }
 
-function outline(canvas: Pen, ink: string, area: Area, [start, stop]: [number, number]): void {
+function outline(canvas: CanvasApi, ink: string, area: Area, [start, stop]: [number, number]): void {
   canvas.strokeStyle = ink
   canvas.lineWidth = 1
   canvas.globalAlpha = 0.45

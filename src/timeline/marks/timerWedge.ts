@@ -2,8 +2,8 @@
 // early has a blunt end.
 
 import type { Track } from '../../core/lanes/lane.ts'
+import type { Path } from '../canvasApi.ts'
 import type { Box } from '../layout.ts'
-import type { Path } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf } from './mark.ts'
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'

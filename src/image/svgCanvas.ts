@@ -2,13 +2,13 @@
 // code hosts remove or ignore style sheets.
 
 import { assert } from '../core/assert.ts'
-import type { Pen } from '../timeline/pen.ts'
+import type { CanvasApi } from '../timeline/canvasApi.ts'
 import { SvgPath } from './svgPath.ts'
 import { fontOf, textElement, textWidth } from './text.ts'
 import { type Attributes, element, rounded } from './xml.ts'
 
 /** Unlike a canvas, it applies the transform when a path is painted, and always centers text vertically. */
-export class SvgPen extends SvgPath implements Pen {
+export class SvgCanvas extends SvgPath implements CanvasApi {
   fillStyle = '#000'
   strokeStyle = '#000'
   font = '10px sans-serif'
@@ -20,7 +20,7 @@ export class SvgPen extends SvgPath implements Pen {
   private matrix = { x: 0, y: 0, scaleX: 1, scaleY: 1 }
   /** The number of open groups, one for each clipping path. */
   private clips = 0
-  private readonly saved: SvgPen[] = []
+  private readonly saved: SvgCanvas[] = []
   private readonly clipIds = new Set<string>()
   private readonly elements: string[] = []
 
@@ -30,7 +30,7 @@ export class SvgPen extends SvgPath implements Pen {
   }
 
   save(): void {
-    this.saved.push(Object.assign(new SvgPen(), this))
+    this.saved.push(Object.assign(new SvgCanvas(), this))
   }
 
   restore(): void {

@@ -5,7 +5,7 @@ export type Path = Pick<Path2D, 'moveTo' | 'lineTo' | 'rect' | 'closePath'>
 type Styles = 'fillStyle' | 'strokeStyle' | 'font' | 'globalAlpha' | 'lineJoin' | 'lineWidth' | 'textBaseline'
 type Calls = 'beginPath' | 'fillRect' | 'fillText' | 'strokeText' | 'save' | 'restore' | 'scale' | 'translate'
 
-export interface Pen extends Path, Pick<CanvasRenderingContext2D, Styles | Calls> {
+export interface CanvasApi extends Path, Pick<CanvasRenderingContext2D, Styles | Calls> {
   /** Only for full circles. */
   arc(x: number, y: number, radius: number, from: 0, to: number): void
   /** Takes 1 radius, or 4 clockwise from the top left. */

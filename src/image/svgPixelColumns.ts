@@ -1,10 +1,10 @@
 // Draws piles (timeline/marks/pixelColumns.ts) as shapes: one path per color, in which adjacent columns are merged.
 
+import type { CanvasApi } from '../timeline/canvasApi.ts'
 import type { Box } from '../timeline/layout.ts'
 import type { Piles } from '../timeline/marks/pixelColumns.ts'
-import type { Pen } from '../timeline/pen.ts'
 
-export class SvgPiles implements Piles {
+export class SvgPixelColumns implements Piles {
   private colors: (string | undefined)[] = []
 
   begin(width: number): void {
@@ -15,18 +15,18 @@ export class SvgPiles implements Piles {
     if (x in this.colors) this.colors[x] = color
   }
 
-  draw(pen: Pen, { top, height }: Box): void {
+  draw(canvas: CanvasApi, { top, height }: Box): void {
     const { colors } = this
     for (const color of new Set(colors)) {
       if (!color) continue
-      pen.beginPath()
+      canvas.beginPath()
       for (let x = colors.indexOf(color); x >= 0; x = colors.indexOf(color, x)) {
         const start = x
         while (colors[x] === color) x++
-        pen.rect(start, top, x - start, height)
+        canvas.rect(start, top, x - start, height)
       }
-      pen.fillStyle = color
-      pen.fill()
+      canvas.fillStyle = color
+      canvas.fill()
     }
   }
 }
