@@ -1,0 +1,71 @@
+// npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`).
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { withBuiltPage } from './builtPage.mjs'
+
+const EDITS = 100
+/** The name, the link and the number of partitions. Every edit changes all variants. */
+const scenarios = [
+  ['crash preset', 'c1.crash.1', 6],
+  [
+    'largest group, 1 day',
+    'c1.e.crash.1&until=86400000&nodes=20&partitions=200&f1=crash,1,43200000-43320000&variants=2.7273a49a',
+    200,
+  ],
+]
+
+/** Runs in the page. Collects the time in ms that each edit waits for a picture that includes it. */
+function recordWaits() {
+  const { dataset } = document.documentElement
+  const askedAt = new Map()
+  window.waits = []
+  new MutationObserver((changes) => {
+    const now = performance.now()
+    if (changes.some(({ attributeName }) => attributeName === 'data-asked')) askedAt.set(Number(dataset.asked), now)
+    for (const [edit, at] of askedAt)
+      if (edit <= Number(dataset.drawn) && askedAt.delete(edit)) window.waits.push(now - at)
+  }).observe(document.documentElement, { attributeFilter: ['data-asked', 'data-drawn'] })
+}
+
+/** @type {Record<string, (page: import('@playwright/test').Page, partitions: number) => Promise<void>>} */
+const gestures = {
+  async typing(page, partitions) {
+    const field = page.getByRole('textbox', { name: 'Partitions' })
+    for (let n = 1; n <= EDITS; n++) {
+      await field.selectText()
+      await sleep(50)
+      await page.keyboard.insertText(String(partitions - (n % 2)))
+      await sleep(150)
+    }
+  },
+  async slider(page) {
+    await page.getByRole('button', { name: 'All settings', exact: true }).click()
+    await page.getByRole('textbox', { name: 'Latency, one way' }).click()
+    const slider = page.getByRole('slider', { name: 'Latency, one way' })
+    await slider.hover()
+    const { x, y, width, height } = await slider.boundingBox()
+    await page.mouse.down()
+    // Each move waits for a frame.
+    for (let n = 0; n < 2 * EDITS; n++)
+      await page.mouse.move(x + width * (0.5 + 0.45 * Math.sin(n / 15)), y + height / 2)
+    await page.mouse.up()
+  },
+}
+
+await withBuiltPage(async (open) => {
+  const rows = {}
+  for (const [name, link, partitions] of scenarios)
+    for (const [gesture, perform] of Object.entries(gestures)) {
+      const page = await open(link)
+      // The page loads the other labs and runs other seeds first.
+      await sleep(3000)
+      await page.evaluate(recordWaits)
+      await perform(page, partitions)
+      await sleep(500)
+      const waits = (await page.evaluate(() => window.waits)).sort((a, b) => a - b)
+      const percentile = (share) => Math.round(waits[Math.ceil(waits.length * share) - 1])
+      rows[`${name}, ${gesture}`] = { edits: waits.length, 'p50, ms': percentile(0.5), 'p95, ms': percentile(0.95) }
+      await page.close()
+    }
+  console.table(rows)
+})

@@ -1,0 +1,27 @@
+import { join } from 'node:path'
+import { chromium } from '@playwright/test'
+import { build, loadConfigFromFile, preview } from 'vite'
+import { root } from './sources.mjs'
+
+/**
+ * Builds the page, serves it on loopback and starts the browser of the tests.
+ * @param {(open: (link: string) => Promise<import('@playwright/test').Page>) => Promise<void>} use
+ *   `open` loads a link in a new tab and waits for its picture
+ */
+export async function withBuiltPage(use) {
+  await build({ root, logLevel: 'warn' })
+  const { config } = await loadConfigFromFile({}, join(root, 'playwright.config.ts'))
+  const browser = await chromium.launch(config.use.launchOptions)
+  const server = await preview({ root, logLevel: 'warn', preview: { port: 0 } })
+  try {
+    await use(async (link) => {
+      const page = await browser.newPage({ viewport: { width: 1440, height: 840 } })
+      await page.goto(`${server.resolvedUrls.local[0]}#${link}`)
+      await page.locator('html[data-ready]').waitFor()
+      return page
+    })
+  } finally {
+    await browser.close()
+    await server.close()
+  }
+}
