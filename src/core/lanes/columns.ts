@@ -2,11 +2,8 @@
 
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
-/** Most tracks are short, and V8 allocates a typed array of up to 64 bytes much faster than a larger one. */
 const INITIAL_CAPACITY = 8
 const GROWN_CAPACITY = 128
-/** The bytes of `from`, `to`, `row`, `label`, `tone` and `lost`. */
-const ENTRY_BYTES = 8 + 8 + 4 + 2 + 1 + 1
 
 /** A label is stored as the 16-bit index of its text. */
 const MAX_LABELS = 0xffff
@@ -81,18 +78,50 @@ export class MemoizedLabel {
   }
 }
 
+type Columns = Pick<Track, 'from' | 'to' | 'row' | 'label' | 'tone' | 'lost'>
+
+/** Most tracks are short, and V8 allocates a typed array of up to 64 bytes much faster than a buffer. */
+const shortColumns = (n: number): Columns => ({
+  from: new Float64Array(n),
+  to: new Float64Array(n),
+  row: new Int32Array(n),
+  label: new Uint16Array(n),
+  tone: new Uint8Array(n),
+  lost: new Uint8Array(n),
+})
+
+const NO_COLUMNS = shortColumns(0)
+
+/**
+ * Copies the first `length` entries into columns for `n` entries. They share a buffer, because each buffer adds to the
+ * time of a transfer. Wide columns come first, for alignment.
+ */
+function copyColumns(old: Columns, length: number, n: number): Columns {
+  const buffer = new ArrayBuffer(24 * n)
+  const from = new Float64Array(buffer, 0, n)
+  const to = new Float64Array(buffer, 8 * n, n)
+  const row = new Int32Array(buffer, 16 * n, n)
+  const label = new Uint16Array(buffer, 20 * n, n)
+  const tone = new Uint8Array(buffer, 22 * n, n)
+  const lost = new Uint8Array(buffer, 23 * n, n)
+  for (let i = 0; i < length; i++) {
+    from[i] = old.from[i]
+    to[i] = old.to[i]
+    row[i] = old.row[i]
+    label[i] = old.label[i]
+    tone[i] = old.tone[i]
+    lost[i] = old.lost[i]
+  }
+  return { from, to, row, label, tone, lost }
+}
+
 export class TrackColumns {
   length = 0
-  private from = new Float64Array(INITIAL_CAPACITY)
-  private to = new Float64Array(INITIAL_CAPACITY)
-  private tone = new Uint8Array(INITIAL_CAPACITY)
-  private label = new Uint16Array(INITIAL_CAPACITY)
-  private row = new Int32Array(INITIAL_CAPACITY)
-  private lost = new Uint8Array(INITIAL_CAPACITY)
+  private columns = NO_COLUMNS
   /** Used only for arrows. */
-  private arrival = new Int32Array(0)
+  private arrival = NO_COLUMNS.row
   /** Used only for timers. It keeps the end that an entry was added with. */
-  private deadline = new Float64Array(0)
+  private deadline = NO_COLUMNS.to
   private sorted = true
   private isDetail = false
 
@@ -104,10 +133,7 @@ export class TrackColumns {
       Track,
       'apart' | 'refers' | 'says' | 'within' | 'other' | 'full' | 'detail' | 'chip' | 'idle'
     > = {},
-  ) {
-    if (mark === 'arrow') this.arrival = new Int32Array(INITIAL_CAPACITY)
-    if (mark === 'fuse') this.deadline = new Float64Array(INITIAL_CAPACITY)
-  }
+  ) {}
 
   /** Makes this a detail track, once the run has shown that it does not matter. */
   markAsDetail(): void {
@@ -120,49 +146,49 @@ export class TrackColumns {
    */
   push(from: number, to: number, tone: Tone, label: string | number, row: number): number {
     const i = this.length
-    if (i === this.from.length) this.grow()
-    if (i > 0 && from < (this.from[i - 1] as number)) this.sorted = false
-    this.from[i] = from
-    this.to[i] = to
-    this.tone[i] = toneNumber(tone)
-    this.label[i] = this.labelIndexOf(label)
-    this.row[i] = row
-    this.lost[i] = 0
+    if (i === this.columns.from.length) this.grow()
+    if (i > 0 && from < (this.columns.from[i - 1] as number)) this.sorted = false
+    this.columns.from[i] = from
+    this.columns.to[i] = to
+    this.columns.tone[i] = toneNumber(tone)
+    this.columns.label[i] = this.labelIndexOf(label)
+    this.columns.row[i] = row
+    this.columns.lost[i] = 0
     if (this.mark === 'arrow') this.arrival[i] = -1
     else if (this.mark === 'fuse') this.deadline[i] = to
     return this.length++
   }
 
   startOf(i: number): number {
-    return this.from[i] as number
+    return this.columns.from[i] as number
   }
 
   endOf(i: number): number {
-    return this.to[i] as number
+    return this.columns.to[i] as number
   }
 
   /** The trace row that an entry links to. */
   rowOf(i: number): number {
-    return this.row[i] as number
+    return this.columns.row[i] as number
   }
 
   /** The label text of an entry. */
   textOf(i: number): string {
-    return this.labels.texts[this.label[i] as number] as string
+    return this.labels.texts[this.columns.label[i] as number] as string
   }
 
   setEnd(i: number, to: number): void {
-    this.to[i] = to
+    this.columns.to[i] = to
   }
 
   /** Sets the end of an entry to `to` if that is earlier than its current end. */
   shortenTo(i: number, to: number): void {
-    if (to < (this.to[i] as number)) this.to[i] = to
+    if (to < (this.columns.to[i] as number)) this.columns.to[i] = to
   }
 
   setToneAndLabel(i: number, tone: Tone, label: string | number): void {
-    this.tone[i] = toneNumber(tone)
-    this.label[i] = this.labelIndexOf(label)
+    this.columns.tone[i] = toneNumber(tone)
+    this.columns.label[i] = this.labelIndexOf(label)
   }
 
   private labelIndexOf(label: string | number): number {
@@ -171,21 +197,21 @@ export class TrackColumns {
 
   /** Sets the trace row that an entry links to. */
   setRow(i: number, row: number): void {
-    this.row[i] = row
+    this.columns.row[i] = row
   }
 
   /** Appends a suffix to the label of every entry. */
   appendToLabels(suffix: string): void {
-    for (let i = 0; i < this.length; i++) this.label[i] = this.labels.of(this.textOf(i) + suffix)
+    for (let i = 0; i < this.length; i++) this.columns.label[i] = this.labels.of(this.textOf(i) + suffix)
   }
 
   /** Marks an entry as lost, either in transit or at its destination. */
   markLost(i: number, where: 'on the way' | 'there' = 'on the way'): void {
-    this.lost[i] = where === 'there' ? 2 : 1
+    this.columns.lost[i] = where === 'there' ? 2 : 1
   }
 
   isLost(i: number): boolean {
-    return this.lost[i] !== 0
+    return this.columns.lost[i] !== 0
   }
 
   /** Sets the trace row that the head of an arrow links to. */
@@ -205,43 +231,30 @@ export class TrackColumns {
   finish(until: number): Track {
     if (!this.sorted) this.sort()
     let n = this.length
-    while (n > 0 && (this.from[n - 1] as number) > until) n--
+    while (n > 0 && (this.columns.from[n - 1] as number) > until) n--
     const canBeLost = this.mark === 'message' || this.mark === 'arrow'
-    // The columns share a buffer, because each buffer adds to the time of a transfer. Wide ones come first, for alignment.
-    const buffer = new ArrayBuffer(n * ENTRY_BYTES)
-    let offset = 0
-    const pack = <T extends Column>(
-      View: new (buffer: ArrayBuffer, offset: number, length: number) => T,
-      column: T,
-      length = n,
-    ): T => {
-      const view = new View(buffer, offset, length)
-      offset += view.byteLength
-      // subarray() would make V8 allocate a buffer for a short column.
-      view.set(column.length > INITIAL_CAPACITY ? column.subarray(0, length) : column.slice(0, length))
-      return view
-    }
-    const to = pack(Float64Array, this.to)
+    const { from, to, row, label, tone, lost } = copyColumns(this.columns, n, n)
     // An arrow that is still in flight is not clipped, so that it keeps its slope.
     if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if ((to[i] as number) > until) to[i] = until
     return {
       mark: this.mark,
+      from,
+      to,
+      row,
+      label,
+      tone,
+      lost: canBeLost ? lost : lost.subarray(0, 0),
       ...(this.way && { way: this.way }),
       ...this.traits,
       ...(this.isDetail && { detail: true }),
       ...(this.mark === 'fuse' && { deadline: this.deadline.slice(0, n) }),
-      from: pack(Float64Array, this.from),
-      to,
-      row: pack(Int32Array, this.row),
-      label: pack(Uint16Array, this.label),
-      tone: pack(Uint8Array, this.tone),
-      lost: pack(Uint8Array, this.lost, canBeLost ? n : 0),
       ...(this.mark === 'arrow' && { arrival: this.arrival.slice(0, n) }),
     }
   }
 
   private sort(): void {
-    const { from, length } = this
+    const { columns, length } = this
+    const { from } = columns
     const order = Uint32Array.from({ length }, (_, i) => i).sort(
       (a, b) => (from[a] as number) - (from[b] as number) || a - b,
     )
@@ -250,21 +263,16 @@ export class TrackColumns {
       for (let i = 0; i < length; i++) column[i] = old[order[i] as number] as number
       return column
     }
-    for (const column of [this.to, this.tone, this.label, this.row, this.lost]) arranged(column)
+    for (const column of Object.values(columns)) arranged(column)
     if (this.mark === 'arrow') arranged(this.arrival)
     if (this.mark === 'fuse') arranged(this.deadline)
-    arranged(this.from)
     this.sorted = true
   }
 
   private grow(): void {
-    const n = Math.max(this.from.length * 2, GROWN_CAPACITY)
-    this.from = copyInto(new Float64Array(n), this.from)
-    this.to = copyInto(new Float64Array(n), this.to)
-    this.tone = copyInto(new Uint8Array(n), this.tone)
-    this.label = copyInto(new Uint16Array(n), this.label)
-    this.row = copyInto(new Int32Array(n), this.row)
-    this.lost = copyInto(new Uint8Array(n), this.lost)
+    const { length } = this
+    const n = length === 0 ? INITIAL_CAPACITY : Math.max(2 * length, GROWN_CAPACITY)
+    this.columns = length === 0 ? shortColumns(n) : copyColumns(this.columns, length, n)
     if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
     if (this.mark === 'fuse') this.deadline = copyInto(new Float64Array(n), this.deadline)
   }

@@ -50,6 +50,6 @@ export class TimeLeftColumns {
 
   finish(until: number): Track {
     const track = this.teeth.finish(until)
-    return { ...track, deadline: Float64Array.from(track.from, (_, i) => this.deadlines[i] as number) }
+    return { ...track, deadline: new Float64Array(this.deadlines.slice(0, track.from.length)) }
   }
 }

@@ -85,21 +85,32 @@ const gapsAmong = (gaps: readonly Gap[], among: ReadonlySet<number>): Gap[] =>
     .map((gap) => ({ ...gap, partitions: gap.partitions.filter((partition) => among.has(partition)) }))
     .filter(({ partitions }) => partitions.length > 0)
 
+const isUntouched = ({ changes, gaps }: History): boolean => changes.length === 1 && gaps.length === 0
+
 /** Partitions to which nothing happens count as equal, whoever reads them. */
+const areEqual = (a: History, b: History): boolean =>
+  a.changes.length === b.changes.length &&
+  a.gaps.length === b.gaps.length &&
+  (isUntouched(a) ||
+    a.changes.every(({ at, readers }, i) => at === b.changes[i].at && readers === b.changes[i].readers)) &&
+  a.gaps.every(({ to }, i) => to === b.gaps[i].to)
+
 function mergeEqual(histories: readonly History[]): SharedHistory[] {
-  const merged = new Map<string, SharedHistory>()
-  for (const [partition, { changes, gaps, repeats }] of histories.entries()) {
-    const isUntouched = changes.length === 1 && gaps.length === 0
-    const key = isUntouched ? '' : `${changes.map(({ at, readers }) => `${at} ${readers}`)}/${gaps.map(({ to }) => to)}`
-    const longest = gaps.reduce((most, { from, to }) => Math.max(most, to - from), 0)
-    const shared = merged.get(key) ?? { changes, gaps, repeats, longest, partitions: [] }
-    merged.set(key, shared)
-    shared.partitions.push(partition)
-    for (const row of repeats) shared.repeats.add(row)
-    const [first] = shared.changes
-    if (isUntouched && first) shared.changes[0] = { ...first, readers: first.readers | (changes[0] as Change).readers }
+  const merged: SharedHistory[] = []
+  for (const [partition, history] of histories.entries()) {
+    const { changes, gaps, repeats } = history
+    const shared = merged.find((other) => areEqual(history, other))
+    if (shared) {
+      shared.partitions.push(partition)
+      for (const row of repeats) shared.repeats.add(row)
+      const [first] = shared.changes
+      if (isUntouched(history)) shared.changes[0] = { ...first, readers: first.readers | changes[0].readers }
+    } else {
+      const longest = gaps.reduce((most, { from, to }) => Math.max(most, to - from), 0)
+      merged.push({ changes, gaps, repeats, longest, partitions: [partition] })
+    }
   }
-  return [...merged.values()]
+  return merged
 }
 
 const lanesOf = (trace: Trace, histories: SharedHistory[]): Lane[] =>

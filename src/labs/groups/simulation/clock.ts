@@ -8,8 +8,8 @@ import type { Timer } from './context.ts'
 const LARGEST_KEY = 131_071
 
 /** A deadline that moves later keeps its queue entry, so restarting a session timer does not touch the queue. */
-class QueuedTimer implements Timer {
-  private deadline: number = NEVER
+export class QueuedTimer implements Timer {
+  deadline: number = NEVER
   private queuedAt: number = NEVER
 
   constructor(
@@ -55,7 +55,7 @@ export class Clock extends Engine {
     return this.now + this.skipped
   }
 
-  timer(expire: () => void, rank: Rank = RANK_PROCESS): Timer {
+  timer(expire: () => void, rank: Rank = RANK_PROCESS): QueuedTimer {
     const timer = new QueuedTimer(this, this.timers.length, rank, expire)
     this.timers.push(timer)
     return timer

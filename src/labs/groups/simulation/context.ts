@@ -11,12 +11,12 @@ export type Timer = {
 
 /** Exclusive end offsets by partition. The coordinator writes `committed`, and consumers write the others. */
 export type Offsets = {
-  readonly committed: Float64Array
+  readonly committed: Int32Array
   /** Returned by a poll at least once, and at least twice. */
-  readonly delivered: Float64Array
-  readonly repeated: Float64Array
+  readonly delivered: Int32Array
+  readonly repeated: Int32Array
   /** Finished by an application. */
-  readonly processed: Float64Array
+  readonly processed: Int32Array
 }
 
 export type GroupContext = {
@@ -47,6 +47,8 @@ export type GroupContext = {
   isBlocked(consumer: number): boolean
   /** The time in ms from a request of the consumer to its response, if neither is held. */
   roundTrip(consumer: number): number
+  /** When the consumer gets its next response, if the coordinator responds at once and no fault starts or ends. */
+  nextResponseAt(consumer: number): number
   /**
    * Before this instant, no fault starts or ends, the coordinator accepts the commits of this member, and nobody else
    * reads its partitions, provided that it sends nothing but commits.

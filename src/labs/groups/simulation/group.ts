@@ -58,7 +58,7 @@ class Group implements GroupContext {
     readonly world: GroupWorld,
     private readonly singlePolls: boolean,
   ) {
-    const byPartition = (): Float64Array => new Float64Array(world.partitions)
+    const byPartition = (): Int32Array => new Int32Array(world.partitions)
     this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
     this.offsets = {
@@ -139,6 +139,11 @@ class Group implements GroupContext {
 
   roundTrip(consumer: number): number {
     return 2 * (this.connections[consumer] as Connection).requests.latency
+  }
+
+  nextResponseAt(consumer: number): number {
+    const { requests, responses } = this.connections[consumer] as Connection
+    return responses.nextArrivalAt < Infinity ? responses.nextArrivalAt : requests.nextArrivalAt + responses.latency
   }
 
   undisturbedUntil(membership: Membership): number {

@@ -4,15 +4,14 @@
 
 import { RANK_NETWORK } from '../../../core/engine/engine.ts'
 import { NEVER } from '../../../core/time.ts'
-import type { Clock } from './clock.ts'
-import type { Timer } from './context.ts'
+import type { Clock, QueuedTimer } from './clock.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
 
 /** One direction of a connection. */
 export class Channel<Message> {
   isBlocked = false
   private readonly inFlight: { readonly arrivesAt: number; readonly message: Message }[] = []
-  private readonly arrival: Timer
+  private readonly arrival: QueuedTimer
 
   /** @param latency one way, in ms */
   constructor(
@@ -25,6 +24,11 @@ export class Channel<Message> {
       this.arrival.set(this.inFlight[0]?.arrivesAt ?? NEVER)
       if (first) deliver(first.message)
     }, RANK_NETWORK)
+  }
+
+  /** When the next message arrives, or Infinity. */
+  get nextArrivalAt(): number {
+    return this.arrival.deadline
   }
 
   send(message: Message): void {

@@ -4,16 +4,11 @@
 import { nextAutoCommitAt } from './commits.ts'
 import { nextHeartbeatAt } from './heartbeats.ts'
 import { isBusy, isSettled, NOTABLE_MS, type Process } from './process.ts'
-import { logEndOffset } from './records.ts'
+import { logEndOffset, nextRecordAt } from './records.ts'
 
-/** Whether it has read all records, and waits for nothing but the next ones. */
+/** Whether it has read all records, and waits only for the next ones or for a routine response. */
 const isIdle = (self: Process): boolean =>
-  !isBusy(self) &&
-  self.heartbeatsInFlight + self.commitsInFlight === 0 &&
-  isSettled(self) &&
-  self.keepsUp &&
-  !self.host.slowBatch &&
-  !self.context.isBlocked(self.host.index)
+  !isBusy(self) && isSettled(self) && self.keepsUp && !self.host.slowBatch && !self.context.isBlocked(self.host.index)
 
 /** The last log end offset whose poll needs no step of its own. A poll with its batch and commit takes `cycle` ms. */
 function lastRoutineOffset(self: Process, cycle: number, until: number): number {
@@ -22,9 +17,22 @@ function lastRoutineOffset(self: Process, cycle: number, until: number): number 
   return self.commitsSync ? last - 1 : last
 }
 
-/** Advances the offsets of an idle consumer past its next routine polls, if it has any. */
-export function fastForward(self: Process): void {
-  if (!isIdle(self)) return
+/** Skips the routine polls of a consumer. Returns true if it then has no work before its next response arrives. */
+export function fastForward(self: Process): boolean {
+  if (!isIdle(self)) return false
+  const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self))
+  if (self.heartbeatsInFlight + self.commitsInFlight === 0) {
+    skipPolls(self, ownWorkAt)
+    return false
+  }
+  const responseAt = self.context.nextResponseAt(self.host.index)
+  // A commitSync() would share the connection with the request in flight.
+  if (!self.commitsSync && nextRecordAt(self) < responseAt) skipPolls(self, Math.min(ownWorkAt, responseAt))
+  return responseAt <= Math.min(ownWorkAt, nextRecordAt(self))
+}
+
+/** Advances the offsets past the routine polls that end before `until`. */
+function skipPolls(self: Process, until: number): void {
   const { context, owned, position } = self
   const { config, recordEvery, timePerRecord } = context.world
   if (owned.length === 0 || owned.length > Math.min(config.maxPollRecords, self.largestBacklog)) return
@@ -33,9 +41,8 @@ export function fastForward(self: Process): void {
   if (cycle >= Math.min(recordEvery, NOTABLE_MS)) return
 
   const end = logEndOffset(self)
-  const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self))
-  if (lastRoutineOffset(self, cycle, ownWorkAt) <= end) return
-  const last = lastRoutineOffset(self, cycle, Math.min(ownWorkAt, context.undisturbedUntil(self)))
+  if (lastRoutineOffset(self, cycle, until) <= end) return
+  const last = lastRoutineOffset(self, cycle, Math.min(until, context.undisturbedUntil(self)))
   if (last <= end) return
 
   const { delivered, processed } = context.offsets
@@ -45,6 +52,7 @@ export function fastForward(self: Process): void {
     processed[partition] = last
   }
   self.forwardedTo = last
+  self.readTo = last
   self.rotation = ((self.rotation + owned.length - 1) % owned.length) + 1
   self.batchEndsAt = last * recordEvery + takes
   self.polledAt = self.batchEndsAt

@@ -19,6 +19,7 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
   self.assignedRow = next.row
   self.standing = 'polling'
   self.largestBacklog = 0
+  self.readTo = -1
   reportActivity(self, rule, next.row)
   return next
 }

@@ -52,8 +52,7 @@ export function runProcess(self: Process): number {
     reportStall(self)
   }
   if (heartbeatThread) heartbeatIfDue(self)
-  fastForward(self)
-  return nextWorkAt(self)
+  return fastForward(self) ? Infinity : nextWorkAt(self)
 }
 
 function nextWorkAt(self: Process): number {

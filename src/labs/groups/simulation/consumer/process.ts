@@ -80,8 +80,8 @@ export type Process = {
   /** The latest BATCH_DONE row, or -1. */
   batchDoneRow: number
   /** By partition: the first offset of the current batch, and the next offset to read. */
-  readonly batchStart: Float64Array
-  readonly position: Float64Array
+  readonly batchStart: number[]
+  readonly position: number[]
   /** The index in `owned` at which the next poll starts. */
   rotation: number
   /** Since the latest assignment. */
@@ -89,6 +89,8 @@ export type Process = {
   keepsUp: boolean
   /** The log end offset up to which its polls are done in advance. */
   forwardedTo: number
+  /** The offset that it has reached in all its partitions, or -1 if they may differ. */
+  readTo: number
 
   autoCommitAt: number
   commitsInFlight: number
@@ -135,12 +137,13 @@ export function createProcess(context: GroupContext, host: Host): Process {
     batchEndsAt: now,
     longBatchRow: -1,
     batchDoneRow: -1,
-    batchStart: new Float64Array(world.partitions),
-    position: new Float64Array(world.partitions),
+    batchStart: Array(world.partitions).fill(0),
+    position: Array(world.partitions).fill(0),
     rotation: 0,
     largestBacklog: 0,
     keepsUp: true,
     forwardedTo: 0,
+    readTo: -1,
     autoCommitAt: now + world.config.autoCommitInterval,
     commitsInFlight: 0,
     stalledBy: undefined,

@@ -24,6 +24,7 @@ export function takeRecords(self: Process, limit: number): number {
   if (!canFetch(self)) return 0
   const { owned, position, doubt, rotation } = self
   const end = logEndOffset(self)
+  if (end === self.readTo && self.keepsUp && !doubt) return 0
   let taken = 0
   let backlog = 0
   for (let n = 0; n < owned.length; n++) {
@@ -37,6 +38,7 @@ export function takeRecords(self: Process, limit: number): number {
     taken += count
     backlog += end - from
   }
+  self.readTo = taken === backlog ? end : -1
   self.keepsUp = backlog - taken <= owned.length && backlog <= self.largestBacklog
   self.largestBacklog = Math.max(self.largestBacklog, backlog)
   if (doubt) doubt.prefetched = false
@@ -64,7 +66,7 @@ function markDelivered(self: Process): void {
   write(self, REPEATED, self.doubt ? PREFETCHED : rule, self.doubt?.row ?? self.assignedRow, [records, ...partitions])
 }
 
-function raise(offsets: Float64Array, partition: number, to: number): void {
+function raise(offsets: Int32Array, partition: number, to: number): void {
   if (to > (offsets[partition] as number)) offsets[partition] = to
 }
 
