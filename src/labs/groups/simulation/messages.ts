@@ -29,8 +29,8 @@ export type GroupRequest = {
   readonly generation: number
   /** The partitions that the consumer holds, in ascending order. The array is never changed. */
   readonly owned: readonly number[]
-  /** OffsetCommit: the next offset to read, for each of `owned`. */
-  readonly offsets?: readonly number[] | undefined
+  /** OffsetCommit: the next offset to read, for each of `owned` or for all of them. */
+  readonly offsets?: readonly number[] | number | undefined
   /** Its REQUEST row, or -1. */
   readonly row: number
 }

@@ -6,11 +6,12 @@ import { RANK_NETWORK } from '../../../core/engine/engine.ts'
 import { NEVER } from '../../../core/time.ts'
 import type { Clock, QueuedTimer } from './clock.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
+import { Queue } from './queue.ts'
 
 /** One direction of a connection. */
 export class Channel<Message> {
   isBlocked = false
-  private readonly inFlight: { readonly arrivesAt: number; readonly message: Message }[] = []
+  private readonly inFlight = new Queue<{ readonly arrivesAt: number; readonly message: Message }>()
   private readonly arrival: QueuedTimer
 
   /** @param latency one way, in ms */
@@ -21,7 +22,7 @@ export class Channel<Message> {
   ) {
     this.arrival = clock.timer(() => {
       const first = this.inFlight.shift()
-      this.arrival.set(this.inFlight[0]?.arrivesAt ?? NEVER)
+      this.arrival.set(this.inFlight.first?.arrivesAt ?? NEVER)
       if (first) deliver(first.message)
     }, RANK_NETWORK)
   }
@@ -33,7 +34,8 @@ export class Channel<Message> {
 
   send(message: Message): void {
     const arrivesAt = this.clock.now + this.latency
-    if (this.inFlight.push({ arrivesAt, message }) === 1 && !this.isBlocked) this.arrival.set(arrivesAt)
+    if (!this.inFlight.first && !this.isBlocked) this.arrival.set(arrivesAt)
+    this.inFlight.push({ arrivesAt, message })
   }
 
   /** The latency in ms applies to new messages, and to the held ones if this call releases them. */
@@ -41,11 +43,11 @@ export class Channel<Message> {
     this.latency = latency
     if (isBlocked === this.isBlocked) return
     this.isBlocked = isBlocked
-    this.arrival.set(isBlocked || this.inFlight.length === 0 ? NEVER : this.clock.now + latency)
+    this.arrival.set(isBlocked || !this.inFlight.first ? NEVER : this.clock.now + latency)
   }
 
   dropHeld(): void {
-    if (this.isBlocked) this.inFlight.length = 0
+    if (this.isBlocked) this.inFlight.clear()
   }
 }
 

@@ -124,14 +124,22 @@ test('every event has an earlier cause, and a run in small steps has the same ev
 
 test('fast-forwarding changes no event and no offset', () =>
   fc.assert(
-    fc.property(setups, fc.constantFrom(20, 50, 77, 100), (setup, recordEvery) => {
-      const outcome = (singlePolls: boolean) => {
-        const { trace, offsets } = runToEnd(
-          simulateGroup(groupWorld({ ...setup, recordEvery, until: 15_000 }), { singlePolls }),
-        )
-        return { digest: trace.digest, offsets }
-      }
-      expect(outcome(false)).toEqual(outcome(true))
-    }),
-    { numRuns: 60 },
+    fc.property(
+      setups,
+      fc.constantFrom(20, 50, 77, 100),
+      fc.constantFrom(0, 0, 50, 400),
+      (setup, recordEvery, farther) => {
+        const outcome = (singlePolls: boolean) => {
+          const { trace, offsets } = runToEnd(
+            simulateGroup(
+              groupWorld({ ...setup, recordEvery, latency: (setup.latency ?? 0) + farther, until: 15_000 }),
+              { singlePolls },
+            ),
+          )
+          return { digest: trace.digest, offsets }
+        }
+        expect(outcome(false)).toEqual(outcome(true))
+      },
+    ),
+    { numRuns: 100 },
   ))

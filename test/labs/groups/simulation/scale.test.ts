@@ -24,6 +24,11 @@ test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: 
   expect(addedAt).toBeCloseTo(13 * HOUR, -1)
 })
 
+test('a high latency takes few steps too', () => {
+  const world = groupWorld({ ...largest, latency: 500, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] })
+  expect(simulateGroup(world).advance(20_000)).toBe(true)
+})
+
 test.each(protocols)('the poll timer and a batch of hours end on time: %s', (protocol) => {
   const trace = traceOf({ until: 24 * HOUR, config: { protocol }, faults: [['slow batch', 1, HOUR, 20 * HOUR]] })
   expect(rowsOf(trace, REMOVED).map((row) => timeOfRow(trace, row))).toEqual([expect.closeTo(HOUR + 300_000, -3)])

@@ -15,7 +15,7 @@ import { isClassic, NOTABLE_MS, type Process } from './process.ts'
 export function commit(self: Process): void {
   if (self.owned.length === 0) return
   if (self.state === 'STABLE') {
-    const offsets = self.owned.map((partition) => self.position[partition])
+    const offsets = self.readTo >= 0 ? self.readTo : self.owned.map((partition) => self.position[partition])
     self.commitsInFlight++
     self.context.send(requestOf(self, 'OffsetCommit', -1, offsets))
   } else if (self.unstableRow >= 0) {

@@ -94,7 +94,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
     isSteady: () => !self?.running || isSteady(self),
     staleReadAt(coordinator) {
       if (!self?.running || host.paused || coordinator.sessionStartOf(self) !== undefined) return Infinity
-      return host.cutOff && !self.assignment && self.inbox.length === 0 ? Infinity : self.batchEndsAt
+      return host.cutOff && !self.assignment && !self.inbox.first ? Infinity : self.batchEndsAt
     },
     longBatchLeft: () => (self && isInLongBatch(self) ? self.batchEndsAt - context.now : Infinity),
     skip(length) {

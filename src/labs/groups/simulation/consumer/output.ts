@@ -49,7 +49,7 @@ export function requestOf(
   { host, member, generation, owned }: Process,
   api: Api,
   row = -1,
-  offsets?: readonly number[],
+  offsets?: GroupRequest['offsets'],
 ): GroupRequest {
   return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row, offsets }
 }

@@ -40,7 +40,7 @@ export function runProcess(self: Process): number {
     handleResponses(self)
     syncIfDue(self)
   }
-  self.inboxWaited = self.inbox.length > 0
+  self.inboxWaited = self.inbox.first !== undefined
   reportStall(self)
   if (isBusy(self)) checkPollTimer(self)
   if (!isBusy(self)) {

@@ -3,6 +3,7 @@
 import type { Activity } from '../../trace/events.ts'
 import type { GroupContext } from '../context.ts'
 import { type GroupRequest, type GroupResponse, JOIN_EPOCH, NO_MEMBER } from '../messages.ts'
+import { Queue } from '../queue.ts'
 
 export const NO_PARTITIONS: readonly number[] = []
 
@@ -34,7 +35,7 @@ export type Process = {
   readonly isStatic: boolean
   running: boolean
   /** Responses that no thread has handled yet. */
-  readonly inbox: GroupResponse[]
+  readonly inbox: Queue<GroupResponse>
   /** They had to wait for the end of a batch. */
   inboxWaited: boolean
   /** The latest ACTIVITY and READING rows show these. */
@@ -110,7 +111,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     commitsSync: setup?.commitsSync === true,
     isStatic: setup?.instance !== undefined,
     running: true,
-    inbox: [],
+    inbox: new Queue(),
     inboxWaited: false,
     activity: 'down',
     reading: NO_PARTITIONS,

@@ -157,7 +157,7 @@ export class Members<M extends Member> {
   acceptCommit(request: GroupRequest): void {
     const { owned, offsets = [], member, generation } = request
     const { committed } = this.context.offsets
-    for (let n = 0; n < offsets.length; n++) committed[owned[n] as number] = offsets[n] as number
+    for (let n = 0; n < owned.length; n++) committed[owned[n]] = typeof offsets === 'number' ? offsets : offsets[n]
     this.context.respond({ request, error: 'NONE', member, generation, cause: -1 })
   }
 
