@@ -104,11 +104,13 @@ export function Timeline(props: TimelineProps) {
         <div className="timeline-strip" style={{ left: layout.left }} />
       </div>
       <div className="timeline-body" style={{ height: layout.height }}>
-        <canvas
-          className="timeline-marks"
-          role="img"
-          aria-label="Chart of the run. The Events tab lists the same events as text."
-        />
+        <div className="timeline-clip">
+          <canvas
+            className="timeline-marks"
+            role="img"
+            aria-label="Chart of the run. The Events tab lists the same events as text."
+          />
+        </div>
         {(order ?? [...groups.keys()]).map((i) => (
           <LaneNames
             key={i}

@@ -81,6 +81,8 @@ const OVERSCAN = 400
 const MAX_HEIGHT_DRAWN_WHOLE = 1800
 /** Fits the printable width of A4 and Letter in portrait orientation, in pixels. */
 const PRINT_WIDTH = 680
+/** Edits often add or remove a row, and a new bitmap takes several ms. So the canvas may stay this many pixels too tall. */
+const MAX_SPARE_HEIGHT = 64
 
 const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((each, i) => each === b[i])
@@ -320,7 +322,9 @@ export class TimelineRenderer {
     const { cursor, selected } = this.live.get()
     this.width ??= this.parts.body.clientWidth
     const range = this.rangeToDraw()
-    this.surface.resize(this.width, layout.height, layout.scale)
+    const spare = this.surface.height - layout.height
+    const keepsHeight = this.surface.width === this.width && spare > 0 && spare <= MAX_SPARE_HEIGHT
+    this.surface.resize(this.width, keepsHeight ? this.surface.height : layout.height, layout.scale)
     if (this.transition.step(this.targetLinearity(), now)) this.schedule()
     const axis = this.axis()
     const shown = this.selectableContent(axis)
