@@ -3,7 +3,7 @@
 
 import { assert } from '../core/assert.ts'
 import type { Simulation } from '../core/engine/simulation.ts'
-import type { Tone } from '../core/lanes/lane.ts'
+import type { LaneGroup, Tone } from '../core/lanes/lane.ts'
 import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { DecidedBy, RuleText } from '../core/trace/rules.ts'
@@ -44,6 +44,8 @@ export type Lab = {
   readonly events: LabEvents
   /** The legend of the timeline: a tone, and its meaning in one or two words. */
   readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
+  /** Builds all lanes on the page, when a partial lane group is not enough. */
+  allLanes?(trace: Trace, input: RunInput): LaneGroup
   /** A related lab that a scenario can be converted to, if any. */
   readonly sibling?: { readonly name: string; convert(scenario: Scenario): Scenario }
 }
@@ -247,8 +249,15 @@ export type LabDetails = {
 export type LabEngine = {
   /** Starts a run from input that the lab has compiled. */
   begin(input: RunInput): Simulation
-  /** Starts building the lanes of a finished run. `opens` is what to show first. */
-  lanes(trace: Trace, input: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
+  /**
+   * Starts building the lanes of a finished run. `opens` is what to show first. For the level `main`, a lab that has
+   * `allLanes` may leave out the detail lanes.
+   */
+  lanes(
+    trace: Trace,
+    input: RunInput,
+    level?: 'main' | 'all',
+  ): { readonly builder: LaneBuilder; readonly opens?: InitialView }
   /** Plain data for the lab's own panels. It reaches the page together with the trace. */
   panelData?(input: RunInput): unknown
   /** The headline figure in ms, which may vary with the seed. Undefined if the measured event did not occur. */

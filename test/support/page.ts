@@ -12,12 +12,12 @@ import type { WorkerRequest, WorkerResponse } from '../../src/worker/client.ts'
 import { engineFor, run } from './run.ts'
 
 /** The worker's reply to a request. */
-function replyTo(question: WorkerRequest): WorkerResponse {
+export function replyTo(question: WorkerRequest): WorkerResponse {
   const { id, orders } = question
   if (question.kind === 'run') {
     const answers = orders.map((input) => {
       const { trace } = run(input)
-      const { builder, opens } = engineFor(input).lanes(trace, input)
+      const { builder, opens } = engineFor(input).lanes(trace, input, 'main')
       return {
         trace,
         group: buildLanes(builder),

@@ -1,7 +1,7 @@
 import { assert } from '../../core/assert.ts'
 import type { Snapshot } from '../../export/snapshot.ts'
 import { fitsLink, scenarioWithView } from '../state/addressBar.ts'
-import { comparedIn, tracesOf } from '../state/results.ts'
+import { allLanesOf, comparedIn, tracesOf } from '../state/results.ts'
 import { appState } from '../state/state.ts'
 import { activeOverlay, cursorTime, selectedEvent, visibleRange } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
@@ -16,7 +16,7 @@ export function currentSnapshot(): Snapshot {
   return {
     scenario: scenarioWithView(state),
     traces: tracesOf(run),
-    groups: run.answers.map(({ group }) => group),
+    groups: allLanesOf(run),
     shown: visibleLaneGroups(state),
     compared: comparedIn(run, state.compared),
     overlay: activeOverlay(state),

@@ -1,11 +1,13 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
+import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import { chooseCompared } from '../../results/answer.ts'
 import type { SeedRange } from '../../results/card.ts'
 import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
+import { runInputOf } from '../../scenario/compile.ts'
 import { memoizePerRun } from './perRun.ts'
 import type { Run, SeedResults } from './state.ts'
 
@@ -37,6 +39,14 @@ export function seedRangeOf(spread: SeedResults, variant: number): SeedRange | u
 export const tracesOf: (run: Run) => readonly Trace[] = memoizePerRun(({ answers }) =>
   answers.map(({ trace }) => trace),
 )
+
+/** The lanes of each variant, including those that the worker has left out. */
+export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoizePerRun(({ answers, scenario }) => {
+  const { allLanes } = labOf(scenario)
+  return answers.map(({ trace, group }, variant) =>
+    group.isPartial && allLanes ? allLanes(trace, runInputOf(scenario, variant)) : group,
+  )
+})
 
 /** The result of each variant in a few words. */
 export const shortResultsOf: (run: Run) => readonly ShortResult[] = memoizePerRun((run) =>

@@ -112,9 +112,14 @@ export type InnerLaneColumns = {
 
 /**
  * The lanes of one variant, from top to bottom. If `step` is set, the axis counts steps instead of time, and `step` is
- * the distance between two of them. `toScale` keeps the axis from folding idle time.
+ * the distance between two of them. `toScale` keeps the axis from folding idle time. A partial group lacks detail lanes.
  */
-export type LaneGroup = { readonly lanes: readonly Lane[]; readonly step?: number; readonly toScale?: true }
+export type LaneGroup = {
+  readonly lanes: readonly Lane[]
+  readonly step?: number
+  readonly toScale?: true
+  readonly isPartial?: boolean
+}
 
 /** All buffers of a lane group, for a postMessage transfer list. */
 export function laneBuffers(group: LaneGroup): ArrayBuffer[] {

@@ -1,5 +1,6 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
+import { buildLanes } from '../../core/lanes/laneBuilder.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { Lab, LabForm } from '../lab.ts'
 import { settingMarks } from './advice/marks.ts'
@@ -7,6 +8,7 @@ import { groupReleases, newestRelease } from './behavior/releases.ts'
 import { behavior } from './behavior/switches.ts'
 import { events } from './explain/events.ts'
 import { faults } from './faults.ts'
+import { groupLanes } from './lanes/group.ts'
 import { groupPresets } from './presets.ts'
 import { results } from './results/results.ts'
 import { groupWorldOf } from './scenario/compile.ts'
@@ -15,6 +17,7 @@ import { worldWithGroup } from './scenario/presetParts.ts'
 import { readConsumers, readGroup } from './scenario/read.ts'
 import { settingKeys } from './scenario/settingKeys.ts'
 import { defaultConsumerNode, type Group } from './scenario/types.ts'
+import type { GroupWorld } from './scenario/world.ts'
 
 /** 3 consumers and no faults. The run is long enough for the default session timeout. */
 const newScenario = (): Scenario => ({
@@ -56,6 +59,7 @@ export const lab: Lab = {
   presets: groupPresets,
   results,
   events,
+  allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),
   legend: [
     ['healthy', 'reading'],
     ['setting', 'processing'],

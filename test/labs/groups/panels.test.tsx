@@ -1,10 +1,17 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { allLanesOf, comparedIn } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
+import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
+import type { LaneGroup } from '../../../src/core/lanes/lane.ts'
+import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
+import { selectLanes } from '../../../src/core/lanes/selectLanes.ts'
+import { engine } from '../../../src/labs/groups/engine.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import Advice from '../../../src/labs/groups/panels/Advice.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
-import { openLab } from '../../support/page.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
+import { openLab, shown } from '../../support/page.ts'
 
 function type(label: string, value: string): void {
   openLab(lab.form.newScenario())
@@ -23,4 +30,21 @@ test('a click applies the advice, and the focus moves to the new verdict', () =>
 test('a number out of range is reported with the limit of this lab', () => {
   type('Partitions', '201')
   expect(screen.getByRole('alert')).toHaveTextContent('The number of partitions must be at most 200.')
+})
+
+test.each(lab.presets)('$id: the page builds the detail lanes when they are shown', ({ scenario }) => {
+  openLab(scenario)
+  const [variant] = comparedIn(shown())
+  const { trace, group } = shown().answers[variant]
+  const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
+  expect(selectLanes(group, 'main').lanes).toEqual(selectLanes(all, 'main').lanes)
+  expect(visibleLaneGroups({ ...appState(), allLanes: true })[variant]).toEqual(all)
+})
+
+test('selecting an event opens a lane that the worker has left out', () => {
+  openLab(lab.form.newScenario())
+  const ids = ({ lanes }: LaneGroup) => lanes.map(({ id }) => id)
+  expect(ids(shown().answers[0].group)).not.toContain('consumer 3')
+  const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
+  expect(ids(visibleLaneGroups({ ...appState(), selected: { variant: 0, row } })[0])).toContain('consumer 3')
 })

@@ -2,13 +2,13 @@
 
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
-import { comparedIn } from '../results.ts'
+import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
 
 /** What must be open to show an event. Returns `state.revealed` itself if nothing is hidden. */
 export function revealedFor(state: AppState, event: EventRef): readonly Revealed[] {
   const { run, compared, revealed } = state
-  const group = run?.answers[event.variant]?.group
+  const group = run && allLanesOf(run)[event.variant]
   return group ? withRevealed(group, { ...state, compared: comparedIn(run, compared) }, event) : revealed
 }
 
@@ -30,8 +30,8 @@ export function visibleLaneGroups(state: AppState): readonly LaneGroup[] {
   const revealed = selected ? revealedFor(state, selected) : state.revealed
   const key = JSON.stringify([compared, allLanes, opened, revealed])
   const choice = { compared: comparedIn(run, compared), allLanes, opened, revealed }
-  const groups =
-    found?.key === key ? found.groups : run.answers.map(({ group }, variant) => shownLanes(group, choice, variant))
+  const built = allLanes || revealed.length > 0 ? allLanesOf(run) : run.answers.map(({ group }) => group)
+  const groups = found?.key === key ? found.groups : built.map((group, variant) => shownLanes(group, choice, variant))
   cache.set(run, { inputs, key, groups })
   return groups
 }

@@ -5,7 +5,7 @@ import { wholeRunView } from '../../../timeline/axis/view.ts'
 import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
 import { shiftView, zoomView } from '../../../timeline/minimap/viewBox.ts'
 import type { ViewStateSource } from '../../../timeline/renderer.ts'
-import { headlineTimes } from '../../state/results.ts'
+import { allLanesOf, headlineTimes } from '../../state/results.ts'
 import { type Run, setAppState } from '../../state/state.ts'
 import { setMarkedRange } from '../../state/view/markedRange.ts'
 import { seek, setVisibleRange } from '../../state/view/view.ts'
@@ -70,7 +70,7 @@ const keepOpen = (): void => setAppState({ minimap: true })
 function contentOf(run: Run): MinimapContent {
   const { until } = run.scenario
   return {
-    groups: run.answers.map(({ group }) => group),
+    groups: allLanesOf(run),
     headlines: headlineTimes(run),
     until,
     spoken: ({ from, to }) =>

@@ -49,13 +49,6 @@ export class ConsumerLane {
     this.states.enter(0, 'plain', 'not started', 0)
   }
 
-  /** How much the lane explains: 2 if a timer expired, 1 if it has a fault or a long batch, otherwise 0. */
-  get relevance(): number {
-    return this.removals.length + this.pollTimeouts.length > 0
-      ? 2
-      : Number(this.batchRow >= 0 || this.bands.length + this.linkBands.length > 0)
-  }
-
   row(row: number, at: number, what: number, why: number): void {
     switch (what) {
       case kind.SESSION:

@@ -54,7 +54,7 @@ export class PartitionLanes {
   }
 
   /** The summary of all partitions, followed by their lanes. */
-  finish(gaps: readonly Gap[]): Lane[] {
+  finish(gaps: readonly Gap[], { withDetails }: { readonly withDetails: boolean }): Lane[] {
     const { trace, world, histories } = this
     for (const gap of gaps) for (const partition of gap.partitions) histories[partition]?.gaps.push(gap)
     const from = Math.min(gaps[0]?.from ?? trace.until, histories[0]?.changes[0]?.at ?? trace.until)
@@ -75,7 +75,9 @@ export class PartitionLanes {
       },
       ...lanesOf(trace, ranked.slice(0, shown)),
       ...(others.size > 0 ? [summary('others', `${others.size} others`, gapsAmong(gaps, others))] : []),
-      ...lanesOf(trace, ranked.slice(shown, MAX_LANES)).map((lane): Lane => ({ ...lane, role: 'detail' })),
+      ...lanesOf(trace, ranked.slice(shown, withDetails ? MAX_LANES : shown)).map(
+        (lane): Lane => ({ ...lane, role: 'detail' }),
+      ),
     ]
   }
 }

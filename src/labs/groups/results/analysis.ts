@@ -31,6 +31,7 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     rebalances: rowsOf(kind.STATE, kind.TARGET).filter(
       (row) => kindOf(trace, row) === kind.TARGET || words[fieldOf(trace, row, 0)] === 'PreparingRebalance',
     ),
+    faults: rowsOf(FAULT),
     removals: rowsOf(kind.REMOVED),
     pollTimeouts: rowsOf(kind.POLL_TIMEOUT),
     longBatches: rowsOf(kind.LONG_BATCH),

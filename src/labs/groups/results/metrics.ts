@@ -25,7 +25,8 @@ export type GroupMetrics = {
   readonly stops: number
   /** The rows at which rebalances start. */
   readonly rebalances: readonly number[]
-  /** The rows of REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
+  /** The rows of FAULT, REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
+  readonly faults: readonly number[]
   readonly removals: readonly number[]
   readonly pollTimeouts: readonly number[]
   readonly longBatches: readonly number[]
