@@ -1,4 +1,4 @@
-// Messages between the page and the worker. They are plain data, and buffers are transferred rather than copied.
+// Messages between the page and the worker. They are plain data.
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Trace } from '../core/trace/trace.ts'
@@ -13,7 +13,7 @@ export type VariantOutput = {
 }
 
 export type WorkerRequest =
-  /** Runs these variants. A newer request cancels this one. */
+  /** Runs these variants. A newer request can cancel this one. */
   | { readonly kind: 'run'; readonly id: number; readonly lab: string; readonly orders: readonly RunInput[] }
   /** Runs the variants with the seeds 1 to `seeds` and returns each headline. A newer request cancels this one. */
   | {

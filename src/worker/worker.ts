@@ -1,5 +1,5 @@
-// The simulation worker. It runs in time slices and abandons a request when a newer one arrives. Any exception in a
-// simulation is a bug, which is caught and reported only here.
+// The simulation worker. It runs in time slices and abandons a long request when a newer one arrives. Any exception in
+// a simulation is a bug, which is caught and reported only here.
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import { errorMessage } from '../core/errorMessage.ts'
@@ -14,8 +14,15 @@ import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts
 const SLICE_MS = 8
 /** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024
+/** A run is not canceled before this time. Otherwise, a drag would cancel every run that takes longer than a frame. */
+const MIN_RUN_MS = 100
+/** Shorter runs are copied to the page. After the first transfer, V8 recompiles all access to typed arrays with more checks. */
+const MIN_TRANSFERRED_ROWS = 50_000
 
-let latestRequestId = 0
+/** The latest request, until its work starts. */
+let waiting: WorkerRequest | undefined
+let isBusy = false
+let cancelableAt = 0
 /** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
@@ -23,8 +30,20 @@ let running: Simulation | undefined
 if (self.name) void Promise.allSettled([loadEngine(self.name)])
 
 self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
-  latestRequestId = data.id
-  void handleRequest(data)
+  waiting = data
+  if (!isBusy) void handleWaitingRequests()
+}
+
+async function handleWaitingRequests(): Promise<void> {
+  isBusy = true
+  while (waiting) {
+    const request = waiting
+    waiting = undefined
+    cancelableAt = request.kind === 'run' ? performance.now() + MIN_RUN_MS : 0
+    await handleRequest(request)
+    await yieldToMessages()
+  }
+  isBusy = false
 }
 
 /** Thrown to cancel work when a newer request has arrived. */
@@ -47,32 +66,37 @@ async function handleRun({ id, lab, orders }: WorkerRequest): Promise<void> {
   const engine = await loadEngine(lab)
   const answers: VariantOutput[] = []
   for (const input of orders) {
-    const trace = await traceOf(id, engine.begin(input))
-    const { builder, opens } = engine.lanes(trace, input)
-    await runInSlices(id, (rows) => builder.advance(rows))
+    const trace = await traceOf(engine.begin(input))
+    const { builder, opens } = engine.lanes(trace, input, 'main')
+    await runInSlices((rows) => builder.advance(rows))
     answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(input), ...(opens && { opens }) })
   }
   const digest = digestOf(answers.map(({ trace }) => trace))
-  const buffers = answers.flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])
+  const buffers = answers
+    .filter(({ trace }) => trace.rows >= MIN_TRANSFERRED_ROWS)
+    .flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])
   post({ kind: 'ran', id, answers, digest, tookMs: performance.now() - begun }, buffers)
 }
 
-async function traceOf(id: number, simulation: Simulation): Promise<Trace> {
+async function traceOf(simulation: Simulation): Promise<Trace> {
   running = simulation
-  await runInSlices(id, (entries) => simulation.advance(entries))
+  await runInSlices((entries) => simulation.advance(entries))
   running = undefined
   return simulation.finish().trace
 }
 
 async function handleSeeds({ id, lab, orders, seeds }: Extract<WorkerRequest, { kind: 'seeds' }>): Promise<void> {
   const fan = createSeedSweep(orders, seeds, await loadEngine(lab))
-  await runInSlices(id, (entries) => fan.advance(entries))
+  await runInSlices((entries) => fan.advance(entries))
   post({ kind: 'seeded', id, headlines: fan.headlines() })
 }
 
-/** Calls `advance` until it returns true, yielding between time slices. */
-async function runInSlices(id: number, advance: (entries: number) => boolean): Promise<void> {
-  while (!runSlice(advance)) await yieldToMessages(id)
+/** Calls `advance` until it returns true, yielding between time slices. Throws if a newer request cancels the work. */
+async function runInSlices(advance: (entries: number) => boolean): Promise<void> {
+  while (!runSlice(advance)) {
+    await yieldToMessages()
+    if (waiting && performance.now() >= cancelableAt) throw new SupersededError()
+  }
 }
 
 /** Runs one time slice. Returns true when the work is done. */
@@ -86,14 +110,12 @@ function runSlice(advance: (entries: number) => boolean): boolean {
 
 const { port1: here, port2: there } = new MessageChannel()
 
-/** Yields so that pending messages are delivered. Throws if a newer request has arrived. */
-async function yieldToMessages(id: number): Promise<void> {
-  await new Promise<void>((resolve) => {
+/** Yields so that pending messages are delivered. */
+const yieldToMessages = (): Promise<void> =>
+  new Promise((resolve) => {
     here.addEventListener('message', () => resolve(), { once: true })
     there.postMessage(0)
   })
-  if (id !== latestRequestId) throw new SupersededError()
-}
 
 here.start()
 

@@ -18,8 +18,16 @@ const SEED_RUN_ROW_LIMIT = 30_000
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
-/** The in-flight run request. */
-let pending: { readonly id: number; readonly scenario: Scenario; readonly edits: number } | undefined
+
+type RunRequest = {
+  readonly id: number
+  readonly scenario: Scenario
+  readonly edits: number
+  readonly gesture: string | undefined
+}
+
+/** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
+let pending: readonly RunRequest[] = []
 
 const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => {
   document.documentElement.dataset[name] = String(value)
@@ -62,15 +70,19 @@ export const retryRun = (): void => send(appState().draft.scenario, appState().a
 
 function send(scenario: Scenario, edits: number): void {
   const id = ++lastId
-  pending = { id, scenario, edits }
+  const { gesture } = appState()
+  const continues = gesture !== undefined && gesture === pending[0]?.gesture && !isNewScenario
+  pending = [...(continues ? pending : []), { id, scenario, edits, gesture }]
   workerClient?.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
 }
 
 function receive(reply: WorkerResponse): void {
   resolveFirstResult()
   if (reply.kind === 'seeded') return receiveSeeds(reply.id, reply.headlines)
-  if (reply.id !== pending?.id) return
-  const { scenario, edits } = pending
+  const request = pending.find(({ id }) => id === reply.id)
+  if (!request) return
+  pending = pending.filter(({ id }) => id >= reply.id)
+  const { scenario, edits } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
   const { answers, digest, tookMs } = reply
   const run: Run = { scenario, answers, digest, tookMs, edits }
@@ -108,7 +120,7 @@ export const isTooLongForSeeds = ({ answers }: Run): boolean =>
 export function requestSeeds(): void {
   const { run, spread } = appState()
   if (run === undefined || spread?.scenario === run.scenario || isTooLongForSeeds(run)) return
-  if (pending?.edits !== run.edits || pendingSeeds?.id === lastId) return
+  if (pending.at(-1)?.edits !== run.edits || pendingSeeds?.id === lastId) return
   pendingSeeds = { id: ++lastId, scenario: run.scenario }
   const { lab: of } = run.scenario
   workerClient?.ask({ kind: 'seeds', id: lastId, lab: of, orders: runInputsOf(run.scenario), seeds: SEEDS })
