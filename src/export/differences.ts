@@ -3,7 +3,7 @@
 import { formatMillis } from '../core/text/duration.ts'
 import { changedSysctls, hasSysctl } from '../kafka/kernel/edit.ts'
 import { kernelSummary } from '../kafka/kernel/summary.ts'
-import { type Sysctl, sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
+import { formatSysctl, sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../kafka/kernel/types.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
@@ -85,10 +85,6 @@ function worldRows(scenario: Scenario): Difference[] {
     })),
   ]
 }
-
-/** Linux takes the keepalive times in seconds. A scenario has them in ms. */
-const formatSysctl = (sysctl: Sysctl, value: number): string =>
-  sysctl === 'keepaliveIdle' || sysctl === 'keepaliveInterval' ? `${value / 1000} s` : String(value)
 
 function kernelRows(kernels: readonly Kernel[]): Difference[] {
   const linux = kernels.map((kernel) => ('release' in kernel ? kernel : undefined))

@@ -1,7 +1,7 @@
 // Edits of the kernel configuration, including which sysctls carry over to another release.
 
 import { defaultKernelOf, kernelDefaults, type LinuxKernel } from './releases.ts'
-import { kernelWith, type Sysctl, sysctlNames, sysctls, sysctlsOf } from './sysctls.ts'
+import { formatSysctl, kernelWith, type Sysctl, sysctlNames, sysctls, sysctlsOf } from './sysctls.ts'
 import { synScheduleOf } from './timers.ts'
 import type { Kernel, KernelRelease } from './types.ts'
 
@@ -41,6 +41,6 @@ export function lostSysctls(before: Kernel, after: Kernel): string[] {
   if (!('release' in before)) return []
   const numbers = sysctlsOf(before)
   const lost = changedSysctls(before).filter((sysctl) => !('release' in after) || !hasSysctl(after.release, sysctl))
-  const texts = lost.map((sysctl) => `${sysctlNames[sysctl]}=${numbers[sysctl]}`)
+  const texts = lost.map((sysctl) => `${sysctlNames[sysctl]}=${formatSysctl(sysctl, numbers[sysctl])}`)
   return before.wheel && !('release' in after) ? [...texts, `HZ=${before.wheel.hz}`] : texts
 }

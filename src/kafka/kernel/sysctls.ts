@@ -65,3 +65,7 @@ export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel:
 /** Sets a sysctl. A kernel that is defined only by its connect timeout is returned unchanged. */
 export const setSysctl = (kernel: Kernel, sysctl: Sysctl, value: number): Kernel =>
   'release' in kernel ? kernelWith(kernel.release, { ...sysctlsOf(kernel), [sysctl]: value }, kernel.wheel) : kernel
+
+/** Linux takes the keepalive times in seconds. A scenario has them in ms. */
+export const formatSysctl = (sysctl: Sysctl, value: number): string =>
+  sysctl === 'keepaliveIdle' || sysctl === 'keepaliveInterval' ? `${value / 1000} s` : String(value)

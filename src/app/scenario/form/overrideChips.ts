@@ -2,7 +2,7 @@
 
 import { changedSysctls } from '../../../kafka/kernel/edit.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { sysctlNames, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
+import { formatSysctl, sysctlNames, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
 import { setVariantFault } from '../../../scenario/edit/edit.ts'
@@ -51,7 +51,9 @@ function describeKernelOverride(kernel: Kernel, common: Kernel): string {
   if (!('release' in kernel)) return `kernel ${kernelSummary(kernel)}`
   if (!('release' in common) || common.release !== kernel.release) return kernelSummary(kernel)
   const numbers = sysctlsOf(kernel)
-  const texts = changedSysctls(kernel, common).map((sysctl) => `${sysctlNames[sysctl]}=${numbers[sysctl]}`)
+  const texts = changedSysctls(kernel, common).map(
+    (sysctl) => `${sysctlNames[sysctl]}=${formatSysctl(sysctl, numbers[sysctl])}`,
+  )
   const late = kernel.wheel?.hz !== common.wheel?.hz || kernel.wheel?.phase !== common.wheel?.phase
   return [...texts, ...(late ? [kernel.wheel ? `timers late, HZ=${kernel.wheel.hz}` : 'timers on time'] : [])].join(
     ', ',

@@ -3,7 +3,7 @@
 import { rules } from '../../../core/trace/rules.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
 import { defaultKernelOf, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
-import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
+import { formatSysctl, type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
@@ -36,8 +36,8 @@ export function sysctlInForce(scenario: Scenario, variant: number, key: string):
   const decides = isOverriddenByUserTimeout(kernel, name) ? 'userTimeout' : name
   const value = sysctlsOf(kernel)[decides]
   const usual = sysctlsOf(defaultKernelOf(kernel.release))[decides]
-  const origin = value === usual ? 'the default of Linux' : `changed from ${usual}`
-  return { key: sysctlNames[decides], value: String(value), origin }
+  const origin = value === usual ? 'the default of Linux' : `changed from ${formatSysctl(decides, usual)}`
+  return { key: sysctlNames[decides], value: formatSysctl(decides, value), origin }
 }
 
 /**
