@@ -1,5 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { allLanesOf, comparedIn } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
@@ -11,6 +12,7 @@ import { lab } from '../../../src/labs/groups/lab.ts'
 import Advice from '../../../src/labs/groups/panels/Advice.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
 import { runInputOf } from '../../../src/scenario/compile.ts'
+import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { openLab, shown } from '../../support/page.ts'
 
 function type(label: string, value: string): void {
@@ -47,4 +49,9 @@ test('selecting an event opens a lane that the worker has left out', () => {
   expect(ids(shown().answers[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
   expect(ids(visibleLaneGroups({ ...appState(), selected: { variant: 0, row } })[0])).toContain('consumer 3')
+})
+
+test('a scenario without a preset has one field for the number of consumers', () => {
+  const { rows } = layOutInputs(setNodeCount(lab.form.newScenario(), 2))
+  expect(rows.map(({ name }) => name).slice(0, 2)).toEqual(['nodes', 'partitions'])
 })

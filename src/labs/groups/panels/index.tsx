@@ -7,8 +7,6 @@ import { ADVICE_SECTION, AdviceLink, GroupInput } from './Inputs.tsx'
 
 export { lab } from '../lab.ts'
 
-const Consumers = () => <GroupInput {...groupControls.consumers} />
-
 export const panels: LabPanels = {
   World: lazy(() => import('./World.tsx')),
   FaultFields: lazy(() => import('./FaultFields.tsx')),
@@ -18,8 +16,7 @@ export const panels: LabPanels = {
     </p>
   ),
   inputs: {
-    nodes: Consumers,
-    consumers: Consumers,
+    nodes: () => <GroupInput {...groupControls.consumers} />,
     partitions: () => <GroupInput {...groupControls.partitions} />,
     recordEvery: () => <GroupInput {...groupControls.recordEvery} />,
     timePerRecord: () => (
