@@ -65,6 +65,8 @@ const groupKeys = [
   ['auto.commit.interval.ms', 'consumer'],
   ['retry.backoff.ms', 'consumer'],
   ['group.initial.rebalance.delay.ms', 'broker'],
+  ['group.min.session.timeout.ms', 'broker'],
+  ['group.max.session.timeout.ms', 'broker'],
 ]
 
 /** The settings of the consumer protocol (KIP-848). Its previews before 4.0 are not simulated. */

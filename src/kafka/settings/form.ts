@@ -160,6 +160,8 @@ const table = {
   'enable.auto.commit': { unit: 'word', slider: noSlider },
   'auto.commit.interval.ms': { unit: 'ms', slider: [100, MINUTE] },
   'group.initial.rebalance.delay.ms': { unit: 'ms', slider: [0, MINUTE] },
+  'group.min.session.timeout.ms': { unit: 'ms', slider: [100, MINUTE] },
+  'group.max.session.timeout.ms': { unit: 'ms', slider: [1000, 60 * MINUTE] },
   'group.consumer.session.timeout.ms': { unit: 'ms', slider: [100, 5 * MINUTE] },
   'group.consumer.heartbeat.interval.ms': { unit: 'ms', slider: [100, MINUTE] },
 } satisfies { readonly [key: string]: SettingForm }

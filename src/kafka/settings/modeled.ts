@@ -86,6 +86,8 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'auto.commit.interval.ms': 'The first poll after this interval commits the records that earlier polls have returned.',
   'group.initial.rebalance.delay.ms':
     'The wait repeats while new members arrive, up to the rebalance timeout in total. It applies only to the classic protocol.',
+  'group.min.session.timeout.ms': 'The classic coordinator rejects a JoinGroup with a shorter session timeout.',
+  'group.max.session.timeout.ms': 'The classic coordinator rejects a JoinGroup with a longer session timeout.',
   'group.consumer.session.timeout.ms':
     'The coordinator removes a member that has sent no ConsumerGroupHeartbeat for this long.',
   'group.consumer.heartbeat.interval.ms':

@@ -188,6 +188,12 @@ export const groupSettings: { readonly [key: string]: readonly Range[] } = {
   ],
   'retry.backoff.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
   'group.initial.rebalance.delay.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'int', default: 3000 }],
+  'group.min.session.timeout.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'int', default: 6000 }],
+  'group.max.session.timeout.ms': [
+    { from: '0.9.0.0', to: '0.9.0.1', type: 'int', default: 30000 },
+    { from: '0.10.0.0', to: '2.2.2', type: 'int', default: 300000 },
+    { from: '2.3.0', to: '4.4.0', type: 'int', default: 1800000 },
+  ],
   'group.protocol': [
     { from: '4.0.0', to: '4.4.0', type: 'string', default: 'classic', words: ['classic', 'consumer'], anyCase: true },
   ],

@@ -225,6 +225,14 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     help: 'A broker setting. How long the first rebalance of an empty group waits for more consumers.',
     source: 'GroupCoordinatorConfig',
   },
+  'group.min.session.timeout.ms': {
+    help: 'A broker setting. The shortest session.timeout.ms with which a consumer can join. The lab applies it if you set it, or turn on the limits under Behavior.',
+    source: 'GroupCoordinatorConfig',
+  },
+  'group.max.session.timeout.ms': {
+    help: 'A broker setting. The longest session.timeout.ms with which a consumer can join. The lab applies it if you set it, or turn on the limits under Behavior.',
+    source: 'GroupCoordinatorConfig',
+  },
   'group.consumer.session.timeout.ms': {
     help: 'A broker setting. It replaces session.timeout.ms with group.protocol=consumer.',
     source: 'GroupCoordinatorConfig; KIP-848',

@@ -31,6 +31,12 @@ const newScenario = (): Scenario => ({
 })
 
 const settings = Object.values(settingKeys)
+const advanced: readonly string[] = [
+  settingKeys.retryBackoff,
+  settingKeys.initialRebalanceDelay,
+  settingKeys.minSessionTimeout,
+  settingKeys.maxSessionTimeout,
+]
 
 const form: LabForm = {
   workloads: ['group'],
@@ -40,7 +46,7 @@ const form: LabForm = {
   releases: groupReleases,
   notOffered: [],
   settings,
-  mainSettings: settings.filter((key) => key !== settingKeys.retryBackoff && key !== settingKeys.initialRebalanceDelay),
+  mainSettings: settings.filter((key) => !advanced.includes(key)),
   settingMarks,
   freshNode: defaultConsumerNode,
   readNodes: readConsumers,

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { withSettings } from '../../../cli/setOption.ts'
 import { settingInput } from '../../../src/app/scenario/inputs/settingInput.ts'
+import { lab } from '../../../src/labs/groups/lab.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { comparedVariant } from '../../../src/scenario/edit/compareRelease.ts'
 import { setNodeCount, updateFault } from '../../../src/scenario/edit/edit.ts'
@@ -120,4 +121,14 @@ describe('faults', () => {
     expect(groupWorldOf(fewer, 0).faults).toMatchObject([{ index: 1, kind: 'move coordinator' }])
     expect(setNodeCount(fewer, 3)).toEqual(scenario)
   })
+})
+
+test.each([
+  ['no limit is set', {}, false],
+  ['it is below the minimum that is set', { 'group.min.session.timeout.ms': 5001 }, true],
+  ['it equals that minimum', { 'group.min.session.timeout.ms': 5000 }, false],
+  ['it is above the maximum that is set', { 'group.max.session.timeout.ms': 4999 }, true],
+])('whether the broker rejects a session of 5 s if %s', (_, limits, rejects) => {
+  const variants = [{ name: 'A', kafka: '4.0', config: { group: { 'session.timeout.ms': 5000, ...limits } } }]
+  expect(groupWorldOf({ ...lab.form.newScenario(), variants }, 0).rejectsSession).toBe(rejects)
 })

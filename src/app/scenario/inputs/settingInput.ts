@@ -62,6 +62,8 @@ const labels: { readonly [key: string]: string } = {
   'enable.auto.commit': 'Auto-commit',
   'auto.commit.interval.ms': 'Auto-commit interval',
   'group.initial.rebalance.delay.ms': 'Initial rebalance delay',
+  'group.min.session.timeout.ms': 'Min session timeout',
+  'group.max.session.timeout.ms': 'Max session timeout',
   'group.consumer.session.timeout.ms': 'Session timeout (broker)',
   'group.consumer.heartbeat.interval.ms': 'Heartbeat interval (broker)',
 } satisfies { readonly [key in SettingKey]: string }

@@ -1,9 +1,9 @@
 // Notes in the settings table: settings without an effect, and values that a broker rejects by default.
 
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { effectiveSettings } from '../../../kafka/settings/effective.ts'
+import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 import type { SettingMark } from '../../lab.ts'
-import { sessionLimitsOf } from '../behavior/releases.ts'
-import { groupWorldOf } from '../scenario/compile.ts'
+import { exceededSessionLimit, groupWorldOf } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupConfig } from '../scenario/world.ts'
 
@@ -18,7 +18,7 @@ export function settingMarks(scenario: Scenario, variant: number): readonly Sett
       ? consumerProtocolMarks(config)
       : [
           ...unused([keys.brokerSessionTimeout, keys.brokerHeartbeatInterval], 'group.protocol=consumer'),
-          ...sessionTimeoutMarks(scenario.variants[variant].kafka, config.sessionTimeout),
+          ...sessionTimeoutMarks(scenario.variants[variant], config.sessionTimeout),
         ]
   return consumers[0].commitsSync ? [...marks, ...unused([keys.autoCommitInterval], 'enable.auto.commit=true')] : marks
 }
@@ -26,14 +26,14 @@ export function settingMarks(scenario: Scenario, variant: number): readonly Sett
 const unused = (settings: readonly string[], needs: string): SettingMark[] =>
   settings.map((key) => ({ key, text: NOT_USED, says: `This setting applies only with ${needs}.`, isUnused: true }))
 
-/** A mark if a session timeout in ms is outside the release's default group.min/max.session.timeout.ms. */
-export function sessionTimeoutMarks(kafka: string, timeout: number): SettingMark[] {
-  const { min, max } = sessionLimitsOf(kafka)
-  return exceededLimits('group.*.session.timeout.ms', timeout, min, max).map((limit) => ({
-    key: keys.sessionTimeout,
-    text: OUT_OF_RANGE,
-    says: `A broker with the default ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`,
-  }))
+/** A mark if a session timeout in ms is outside the limits of a variant's broker. */
+export function sessionTimeoutMarks(variant: Variant, timeout: number): SettingMark[] {
+  const setting = effectiveSettings(variant, 'group')
+  const key = exceededSessionLimit(setting, timeout)
+  if (key === undefined) return []
+  const limit = `${variant.config.group?.[key] === undefined ? 'the default ' : ''}${key}=${setting(key)}`
+  const says = `A broker with ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`
+  return [{ key: keys.sessionTimeout, text: OUT_OF_RANGE, says }]
 }
 
 function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfig): SettingMark[] {
@@ -45,7 +45,14 @@ function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfi
     }))
   return [
     ...unused(
-      [keys.sessionTimeout, keys.heartbeatInterval, keys.assignor, keys.initialRebalanceDelay],
+      [
+        keys.sessionTimeout,
+        keys.heartbeatInterval,
+        keys.assignor,
+        keys.initialRebalanceDelay,
+        keys.minSessionTimeout,
+        keys.maxSessionTimeout,
+      ],
       'group.protocol=classic',
     ),
     ...bounded(keys.brokerSessionTimeout, sessionTimeout, 45_000, 60_000),

@@ -3,6 +3,7 @@
 import { formatDuration, formatPreciseDuration as time } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
+import type { Variant } from '../../../scenario/scenario.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import {
@@ -43,7 +44,7 @@ export function describeBatches(world: GroupWorld): RichTextParts {
 }
 
 /** The arithmetic behind a fix, and what else it needs. */
-export function describeFix(fix: Fix, world: GroupWorld, kafka: string): string {
+export function describeFix(fix: Fix, world: GroupWorld, variant: Variant): string {
   const { longest, slowBatch, heartbeat, needed, neededSession, limitKey } = checkBatches(world)
   const fits = time(Math.floor(timeThatFits(world)))
   if (fix[0].key === keys.maxPollRecords)
@@ -52,7 +53,7 @@ export function describeFix(fix: Fix, world: GroupWorld, kafka: string): string 
     key === limitKey
       ? `2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`
       : `The session needs ${time(longest)} + ${time(heartbeat)} = ${time(neededSession)}.`,
-    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(kafka, value).map(({ says }) => says) : []),
+    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(variant, value).map(({ says }) => says) : []),
   ])
   if (slowBatch > 0) sentences.push('The slow consumer keeps its partitions, so they are unread until its batch ends.')
   return sentences.join(' ')

@@ -36,10 +36,3 @@ export function behaviorOf(kafka: string): GroupBehavior {
   const shipped = changes.filter(([since]) => isAtLeastVersion(release, since))
   return Object.assign({}, first, ...shipped.map(([, change]) => change))
 }
-
-/** The defaults of group.min.session.timeout.ms and group.max.session.timeout.ms in a release, in ms. */
-export function sessionLimitsOf(kafka: string): { readonly min: number; readonly max: number } {
-  const release = listedRelease(groupReleases, kafka) ?? newestRelease
-  const since = (version: string): boolean => isAtLeastVersion(release, version)
-  return { min: 6000, max: since('2.3.0') ? 1_800_000 : since('0.10.0.0') ? 300_000 : 30_000 }
-}

@@ -76,7 +76,7 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
                   Apply
                 </button>
               </div>
-              <p className="quiet">{describeFix(fix, world, kafka)}</p>
+              <p className="quiet">{describeFix(fix, world, scenario.variants[variant])}</p>
             </Option>
           )
         })}

@@ -5,7 +5,7 @@ import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
 import { limits, type Scenario, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
-import { behaviorOf, sessionLimitsOf } from '../behavior/releases.ts'
+import { behaviorOf } from '../behavior/releases.ts'
 import { groupOf } from './edit.ts'
 import { settingKeys as keys } from './settingKeys.ts'
 import type { GroupConfig, GroupFault, GroupFaultKind, GroupProtocol, GroupWorld } from './world.ts'
@@ -26,8 +26,8 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
   const commitsSync = wordOf(setting, keys.autoCommit) === 'false'
   const config = configOf(setting, protocol, behavior)
-  const { min, max } = sessionLimitsOf(spec.kafka)
-  const isOutsideLimits = config.sessionTimeout < min || config.sessionTimeout > max
+  // A default limit applies only with the switch, so that any session timeout can be tried.
+  const appliedLimit: EffectiveSettings = (key) => (behavior.sessionLimits ? setting(key) : spec.config.group?.[key])
   return {
     seed: seedOf(scenario, variant),
     until: scenario.until,
@@ -39,9 +39,15 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     consumers: world.nodes.map((_, instance) => ({ ...(isStatic && { instance }), commitsSync })),
     faults: faultsOf(world),
     config,
-    rejectsSession: behavior.sessionLimits && protocol !== 'consumer' && isOutsideLimits,
+    rejectsSession: protocol !== 'consumer' && exceededSessionLimit(appliedLimit, config.sessionTimeout) !== undefined,
     behavior,
   }
+}
+
+/** The key of the broker's limit that a classic session timeout in ms exceeds, if any. */
+export function exceededSessionLimit(setting: EffectiveSettings, timeout: number): string | undefined {
+  if (timeout < Number(setting(keys.minSessionTimeout))) return keys.minSessionTimeout
+  return timeout > Number(setting(keys.maxSessionTimeout)) ? keys.maxSessionTimeout : undefined
 }
 
 const wordOf = (setting: EffectiveSettings, key: string): string => String(setting(key)).trim().toLowerCase()

@@ -15,6 +15,8 @@ export const settingKeys = {
   autoCommitInterval: 'auto.commit.interval.ms',
   retryBackoff: 'retry.backoff.ms',
   initialRebalanceDelay: 'group.initial.rebalance.delay.ms',
+  minSessionTimeout: 'group.min.session.timeout.ms',
+  maxSessionTimeout: 'group.max.session.timeout.ms',
   brokerSessionTimeout: 'group.consumer.session.timeout.ms',
   brokerHeartbeatInterval: 'group.consumer.heartbeat.interval.ms',
 } as const
