@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { toMarkdown } from '../../doctor/formats/markdown.ts'
-import type { Report, SectionReport } from '../../doctor/report.ts'
+import type { Bar, BarGroup, Report, SectionReport } from '../../doctor/report.ts'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { useDoctor } from '../state/doctor.ts'
 import { Bars } from './Bars.tsx'
@@ -12,6 +12,7 @@ import { LineLink } from './TextBox.tsx'
 
 /** More notes would push the findings out of view. */
 const MAX_OPEN_NOTES = 2
+const GLANCE = 'Timeouts at a glance'
 
 /** The report of one component at a time, and the notes about the whole text. */
 export function ReportView({ report }: { readonly report: Report }) {
@@ -85,18 +86,25 @@ function summaryOf({ settings, verdict }: SectionReport): string {
   return verdict.verdict === 'rejected' ? `${read} The runs assume that the errors are fixed.` : read
 }
 
+const hasConflict = ({ conflict, inside }: Bar): boolean => Boolean(conflict) || inside.some(hasConflict)
+
+function BarsCard({ title, groups }: { readonly title: string; readonly groups: readonly BarGroup[] }) {
+  return (
+    groups.length > 0 && (
+      <section className="card part">
+        <h4>{title}</h4>
+        <Bars groups={groups} />
+      </section>
+    )
+  )
+}
+
 function SectionView({ shown, report }: { readonly shown: SectionReport; readonly report: Report }) {
   const { findings, bars, upgrade } = shown
   const problems = findings.filter(({ severity }) => severity !== 'fine')
   const fine = findings.filter(({ severity }) => severity === 'fine')
-  // With less room, the bars would push the findings out of view.
-  const isWide = useScreenSize() === 'wide'
-  const glance = bars.length > 0 && (
-    <section className="card part">
-      <h4>Timeouts at a glance</h4>
-      <Bars groups={bars} />
-    </section>
-  )
+  // With less room, only the conflicts come first. All bars would push the findings out of view.
+  const first = useScreenSize() === 'wide' ? bars : bars.filter((group) => group.bars.some(hasConflict))
   return (
     <>
       {report.to && (
@@ -108,14 +116,17 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
           {upgrade.length === 0 && report.complete && <p>Nothing changes for the checked settings.</p>}
         </section>
       )}
-      {isWide && glance}
+      <BarsCard title={GLANCE} groups={first} />
       {problems.length > 0 && (
         <section className="card">
           <h4 className="unseen">Findings</h4>
           <Findings findings={problems} />
         </section>
       )}
-      {!isWide && glance}
+      <BarsCard
+        title={first.length > 0 ? 'Other timeouts' : GLANCE}
+        groups={bars.filter((group) => !first.includes(group))}
+      />
       <div className="card">
         <details className="doctor-fold">
           <summary>What Kafka uses</summary>
