@@ -40,8 +40,10 @@ export type Change = { readonly key: string; readonly value?: string }
 
 export type Fix = {
   readonly changes: readonly Change[]
-  /** `verdict`: Kafka no longer objects. `rule`: no lab simulates it, and the reader is told so. */
-  readonly verifiedBy: 'run' | 'verdict' | 'rule'
+  /** A step outside the file, as a sentence: `Upgrade to Kafka 4.0.` */
+  readonly action?: string
+  /** `verdict`: Kafka accepts it, and no run shows its effect. */
+  readonly verifiedBy: 'run' | 'verdict'
 }
 
 export type Outcome = {
@@ -53,6 +55,8 @@ export type Outcome = {
   /** Why no run shows it. */
   readonly noRun?: string
   readonly fix?: Fix | undefined
+  /** Why no fix is offered. */
+  readonly noFix?: string
   /** What happens with the fix. */
   readonly withFix?: RichTextParts | undefined
 }
@@ -78,12 +82,22 @@ export type Check = CheckTexts & {
 export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'> & {
   /** The settings to simulate, if not the given ones. Those that the lab lacks are left out. */
   settings?(config: Configuration): Settings
+  /** False for a setting of the lab that cannot affect this run. */
+  uses?(key: string): boolean
   /** For settings that the lab expresses otherwise, such as by another fault or a behavior switch. */
   adapt?(config: Configuration): Partial<Pick<Variant, 'world' | 'knobs' | 'name' | 'kafka'>>
 }
 
+/** `says` is a sentence about the run. */
+export type SmokeResult = { readonly works: boolean; readonly says: string }
+
+/** A run that every usable configuration passes. */
+export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario): SmokeResult }
+
 export type LabDoctor = {
   readonly checks: readonly Check[]
+  /** Empty if the lab is not about the component. */
+  smokeTests(config: Configuration): readonly SmokeTest[]
   /** The fault that hurts this component most. Undefined if the lab is not about the component. */
   baseline(config: Configuration): Setup | undefined
 }

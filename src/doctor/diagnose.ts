@@ -4,23 +4,24 @@ import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { labs } from '../labs/index.ts'
-import { labOf } from '../labs/lab.ts'
 import { loadDetails } from '../labs/loadDetails.ts'
 import { loadDoctors } from '../labs/loadDoctors.ts'
 import { barsOf } from './bars.ts'
+import type { Fix } from './check.ts'
 import { type Configuration, defaultAssumptions, type Finding, type Runner } from './check.ts'
-import { baselinesOf, bySeverity, type RunContext, rankFindings, runChecks } from './findings.ts'
+import { bySeverity, type RunContext, rankFindings, runChecks } from './findings.ts'
 import { componentNames, headlineOf } from './headline.ts'
 import { diffOf } from './input/diff.ts'
 import type { Input, Section } from './input/types.ts'
+import { withIntendedRun } from './intendedRun.ts'
 import { repair } from './repair.ts'
 import type { Options, Report, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf } from './settingLines.ts'
-import { FIXED, GIVEN, scenarioOf, withChanges } from './trial.ts'
 import { unknownKeyFindings } from './unknownKeys.ts'
 import { behaviorChanges } from './upgrade/behavior.ts'
 import { hasComponent, isNewer } from './upgrade/releases.ts'
 import { settingChanges } from './upgrade/settings.ts'
+import { verifiedRepair } from './verifiedRepair.ts'
 
 type Subject = { readonly section: Section; readonly config: Configuration }
 type Found = { readonly findings: readonly Finding[]; readonly upgrade: readonly UpgradeChange[] }
@@ -52,6 +53,9 @@ function prepare(input: Input, options: Options): { readonly subjects: readonly 
   return { subjects, frame: { kafka, ...(isUpgrade && { to }), complete: false, notes: input.notes, failures } }
 }
 
+const fixText = (section: Section, { changes, action }: Fix): string =>
+  [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n')
+
 function sectionReport({ section, config }: Subject, found: Found, frame: Frame): SectionReport {
   const lines = new Map(section.entries.map(({ key, line }) => [key, line]))
   const lineOf = (keys: readonly string[] = []): { line?: number } => {
@@ -62,7 +66,7 @@ function sectionReport({ section, config }: Subject, found: Found, frame: Frame)
   const findings = rankFindings(found.findings).map((finding) => ({
     ...finding,
     ...lineOf(finding.keys),
-    ...(finding.fix && { diff: diffOf(section, finding.fix.changes) }),
+    ...(finding.fix && { diff: fixText(section, finding.fix) }),
   }))
   const changes = [...(frame.to ? settingChanges(config, frame.to) : []), ...found.upgrade]
   const upgrade = bySeverity(changes).map((change) => ({ ...change, ...lineOf(change.keys) }))
@@ -88,40 +92,28 @@ export function quickReport(input: Input, options: Options): Report {
   return { ...frame, sections }
 }
 
-/** If the fix renames an ignored key to a simulated setting, adds the run with and without that setting. */
-function withRenameRun(finding: Finding, config: Configuration, context: RunContext): Finding {
-  const changes = finding.fix?.changes ?? []
-  const renamed = changes.find(({ value }) => value !== undefined)
-  if (!renamed) return finding
-  const fixed = withChanges(config, changes)
-  const setups = [config, fixed].flatMap(
-    (each) => baselinesOf(each, context).findLast((setup) => labOf(setup).form.settings.includes(renamed.key)) ?? [],
-  )
-  const longest = setups.sort((a, b) => b.until - a.until).at(0)
-  const scenario = longest && scenarioOf(longest, { [GIVEN]: config, [FIXED]: fixed })
-  const { noRun: _, ...rest } = finding
-  return scenario ? { ...rest, scenario } : finding
+/** Says why a problem has no run or no fix, unless its check does. */
+function withReasons(finding: Finding, noRun: string): Finding {
+  if (finding.severity === 'fine') return finding
+  const noFix = 'None of the tried changes helps, so no fix is offered.'
+  return { ...(!finding.scenario && { noRun }), ...(finding.scenario && !finding.fix && { noFix }), ...finding }
 }
 
 /** A rejected configuration cannot run, so the checks get the repaired one. */
 async function examine(given: Configuration, to: string | undefined, context: RunContext): Promise<Found> {
-  const { config, findings: rejections } = repair(given)
+  const repaired = await verifiedRepair(given, context).catch((error) => context.fail('Fixes of errors', error))
+  const { config, findings: rejections } = repaired ?? repair(given)
+  const findings = rejections.map((finding) => withReasons(finding, 'Kafka does not run with this configuration.'))
   const unknown = unknownKeyFindings(config)
-  if (verdictOf(config).verdict === 'rejected') return { findings: [...rejections, ...unknown], upgrade: [] }
-  const setups = rejections.length > 0 ? baselinesOf(config, context) : []
-  // A later lab is more specific to the component: Requests follows Connections.
-  const scenario = setups
-    .map((setup) => scenarioOf(setup, { 'your corrected configuration': config }))
-    .findLast(Boolean)
+  if (verdictOf(config).verdict === 'rejected') return { findings: [...findings, ...unknown], upgrade: [] }
   const checked = await runChecks(config, context)
-  return {
-    findings: [
-      ...rejections.map((finding) => ({ scenario, ...finding })),
-      ...checked,
-      ...unknown.map((finding) => withRenameRun(finding, config, context)),
-    ],
-    upgrade: to ? await behaviorChanges(config, to, checked, context) : [],
+  const isChecked = ({ id, keys }: Finding): boolean =>
+    checked.some((each) => each.id === id && each.keys[0] === keys[0])
+  for (const finding of [...checked, ...unknown.filter((each) => !isChecked(each))]) {
+    const shown = await withIntendedRun(finding, config, context).catch((error) => context.fail(finding.title, error))
+    findings.push(withReasons(shown ?? finding, 'No run of this check depends on this setting.'))
   }
+  return { findings, upgrade: to ? await behaviorChanges(config, to, checked, context) : [] }
 }
 
 /** A run that stops early could look harmless, so it counts as failed. */

@@ -1,6 +1,7 @@
 // Runs the checks on a configuration, and ranks their findings.
 
 import { valueIn } from '../kafka/verdicts/verdict.ts'
+import type { SmokeTest } from './check.ts'
 import {
   type Configuration,
   type Finding,
@@ -26,6 +27,9 @@ export const bySeverity = <Item extends { readonly severity: Severity }>(items: 
 
 export const baselinesOf = (config: Configuration, { doctors }: RunContext): readonly Setup[] =>
   doctors.flatMap((doctor) => doctor.baseline(config) ?? [])
+
+export const smokeTestsOf = (config: Configuration, { doctors }: RunContext): readonly SmokeTest[] =>
+  doctors.flatMap((doctor) => doctor.smokeTests(config))
 
 /** A risk that comes with Kafka's defaults is not a mistake of the file. */
 function severityOf({ severity, keys }: Finding, config: Configuration): Severity {
@@ -57,7 +61,7 @@ function repeats({ id, severity, fix, scenario }: Finding, earlier: Finding): bo
   // A wrong unit and disabled idempotence are news even if the fix is not.
   if (severity === 'broken' || id === unitCheck.id || id === 'M5' || scenario?.lab !== earlier.scenario?.lab)
     return false
-  return fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
+  return fix !== undefined && JSON.stringify(fix) === JSON.stringify(earlier.fix)
 }
 
 /** The most severe first, without repetitions. */

@@ -20,13 +20,17 @@ const needsAuthor = ({ shape, involved }: Rejection): boolean =>
   ['address', 'roles', 'missing', 'form'].includes(shape) || /\.(id|servers|roles|voters)$/.test(involved[0] ?? '')
 
 /** A change may uncover a conflict, which a later step repairs. It must not be invalid itself, or move a conflict. */
-function changesFor(config: Configuration, rejection: Rejection): readonly Change[] {
+function changesFor(config: Configuration, rejection: Rejection, excluded: readonly string[]): readonly Change[] {
   const known = new Set(rejectionsOf(config).map(identityOf))
   const isHarmless = (other: Rejection): boolean =>
     identityOf(other) !== identityOf(rejection) &&
     (known.has(identityOf(other)) || !(isAboutOneValue(other) || rejection.shape === 'ordering'))
   const helps = (changes: readonly Change[]): boolean => rejectionsOf(withChanges(config, changes)).every(isHarmless)
-  return repairCandidates(config, rejection).find(helps) ?? []
+  return (
+    repairCandidates(config, rejection).find(
+      (changes) => !excluded.includes(JSON.stringify(changes)) && helps(changes),
+    ) ?? []
+  )
 }
 
 /** Names the release from which a change of defaults causes the conflict, if there is one. */
@@ -63,6 +67,7 @@ function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Findin
     severity: 'broken',
     keys: rejection.involved,
     sentence: describeRejection(step),
+    ...(needsAuthor(rejection) && { noFix: 'The right value depends on your cluster.' }),
     ...(hasFix && {
       fix: { changes, verifiedBy: 'verdict' },
       withFix: [`Kafka ${repaired.kafka} ${isOnly ? 'accepts the configuration' : 'no longer reports this error'}.`],
@@ -70,13 +75,20 @@ function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Findin
   }
 }
 
-/** Returns a finding for each rejection, in Kafka's order, and the configuration with all their fixes. */
-export function repair(given: Configuration): { config: Configuration; findings: readonly Finding[] } {
+/** A finding for each rejection, in Kafka's order, and the configuration with all their fixes. */
+export type Repair = { readonly config: Configuration; readonly findings: readonly Finding[] }
+
+/** `excluded` lists the fixes that must not be used. */
+export function repair(given: Configuration, excluded: readonly (readonly Change[])[] = []): Repair {
   const steps = new Map<string, Step>()
   let config = given
   const next = (): Rejection | undefined => rejectionsOf(config).find((each) => !steps.has(identityOf(each)))
   for (let rejection = next(); rejection; rejection = next()) {
-    const changes = changesFor(config, rejection)
+    const changes = changesFor(
+      config,
+      rejection,
+      excluded.map((each) => JSON.stringify(each)),
+    )
     steps.set(identityOf(rejection), { config, rejection, changes })
     config = withChanges(config, changes)
   }

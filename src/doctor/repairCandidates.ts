@@ -4,13 +4,14 @@ import { definitionOf, releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { Rejection } from '../kafka/verdicts/types.ts'
 import { numberIn } from '../kafka/verdicts/verdict.ts'
 import type { Change, Configuration } from './check.ts'
+import { suggestedKey } from './suggestedKey.ts'
 import { changeTo } from './trial.ts'
 import { intendedValue, unitFixesOf } from './units.ts'
-import { suggestedKey } from './unknownKeys.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
 const SESSION = 'session.timeout.ms'
+const HEARTBEAT = 'heartbeat.interval.ms'
 const LINGER = 'linger.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
@@ -59,7 +60,9 @@ function singleChanges(config: Configuration, { shape, involved }: Rejection): r
     case 'X3':
       return [changeTo(REQUEST, Math.max(number(SESSION), number('fetch.max.wait.ms')) + 5000)]
     case 'X4':
-      return number(SESSION) < 3 ? [] : [changeTo('heartbeat.interval.ms', Math.floor(number(SESSION) / 3))]
+      return number(SESSION) < 3
+        ? []
+        : [changeTo(HEARTBEAT, Math.floor(number(SESSION) / 3)), changeTo(SESSION, 3 * number(HEARTBEAT))]
     case 'X5':
       return [changeTo(REQUEST, number('default.api.timeout.ms'))]
     case 'X6':

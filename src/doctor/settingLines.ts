@@ -7,7 +7,7 @@ import { definitionIn } from './definition.ts'
 import { isChecked } from './input/keys.ts'
 import type { Section } from './input/types.ts'
 import type { SettingLine } from './report.ts'
-import { suggestedKey } from './unknownKeys.ts'
+import { suggestedKey } from './suggestedKey.ts'
 
 type Status = Pick<SettingLine, 'status' | 'used' | 'says'>
 

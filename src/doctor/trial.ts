@@ -3,18 +3,24 @@
 import type { Trace } from '../core/trace/trace.ts'
 import { settingOf } from '../kafka/settings/settings.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import { componentOf } from '../labs/lab.ts'
+import { compareVersions } from '../kafka/versions.ts'
+import { componentOf, labOf } from '../labs/lab.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
-import type { Change, Configuration, Fix, Runner, Setup } from './check.ts'
+import type { Change, Configuration, Fix, Runner, Setup, SmokeResult, SmokeTest } from './check.ts'
 
 export type Trial<Measure> = Setup & {
   /** `scenario` has one variant. */
   measure(trace: Trace, scenario: Scenario): Measure
-  isGood(measure: Measure): boolean
+  /** `config` is the one that was measured. */
+  isGood(measure: Measure, config: Configuration): boolean
   /** The smallest first. */
   readonly candidates: readonly (readonly Change[])[]
+  /** If no candidate helps, the other settings of the file may return to their defaults. */
+  readonly mayReset?: boolean
+  /** The releases to try if no setting helps, oldest first. */
+  readonly upgrades?: readonly string[]
 }
 
 /** `after` and `fix` are absent if `before` is good or no candidate helps. */
@@ -29,6 +35,16 @@ export type TrialResult<Measure> = {
 export const GIVEN = 'your configuration'
 export const FIXED = 'the fix'
 
+/** For `adapt`: the variant has the second fault of the world instead of the first. */
+export const withSecondFault: Pick<Variant, 'world'> = {
+  world: {
+    faults: [
+      [0, false],
+      [1, true],
+    ],
+  },
+}
+
 export const changeTo = (key: string, value: string | number): Change => ({ key, value: String(value) })
 
 export function withChanges(config: Configuration, changes: readonly Change[]): Configuration {
@@ -39,6 +55,9 @@ export function withChanges(config: Configuration, changes: readonly Change[]): 
   }
   return { ...config, given }
 }
+
+export const simulates = (setup: Setup, key: string): boolean =>
+  labOf(setup).form.settings.includes(key) && setup.uses?.(key) !== false
 
 function variantOf(setup: Setup, name: string, config: Configuration): Variant {
   const component = componentOf(setup.world.workload)
@@ -60,6 +79,16 @@ export function scenarioOf(setup: Setup, configs: { readonly [name: string]: Con
 }
 
 /** Resolves to undefined if the lab cannot simulate the configuration. */
+export async function runSmokeTest(
+  test: SmokeTest,
+  config: Configuration,
+  run: Runner,
+): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
+  const scenario = scenarioOf(test, { 'your corrected configuration': config })
+  return scenario && { ...test.measure((await run(scenario))[0], scenario), scenario }
+}
+
+/** Resolves to undefined if the lab cannot simulate the configuration. */
 export async function runTrial<Measure>(
   config: Configuration,
   run: Runner,
@@ -69,12 +98,43 @@ export async function runTrial<Measure>(
   const alone = scenarioOf(trial, { [GIVEN]: config })
   if (!alone) return undefined
   const before = await measure(alone)
-  for (const changes of trial.isGood(before) ? [] : trial.candidates) {
-    const fixed = withChanges(config, changes)
-    const scenario = scenarioOf(trial, { [GIVEN]: config, [FIXED]: fixed })
-    if (!scenario || verdictOf(fixed).verdict === 'rejected') continue
+  const attempt = async (changes: readonly Change[], kafka?: string): Promise<TrialResult<Measure> | undefined> => {
+    const fixed = { ...withChanges(config, changes), ...(kafka && { kafka }) }
+    const scenario = scenarioOf(trial, { [GIVEN]: config, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: fixed })
+    if (!scenario || verdictOf(fixed).verdict === 'rejected') return undefined
     const after = await measure({ ...scenario, variants: scenario.variants.slice(1) })
-    if (trial.isGood(after)) return { scenario, before, after, fix: { changes, verifiedBy: 'run' } }
+    const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
+    return trial.isGood(after, fixed) ? { scenario, before, after, fix } : undefined
   }
-  return { scenario: alone, before }
+  const unfixed = { scenario: alone, before }
+  if (trial.isGood(before, config)) return unfixed
+  const { candidates, mayReset, upgrades = [] } = trial
+  const resets = Object.keys(config.given).flatMap((key) => (mayReset && simulates(trial, key) ? { key } : []))
+  let result = await findFix(candidates, resets, attempt)
+  for (const kafka of upgrades.filter((each) => compareVersions(each, config.kafka) > 0))
+    result ??= await findFix([[]], resets, (changes) => attempt(changes, kafka))
+  return result ?? unfixed
+}
+
+/** The result of the first candidate that helps alone, or else together with as few of `resets` as it needs. */
+async function findFix<Result>(
+  candidates: readonly (readonly Change[])[],
+  resets: readonly Change[],
+  attempt: (changes: readonly Change[]) => Promise<Result | undefined>,
+): Promise<Result | undefined> {
+  let result: Result | undefined
+  for (const changes of candidates) result ??= await attempt(changes)
+  if (result || resets.length === 0) return result
+  for (const candidate of [...candidates, []]) {
+    let changes = [...candidate, ...resets.filter(({ key }) => !candidate.some((change) => change.key === key))]
+    result = await attempt(changes)
+    if (!result) continue
+    for (const change of [...changes].reverse()) {
+      const fewer = changes.filter((other) => other !== change)
+      const smaller = await attempt(fewer)
+      if (smaller) [changes, result] = [fewer, smaller]
+    }
+    break
+  }
+  return result
 }

@@ -4,9 +4,10 @@ import { formatList } from '../core/text/grammar.ts'
 import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts'
 import { parseTypedNumber, unitOfSetting } from '../core/text/typedNumber.ts'
 import { definitionOf } from '../kafka/verdicts/definitions.ts'
+import { configComponents } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import type { Change, Check, Configuration, Outcome, Runner } from './check.ts'
-import { runTrial, type Trial, withChanges } from './trial.ts'
+import type { Change, Check, Configuration, LabDoctor, Outcome } from './check.ts'
+import { runTrial, simulates, withChanges } from './trial.ts'
 
 /** What a rejected text probably means: `30000` for `30s`, `3e4`, `30,000`, `"30000"` and `30000 # comment`. */
 export function intendedValue(key: string, text: string): string | undefined {
@@ -78,30 +79,8 @@ export function unitOutcomeOf(config: Configuration): Outcome | undefined {
     severity: 'risky',
     keys,
     sentence: describeSuspects(config, keys),
-    noRun: 'A run cannot tell which unit was meant.',
-    fix: changes && { changes, verifiedBy: 'rule' },
+    fix: changes && { changes, verifiedBy: 'verdict' },
   }
-}
-
-type UnitTrial<Measure> = Omit<Trial<Measure>, 'candidates'> & {
-  /** A sentence about a run. */
-  describe(measure: Measure): string
-}
-
-/** The finding with a run. Undefined unless one of `keys` is suspect, does harm in the run, and has a fix. */
-export async function showUnitMistake<Measure>(
-  config: Configuration,
-  run: Runner,
-  keys: readonly string[],
-  trial: UnitTrial<Measure>,
-): Promise<Outcome | undefined> {
-  const suspects = timeoutsBelow(config, SUSPECT_BELOW_MS)
-  if (!suspects.some((key) => keys.includes(key))) return undefined
-  const result = await runTrial(config, run, { ...trial, candidates: unitFixesOf(config) })
-  if (!result?.after) return undefined
-  const { scenario, before, after, fix } = result
-  const sentence = [...describeSuspects(config, suspects), ` ${trial.describe(before)}`]
-  return { severity: 'risky', keys: suspects, sentence, scenario, fix, withFix: [trial.describe(after)] }
 }
 
 /** The labs repeat this check with a run, for the settings that they simulate. */
@@ -110,6 +89,26 @@ export const unitCheck: Check = {
   title: 'Units of timeouts',
   rule: 'A setting that ends in .ms is a whole number of milliseconds. A timeout below 100 ms was probably meant in seconds.',
   source: 'ConfigDef.parseType',
-  components: ['broker', 'topic', 'old-producer', 'old-consumer'],
+  components: configComponents,
   examine: async (config) => unitOutcomeOf(config),
 }
+
+/** The check with a run. It applies if a suspect timeout fails one of a lab's smoke tests, and a longer one passes. */
+export const unitCheckWith = (smokeTests: LabDoctor['smokeTests']): Check => ({
+  ...unitCheck,
+  async examine(config, run) {
+    const keys = timeoutsBelow(config, SUSPECT_BELOW_MS)
+    for (const test of smokeTests(config).filter((each) => keys.some((key) => simulates(each, key)))) {
+      const result = await runTrial(config, run, {
+        ...test,
+        isGood: ({ works }) => works,
+        candidates: unitFixesOf(config),
+      })
+      if (!result?.after) continue
+      const { scenario, before, after, fix } = result
+      const sentence = [...describeSuspects(config, keys), ` ${before.says}`]
+      return { severity: 'risky', keys, sentence, scenario, fix, withFix: [after.says] }
+    }
+    return undefined
+  },
+})

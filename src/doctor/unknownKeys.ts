@@ -2,88 +2,22 @@
 
 import { formatList } from '../core/text/grammar.ts'
 import { code, type RichTextParts } from '../core/text/richText.ts'
-import { matchWord, similarWord } from '../core/text/spelling.ts'
-import { definitionOf, keysOf, releasesOf } from '../kafka/verdicts/definitions.ts'
-import { isOtherKafkaKey, otherKeysOf } from '../kafka/verdicts/names.ts'
+import { definitionOf, releasesOf } from '../kafka/verdicts/definitions.ts'
+import { isOtherKafkaKey } from '../kafka/verdicts/names.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import type { CheckTexts, Configuration, Finding, Fix } from './check.ts'
+import type { CheckTexts, Configuration, Finding } from './check.ts'
 import { definitionIn } from './definition.ts'
+import { repair } from './repair.ts'
+import { librdkafkaKeys, ownersOf, suggestedKey } from './suggestedKey.ts'
 import { withChanges } from './trial.ts'
 import { intendedValue } from './units.ts'
 
-const texts: CheckTexts = {
+export const unknownKeyTexts: CheckTexts = {
   id: 'M22',
   title: 'Names of settings',
   rule: 'Clients and brokers ignore a setting that they do not know, and at most log it. Only topics reject unknown names.',
   source: 'AbstractConfig.logUnused; LogConfig.validateNames',
-}
-
-/** Settings of librdkafka, with the setting that does their job in the Java clients. */
-const librdkafkaKeys = new Map<string, string | undefined>([
-  ['message.timeout.ms', 'delivery.timeout.ms'],
-  ['queue.buffering.max.ms', 'linger.ms'],
-  ['request.required.acks', 'acks'],
-  ['message.send.max.retries', 'retries'],
-  ['max.in.flight', 'max.in.flight.requests.per.connection'],
-  ['fetch.wait.max.ms', 'fetch.max.wait.ms'],
-  ['socket.timeout.ms', 'request.timeout.ms'],
-  ['metadata.request.timeout.ms', 'request.timeout.ms'],
-  ['topic.metadata.refresh.interval.ms', 'metadata.max.age.ms'],
-  ['metadata.broker.list', 'bootstrap.servers'],
-  ['compression.codec', 'compression.type'],
-  ['sasl.mechanisms', 'sasl.mechanism'],
-  ['socket.keepalive.enable', undefined],
-  ['socket.nagle.disable', undefined],
-  ['queue.buffering.max.messages', undefined],
-  ['queue.buffering.max.kbytes', undefined],
-  ['batch.num.messages', undefined],
-])
-
-/** Names from drafts, former names and abbreviations. */
-const aliases = new Map([
-  ['connections.setup.timeout.ms', 'socket.connection.setup.timeout.ms'],
-  ['connection.timeout.ms', 'socket.connection.setup.timeout.ms'],
-  ['raft.fetch.timeout.ms', 'controller.quorum.fetch.timeout.ms'],
-  ['metadata.fetch.timeout.ms', 'max.block.ms'],
-  ['timeout.ms', 'request.timeout.ms'],
-  ['auto.commit.enable', 'enable.auto.commit'],
-  ['min.isr', 'min.insync.replicas'],
-])
-
-const places = ['producer', 'consumer', 'admin', 'broker', 'topic'] as const
-
-const ownersOf = (key: string): readonly string[] =>
-  places
-    .filter((place) => keysOf(place).includes(key) || isOtherKafkaKey(place, key))
-    .map((place) => (place === 'admin' ? 'admin clients' : `${place}s`))
-
-const sortedWords = (key: string): string => key.split('.').sort().join()
-
-function findSuggestion({ component, kafka }: Configuration, key: string): string | undefined {
-  const known = [
-    ...keysOf(component).filter((each) => definitionOf(component, kafka, each)),
-    ...otherKeysOf(component, kafka),
-  ]
-  const alias = librdkafkaKeys.get(key) ?? aliases.get(key)
-  const related = [alias, `controller.${key}`, `log.${key}`, key.replace(/^log\./, ''), `default.${key}`]
-  const exact = related.find((each) => each !== undefined && each !== key && known.includes(each))
-  // A real setting is no typo: retry.backoff.max.ms in Kafka 3.6 does not mean retry.backoff.ms.
-  if (exact || librdkafkaKeys.has(key) || keysOf(component).includes(key) || ownersOf(key).length > 0) return exact
-  const words = sortedWords(key)
-  return matchWord(`${key}.ms`, known) ?? known.find((each) => sortedWords(each) === words) ?? similarWord(key, known)
-}
-
-/** A search takes about 2 ms, and a report needs its result several times. */
-const suggestions = new Map<string, string | undefined>()
-const MAX_SUGGESTIONS = 1000
-
-/** The setting of this component and release that an unknown key probably means. */
-export function suggestedKey(config: Configuration, key: string): string | undefined {
-  const id = `${config.component} ${config.kafka} ${key}`
-  if (suggestions.size > MAX_SUGGESTIONS) suggestions.clear()
-  if (!suggestions.has(id)) suggestions.set(id, findSuggestion(config, key))
-  return suggestions.get(id)
 }
 
 /** Where the key is a setting, as a sentence. Undefined if nowhere. */
@@ -104,13 +38,21 @@ function describeWhereValid(config: Configuration, key: string): string | undefi
   return owners.length > 0 ? `It is a setting of ${formatList(owners)}.${advice}` : undefined
 }
 
-/** Renames the key, or removes it if it has no use here. Undefined if its value is hidden or would be rejected. */
-function fixOf(config: Configuration, key: string, meant: string | undefined): Fix | undefined {
-  if (meant === undefined || meant in config.given) return { changes: [{ key }], verifiedBy: 'verdict' }
+/** Renames the key, with the changes that its value then needs. Removes it if it has no use here. */
+function fixOf(
+  config: Configuration,
+  key: string,
+  meant: string | undefined,
+): Pick<Finding, 'fix' | 'noFix' | 'noRun'> {
+  const noRun = 'An ignored setting has no effect on a run.'
+  if (meant === undefined || meant in config.given) return { fix: { changes: [{ key }], verifiedBy: 'verdict' }, noRun }
   const value = intendedValue(meant, config.given[key]) ?? config.given[key]
-  const changes = [{ key }, { key: meant, value }]
-  const works = /^[\w-]+$/.test(value) && verdictOf(withChanges(config, changes)).verdict !== 'rejected'
-  return works ? { changes, verifiedBy: 'verdict' } : undefined
+  if (!/^[\w-]+$/.test(value)) return { noFix: 'The value may be a secret, so it is not shown in a fix.', noRun }
+  const rename = [{ key }, { key: meant, value }]
+  const { config: fixed, findings } = repair(withChanges(config, rename))
+  if (fixed.given[meant] !== value || verdictOf(fixed).verdict === 'rejected')
+    return { noFix: `Kafka rejects this configuration with ${meant}=${value}.`, noRun }
+  return { fix: { changes: [...rename, ...findings.flatMap(({ fix }) => fix?.changes ?? [])], verifiedBy: 'verdict' } }
 }
 
 function findingsOf(config: Configuration, key: string): readonly Finding[] {
@@ -127,13 +69,12 @@ function findingsOf(config: Configuration, key: string): readonly Finding[] {
     ...(usedDefault ? [` Its default of ${usedDefault} applies.`] : []),
   ]
   const severity = !whereValid && usedDefault && usedDefault !== config.given[key].trim() ? 'risky' : 'notable'
-  const noRun = 'An ignored setting has no effect on a run.'
-  return [{ ...texts, severity, keys: [key], sentence, noRun, fix: fixOf(config, key, meant) }]
+  return [{ ...unknownKeyTexts, severity, keys: [key], sentence, ...fixOf(config, key, meant) }]
 }
 
 /** A finding for each ignored key that has an explanation, or a single one if all keys are known. */
 export function unknownKeyFindings(config: Configuration): readonly Finding[] {
   const { unknown } = verdictOf(config)
   if (unknown.length > 0) return unknown.flatMap((key) => findingsOf(config, key))
-  return [{ ...texts, severity: 'fine', keys: [], sentence: ['No setting has an unknown name.'] }]
+  return [{ ...unknownKeyTexts, severity: 'fine', keys: [], sentence: ['No setting has an unknown name.'] }]
 }

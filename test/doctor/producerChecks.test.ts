@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Configuration, Severity } from '../../src/doctor/check.ts'
-import { withChanges } from '../../src/doctor/trial.ts'
-import { configOf, examine, formatChanges } from '../support/doctor.ts'
+import { applyFix, configOf, examine, formatChanges } from '../support/doctor.ts'
 
 const DELIVERY = 'delivery.timeout.ms'
 const REQUEST = 'request.timeout.ms'
@@ -33,7 +32,7 @@ const cases: readonly Case[] = [
   ['M4', 'a resend at the timeout', producer('4.4', {}, { resendAfter: 120_000 }), 'fine'],
   ['M4', 'no resends', producer('4.4', {})],
   ['M5', 'acks=1', producer('4.4', { acks: 1 }), 'risky', 'written twice', 'acks=all'],
-  ['M5', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'because of acks=0'],
+  ['M5', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'lost without an error', 'acks=all'],
   ['M5', 'no retries', producer('4.4', { retries: 0 }), 'notable', 'the broker writes it', '-retries'],
   ['M5', '6 in flight', producer('3.9', { [IN_FLIGHT]: 6 }), 'risky', 'written twice', `${IN_FLIGHT}=5`],
   ['M5', '5 in flight', producer('3.9', { [IN_FLIGHT]: 5 }), 'fine'],
@@ -44,15 +43,17 @@ const cases: readonly Case[] = [
   ['failover', 'fail fast', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }), 'notable', `${DELIVERY}=5000`, `${DELIVERY}=40000`],
   ['failover', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'lost without an error', 'acks=all'],
   ['failover', 'no retries by default', producer('2.0', {}), 'notable', 'retries=0', 'retries=200'],
-  ['failover', 'no request timeout', producer('0.8.2', {}), 'notable', 'still pending'],
+  ['failover', 'no request timeout', producer('0.8.2', {}), 'notable', 'still pending', 'Upgrade to Kafka 2.7.'],
+  ['failover', 'only the harmful setting is reset', producer('4.4', { 'linger.ms': 20, [IDLE]: 5, 'max.block.ms': 9000 }), 'notable', 'fails', `-${IDLE}`],
   ['M12', 'above the limit', producer('4.4', { [IDLE]: 300_000 }), 'notable', 'delivered after 30', `${IDLE}=180000`],
   ['M12', 'at the limit', producer('4.4', { [IDLE]: 240_000 }), 'fine'],
   ['M12', 'disabled', configOf('consumer', '3.9', { [IDLE]: -1 }), 'risky', 'delivered after 30', `${IDLE}=180000`],
   ['M12', 'no retries', producer('0.9', { [IDLE]: 600_000 }), 'risky', 'NetworkException', `${IDLE}=180000`],
   ['M12', 'the default and a stated limit', producer('4.4', {}, { idleLimit: 60_000 }), 'notable', '540000', `${IDLE}=45000`],
-  ['M12', 'the limit of the broker', producer('4.4', { [IDLE]: 600_000 }, { idleLimit: 900_000 }), 'notable', 'broker', `-${IDLE}`],
+  ['M12', 'the limit of the broker', producer('4.4', { [IDLE]: 600_000 }, { idleLimit: 900_000 }), 'notable', 'with 2 attempts', `-${IDLE}`],
   ['M12', 'before the setting', producer('0.8.2', { [IDLE]: 600_000 })],
   ['M17', 'defaults', configOf('admin', '4.4', {}), 'fine', 'times out after 60'],
+  ['M17', 'no limit', configOf('admin', '4.4', { [REQUEST]: 2_147_483_647 }), 'notable', 'still blocks', `-${REQUEST}`],
   ['M17', 'before the API timeout', configOf('admin', '2.4', {}), 'fine', `${REQUEST}=120000`],
   ['M20', 'above the delivery timeout', configOf('broker', '4.4', { [LAG]: 90_000 }), 'risky', 'TimeoutException', `-${LAG}`],
   ['M20', 'above the request timeout', configOf('broker', '4.4', { [LAG]: 60_000 }), 'notable', 'after 90', `-${LAG}`],
@@ -65,7 +66,7 @@ test.for(cases)('%s: %s', async ([id, , config, severity, says = '', fix = '']) 
   expect([outcome?.severity, formatChanges(outcome?.fix)]).toEqual([severity, fix])
   expect(toPlainText(outcome?.sentence ?? [])).toContain(says)
   if (!outcome?.fix) return
-  expect(outcome.scenario?.variants.length).toBe(outcome.noRun ? undefined : 2)
-  const fixed = await examine(id, withChanges(config, outcome.fix.changes))
+  expect(outcome).toMatchObject({ scenario: { variants: { length: 2 } }, fix: { verifiedBy: 'run' } })
+  const fixed = await examine(id, applyFix(config, outcome.fix))
   expect(fixed?.severity ?? 'fine').toBe('fine')
 })

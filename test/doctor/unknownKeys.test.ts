@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import { withChanges } from '../../src/doctor/trial.ts'
 import { unknownKeyFindings } from '../../src/doctor/unknownKeys.ts'
-import { configOf } from '../support/doctor.ts'
+import { configOf, formatChanges } from '../support/doctor.ts'
 
 test.each([
   ['producer', '4.4', 'request.timeout', 'risky', 'mean request.timeout.ms? Its default of 30000 applies'],
@@ -29,7 +29,10 @@ test('a setting of a plugin is no finding', () => {
   expect(unknownKeyFindings(configOf('producer', '4.4', { 'schema.registry.url': '' }))).toEqual([])
 })
 
-test('a new name is not offered as a fix if Kafka would reject its value', () => {
-  const findings = unknownKeyFindings(configOf('producer', '4.4', { 'delivery.timeout': 5000 }))
-  expect(findings).toMatchObject([{ severity: 'risky', fix: undefined }])
+test.each([
+  [5000, '-delivery.timeout delivery.timeout.ms=5000 request.timeout.ms=2500'],
+  [-1, ''],
+])('delivery.timeout=%i is renamed only with a value that Kafka accepts', (value, fix) => {
+  const [finding] = unknownKeyFindings(configOf('producer', '4.4', { 'delivery.timeout': value }))
+  expect(formatChanges(finding.fix)).toBe(fix)
 })

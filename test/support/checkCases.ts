@@ -3,22 +3,21 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Configuration, Severity } from '../../src/doctor/check.ts'
-import { withChanges } from '../../src/doctor/trial.ts'
-import { examine } from './doctor.ts'
+import { applyFix, examine, formatChanges } from './doctor.ts'
 
 /** Without a severity, the check does not apply. `fix` is written as `key=value key=value`. */
 type Case = readonly [name: string, config: Configuration, severity?: Severity, says?: string, fix?: string]
 
 /** A fix must come with a run, and the check must find the fixed configuration fine. */
 export function testCheck(id: string, cases: readonly Case[]): void {
-  for (const [name, config, severity, says = '', fix] of cases)
+  for (const [name, config, severity, says = '', fix = ''] of cases)
     test(`${id}: ${name}`, async () => {
       const outcome = await examine(id, config)
       expect(outcome?.severity).toBe(severity)
       expect(toPlainText(outcome?.sentence ?? [])).toContain(says)
-      expect(outcome?.fix?.changes.map(({ key, value }) => `${key}=${value}`).join(' ')).toBe(fix)
+      expect(formatChanges(outcome?.fix)).toBe(fix)
       if (!outcome?.fix) return
       expect(outcome).toMatchObject({ scenario: { v: 1 }, fix: { verifiedBy: 'run' } })
-      expect((await examine(id, withChanges(config, outcome.fix.changes)))?.severity).toBe('fine')
+      expect((await examine(id, applyFix(config, outcome.fix)))?.severity).toBe('fine')
     })
 }

@@ -1,6 +1,8 @@
 // Runs a single check of the configuration check.
 
 import { type Assumptions, type Configuration, defaultAssumptions, type Outcome } from '../../src/doctor/check.ts'
+import { withChanges } from '../../src/doctor/trial.ts'
+import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
 import { loadDoctors } from '../../src/labs/loadDoctors.ts'
 import { tracesOf } from './run.ts'
@@ -20,12 +22,27 @@ export const configOf = (
 
 /** The outcome of a lab's check. Undefined if it does not apply. */
 export async function examine(id: string, config: Configuration): Promise<Outcome | undefined> {
-  const checks = (await loadDoctors()).flatMap((doctor) => doctor.checks).filter((check) => check.id === id)
+  const checks = [...(await loadDoctors()).flatMap((doctor) => doctor.checks), unitCheck].filter(
+    (check) => check.id === id,
+  )
   if (checks.length === 0) throw new Error(`no check ${id}`)
-  const check = checks.find(({ components }) => components.includes(config.component))
-  return check?.examine(config, async (scenario) => tracesOf(scenario))
+  let outcome: Outcome | undefined
+  for (const check of checks.filter(({ components }) => components.includes(config.component)))
+    outcome ??= await check.examine(config, async (scenario) => tracesOf(scenario))
+  return outcome
 }
 
-/** `acks=all -retries`, where `-` removes a key. Empty without a fix. */
+/** `acks=all -retries`, where `-` removes a key. A step outside the file comes first. Empty without a fix. */
 export const formatChanges = (fix: Outcome['fix']): string =>
-  (fix?.changes ?? []).map(({ key, value }) => (value === undefined ? `-${key}` : `${key}=${value}`)).join(' ')
+  [
+    fix?.action ?? [],
+    (fix?.changes ?? []).map(({ key, value }) => (value === undefined ? `-${key}` : `${key}=${value}`)),
+  ]
+    .flat()
+    .join(' ')
+
+/** The configuration with a fix, in the release that the fix asks for. */
+export const applyFix = (config: Configuration, fix: Outcome['fix']): Configuration => ({
+  ...withChanges(config, fix?.changes ?? []),
+  kafka: fix?.action?.match(/^Upgrade to Kafka (.*)\.$/)?.[1] ?? config.kafka,
+})

@@ -17,7 +17,6 @@ const tones: Record<Severity, string> = { broken: 'bad', risky: 'kernel', notabl
 const verifications: Record<Fix['verifiedBy'], string> = {
   run: 'Fix, verified by a run',
   verdict: "Fix, verified by Kafka's validation rules",
-  rule: 'Fix, calculated but not simulated',
 }
 
 export function SeverityLabel({ severity }: { readonly severity: Severity }) {
@@ -44,7 +43,7 @@ export function Findings({ findings }: { readonly findings: readonly ReportedFin
 }
 
 function FindingBody({ finding }: { readonly finding: ReportedFinding }) {
-  const { line, fix, diff, withFix, scenario, noRun, rule, source } = finding
+  const { line, fix, diff, withFix, scenario, noRun, noFix, rule, source } = finding
   return (
     <div className="doctor-prose">
       {fix && diff && (
@@ -67,6 +66,7 @@ function FindingBody({ finding }: { readonly finding: ReportedFinding }) {
           )}
         </div>
       )}
+      {noFix && <p className="doctor-note">{noFix}</p>}
       {noRun && <p className="doctor-note">{noRun}</p>}
       <div className="doctor-buttons">
         {scenario && <RunButton scenario={scenario} />}

@@ -112,6 +112,10 @@ export function restFieldsOf(trace: Trace, row: number): number[] {
   return rest
 }
 
+/** The rows of an event kind, in order. */
+export const rowsOfKind = (trace: Trace, kind: number): number[] =>
+  Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
+
 /** The first row at or after an instant, or the row count if there is none. Rows are sorted by time. */
 export function firstRowFrom(trace: Trace, at: number): number {
   let low = 0

@@ -18,7 +18,6 @@ export type Block =
 const verification: { readonly [by in Fix['verifiedBy']]: string } = {
   run: 'Fix, verified by a run:',
   verdict: 'Fix, verified against Kafka’s validation:',
-  rule: 'Fix, derived from the rule and not simulated:',
 }
 
 const paragraph = (...text: RichTextParts): Block => ({ kind: 'paragraph', text })
@@ -31,12 +30,13 @@ function titledList(title: string, items: readonly Item[]): Block[] {
 }
 
 function findingBlocks(finding: ReportedFinding): Block[] {
-  const { severity, line, title, sentence, fix, diff, withFix, scenario, noRun, rule, source } = finding
+  const { severity, line, title, sentence, fix, diff, withFix, scenario, noRun, noFix, rule, source } = finding
   const blocks: Block[] = [{ kind: 'heading', text: `${labelOf(severity, line)} ${title}` }, paragraph(...sentence)]
   if (fix && diff) blocks.push(paragraph(verification[fix.verifiedBy]), { kind: 'diff', text: diff })
   if (withFix) blocks.push(paragraph(...withFix))
+  if (noFix) blocks.push(paragraph(noFix))
   const items = [`Rule: ${rule}`, `Source: ${source}`].map(plainItem)
-  const isFixAlone = severity === 'broken' && fix?.verifiedBy === 'verdict'
+  const isFixAlone = severity === 'broken' && fix && scenario?.variants.length === 1
   if (scenario) items.push({ text: [`${isFixAlone ? 'Run with the fix' : 'Run'}: ${scenario.title}.`], scenario })
   else if (noRun) items.push(plainItem(noRun))
   return [...blocks, { kind: 'list', items }]

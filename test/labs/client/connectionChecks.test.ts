@@ -62,8 +62,14 @@ test.each([
   expect((await examine(id, configOf('producer', kafka, given)))?.severity).toBe(severity)
 })
 
-test('no fix is offered for Kafka 0.8.2, which never leaves an unreachable server', async () => {
-  expect(await examine('M18', configOf('producer', '0.8.2', {}))).toMatchObject({ severity: 'risky', fix: undefined })
+test.each([
+  ['producer', '0.8.2'],
+  ['consumer', '2.5'],
+  ['admin', '2.4'],
+] as const)('M18: the %s of %s needs an upgrade, and then waits for the setup timeout', async (component, kafka) => {
+  const outcome = await examine('M18', configOf(component, kafka, {}))
+  expect(outcome?.fix).toEqual({ action: 'Upgrade to Kafka 2.7.', changes: [], verifiedBy: 'run' })
+  expect(toPlainText(outcome?.withFix ?? [])).toMatch(/after \d\d(\.\d)? s/)
 })
 
 test.each(['consumer', 'admin'] as const)(

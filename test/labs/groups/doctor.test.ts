@@ -60,17 +60,18 @@ testCheck('M16', [
   ['600 s in 2.3', consumer({ [SESSION]: 600_000 }, '2.3'), 'fine'],
   ['600 s in 2.2', consumer({ [SESSION]: 600_000 }, '2.2'), 'risky', 'above', `${SESSION}=300000`],
   ['the broker allows it', withBroker({ [SESSION]: 5000 }, { [`group.min.${SESSION}`]: 1000 }), 'fine'],
+  ['a lower maximum', withBroker({}, { [`group.max.${SESSION}`]: 30_000 }), 'broken', 'above', `${SESSION}=30000`],
+  ['a higher minimum', withBroker({}, { [`group.min.${SESSION}`]: 60_000 }), 'broken', 'below', `${SESSION}=60000`],
+  [
+    'a consumer cannot change the limit',
+    consumer({ [SESSION]: 5000, [`group.min.${SESSION}`]: 1000 }),
+    'risky',
+    'never joins',
+    `${SESSION}=6000 ${HEARTBEAT}=2000`,
+  ],
   ['the broker is in the file', withBroker({ [SESSION]: 2_000_000 }, {}), 'broken', 'above', `${SESSION}=1800000`],
   ['the consumer protocol', consumer(newProtocol)],
 ])
-
-test('a changed limit of the broker has no run', async () => {
-  expect(await examine('M16', withBroker({}, { [`group.max.${SESSION}`]: 30_000 }))).toMatchObject({
-    severity: 'broken',
-    noRun: expect.stringContaining('default limits'),
-    fix: { changes: [{ key: SESSION, value: '30000' }], verifiedBy: 'rule' },
-  })
-})
 
 testCheck('M16-call', [
   ['equal timeouts', consumer({ [API]: 300_000 }), 'fine'],
@@ -96,7 +97,7 @@ testCheck('processing', [
     `assumes ${SESSION}=6000`,
     `${RECORDS}=1400`,
   ],
-  ['0.9 cannot limit a batch', consumer({}, '0.9'), 'risky', `${SESSION}=30000`],
+  ['0.9 cannot limit a batch', consumer({}, '0.9'), 'risky', `${SESSION}=30000`, 'Upgrade to Kafka 0.10.1.'],
 ])
 
 test('a fix names the session timeout if that limits the batch', async () => {

@@ -9,7 +9,7 @@ import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { SETUP, world } from '../presets/world.ts'
 import { analyzeRun } from '../results/analysis.ts'
-import { wholeSecondsAbove } from './parts.ts'
+import { FIRST_WITH_SETUP_TIMEOUT, wholeSecondsAbove } from './parts.ts'
 
 /** With this seed, jitter adds almost its full 20%, and only Kafka 0.8.2 picks the unreachable server again. */
 const SEED = 427
@@ -58,6 +58,8 @@ export const bootstrapCheck: Check = {
       measure: (trace, scenario) => analyzeRun(scenario, [trace], 0),
       isGood: ({ send }) => send?.state === 'continued',
       candidates: candidatesFor(config, blockKey),
+      mayReset: true,
+      upgrades: [FIRST_WITH_SETUP_TIMEOUT],
     })
     if (!trial?.before.send) return undefined
     const { scenario, before, after, fix } = trial

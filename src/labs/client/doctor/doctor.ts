@@ -5,9 +5,9 @@ import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
 import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'
 import { handshakeCheck } from './handshake.ts'
-import { clientUnitCheck } from './units.ts'
 
 export const doctor: LabDoctor = {
-  checks: [clientUnitCheck, handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks],
+  checks: [handshakeCheck, bootstrapCheck, firstCallCheck, ...growthChecks],
+  smokeTests: () => [],
   baseline: (config) => (config.component === 'producer' ? unreachableBootstrapServer(config) : undefined),
 }

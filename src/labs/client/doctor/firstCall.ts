@@ -4,12 +4,13 @@ import { toPlainText } from '../../../core/text/richText.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration, Runner, Setup } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial, scenarioOf } from '../../../doctor/trial.ts'
+import { runTrial, scenarioOf, withSecondFault } from '../../../doctor/trial.ts'
 import { SETUP } from '../presets/world.ts'
 import { REQUEST } from '../requests/presets/parts.ts'
 import { apiCallResult } from '../requests/results/apiCall.ts'
 import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { candidatesFor, timeToMoveOn, unreachableBootstrapServer } from './bootstrap.ts'
+import { FIRST_WITH_SETUP_TIMEOUT } from './parts.ts'
 
 const API = 'default.api.timeout.ms'
 
@@ -21,13 +22,21 @@ async function firstServerUnreachable(config: Configuration, run: Runner): Promi
   const { title, world } = unreachableBootstrapServer(config)
   const workload = { kind: config.component === 'admin' ? 'admin' : 'consumer', known: false } as const
   const setup: Setup = { lab: 'requests', title, seed: SEED, until: 1000, world: { ...world, workload } }
-  const probe = scenarioOf(setup, { given: config })
-  if (!probe) return undefined
-  const [trace] = await run(probe)
-  const first = connectionAttemptsIn(trace, trace.rows).at(0)
-  if (!first) return undefined
-  const faults = world.faults.map((fault) => ({ ...fault, node: first.host }))
-  return { ...setup, until: 2 * timeToMoveOn(config), world: { ...setup.world, faults } }
+  const firstServerOf = async (kafka: string): Promise<number | undefined> => {
+    const probe = scenarioOf(setup, { given: { ...config, kafka } })
+    const trace = probe && (await run(probe))[0]
+    return trace && connectionAttemptsIn(trace, trace.rows).at(0)?.host
+  }
+  const first = await firstServerOf(config.kafka)
+  if (first === undefined) return undefined
+  const upgraded = hasSetting(config, SETUP) ? first : ((await firstServerOf(FIRST_WITH_SETUP_TIMEOUT)) ?? first)
+  const faults = [...new Set([first, upgraded])].map((node) => ({ ...world.faults[0], node, on: node === first }))
+  return {
+    ...setup,
+    until: 2 * timeToMoveOn(config),
+    world: { ...setup.world, faults },
+    adapt: ({ kafka }) => (kafka === config.kafka || upgraded === first ? {} : withSecondFault),
+  }
 }
 
 export const firstCallCheck: Check = {
@@ -43,15 +52,17 @@ export const firstCallCheck: Check = {
     const trial = await runTrial(config, run, {
       ...setup,
       measure: (trace) => ({ ...apiCallResult(trace), attempts: connectionAttemptsIn(trace, trace.rows) }),
-      isGood: ({ tone }) => tone === 'good',
+      isGood: ({ tone, attempts }) => tone === 'good' && !attempts[0].tcpUp,
       candidates: candidatesFor(config, limitKey),
+      mayReset: true,
+      upgrades: [FIRST_WITH_SETUP_TIMEOUT],
     })
     if (trial?.before.headline === undefined) return undefined
     const { scenario, before, after, fix } = trial
     const fails = before.tone !== 'good'
     const movedOn = before.attempts.some(({ host, row }) => row < before.row && host !== before.attempts[0].host)
     // If the healthy servers fail too, the cause is another setting.
-    if (fails && movedOn && !fix) return undefined
+    if (fails && movedOn && !fix?.changes.every(({ value }) => value !== undefined)) return undefined
     return {
       severity: fails ? 'risky' : 'fine',
       keys: [limitKey, SETUP].filter((key) => hasSetting(config, key)),

@@ -63,9 +63,12 @@ type Wording = {
 }
 
 function notable(keys: Pair, trial: TrialResult<readonly number[]> | undefined, words: Wording): Outcome {
-  if (!trial?.before.length) return { severity: 'notable', keys, sentence: words.cause, noRun: NOT_SIMULATED }
+  if (!trial) return { severity: 'notable', keys, sentence: words.cause, noRun: NOT_SIMULATED }
   const { scenario, before, after, fix } = trial
-  const sentence = [...words.cause, ` ${words.before(before)}`]
+  const sentence = [
+    ...words.cause,
+    ` ${before.length > 0 ? words.before(before) : `A client does not try again within ${formatLimit(scenario.until)}.`}`,
+  ]
   return { severity: 'notable', keys, sentence, scenario, fix, withFix: after && [words.after(after)] }
 }
 
@@ -152,6 +155,7 @@ const setupCheck: Check = {
       measure: (trace) => attemptsOf(trace).map(({ setupTimeout }) => setupTimeout),
       isGood: grows,
       candidates: [[change]],
+      mayReset: true,
     })
     return notable(setup, trial, {
       cause: [...describePair(config, setup), ', so the timeout does not grow and has no jitter.'],
@@ -180,8 +184,8 @@ const retryCheck: Check = {
       until: runLengthFor(Math.min(3 * base, MAX_ATTEMPTS * (max + 50))),
       world: world(1, 0, { faults: [refuses], selectOvershootMs: 0 }),
       measure: pausesOf,
-      isGood: ([first]) => first >= base,
-      candidates: [[changeTo(retry[1], base)]],
+      isGood: ([first], each) => first >= numberIn(each, retry[0]),
+      candidates: [[changeTo(retry[1], base)], [changeTo(retry[0], max)]],
     })
     const describeRun = ([first]: readonly number[]) =>
       `A client retries a failed metadata update after ${formatLimit(first)}.`

@@ -21,6 +21,9 @@ function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; 
     : { what: 'a TCP round trip (in this release, it does not apply to TLS and SASL)', ms: 2 * assumed.latency }
 }
 
+const firstTimeoutOf = (config: Configuration): number =>
+  Number(verdictOf(config).constant.setup ?? numberIn(config, SETUP))
+
 /** `successAt` is when the first successful attempt starts, in ms. */
 type Connecting = { readonly timedOut: number; readonly successAt: number | undefined }
 
@@ -50,7 +53,7 @@ export const handshakeCheck: Check = {
     if (!hasSetting(config, SETUP)) return undefined
     const { what, ms } = coveredBy(config)
     const base = numberIn(config, SETUP)
-    const first = Number(verdictOf(config).constant.setup ?? base)
+    const first = firstTimeoutOf(config)
     const keys = first === base ? [SETUP, SETUP_MAX] : [SETUP_MAX, SETUP]
     const assumption = `the assumed ${formatDuration(ms)} for ${what}`
     if (first >= ms) return fine(keys, `The setup timeout of ${formatLimit(first)} covers ${assumption}.`)
@@ -67,7 +70,8 @@ export const handshakeCheck: Check = {
       until,
       world: world(1, 0, { latency: Math.ceil(ms / 2) }),
       measure,
-      isGood: ({ timedOut, successAt }) => timedOut === 0 && successAt !== undefined,
+      isGood: ({ timedOut, successAt }, each) =>
+        timedOut === 0 && successAt !== undefined && firstTimeoutOf(each) >= ms,
       candidates: [
         targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => changeTo(key, target)),
       ],

@@ -22,3 +22,6 @@ export const connectionsOfAnyClient: Pick<Setup, 'lab' | 'seed' | 'settings'> = 
 }
 
 export const NOT_SIMULATED = 'The lab does not simulate these values.'
+
+/** Before this release, only the kernel ends a connection attempt (KIP-601). */
+export const FIRST_WITH_SETUP_TIMEOUT = '2.7'

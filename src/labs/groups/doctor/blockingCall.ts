@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import type { Check } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial, withSecondFault } from '../../../doctor/trial.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { formatAmount } from '../results/measures.ts'
@@ -46,17 +46,7 @@ export const blockingCallCheck: Check = {
         groupSetup('A call blocks between polls (shown as a slow batch)', blocked + 3 * FAULT_AT, faults),
         [[change]],
       ),
-      adapt: (each) =>
-        isRaised && each !== config
-          ? {
-              world: {
-                faults: [
-                  [0, false],
-                  [1, true],
-                ],
-              },
-            }
-          : {},
+      adapt: (each) => (isRaised && each !== config ? withSecondFault : {}),
     })
     if (result && keepsMembers(result.before))
       return {

@@ -1,17 +1,18 @@
 // The checks of the consumer group lab: what removes a member, and how long its partitions are unread.
 
 import type { LabDoctor } from '../../../doctor/check.ts'
+import { unitCheckWith } from '../../../doctor/units.ts'
 import { blockingCallCheck } from './blockingCall.ts'
 import { brokerHeartbeatCheck } from './brokerHeartbeat.ts'
 import { consumerCrashes, crashCheck } from './crash.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { processingCheck } from './processing.ts'
 import { sessionLimitsCheck } from './sessionLimits.ts'
-import { groupUnitCheck } from './units.ts'
+import { smokeTests } from './smokeTests.ts'
 
 export const doctor: LabDoctor = {
   checks: [
-    groupUnitCheck,
+    unitCheckWith(smokeTests),
     sessionLimitsCheck,
     heartbeatCheck,
     processingCheck,
@@ -19,5 +20,6 @@ export const doctor: LabDoctor = {
     crashCheck,
     brokerHeartbeatCheck,
   ],
+  smokeTests,
   baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),
 }

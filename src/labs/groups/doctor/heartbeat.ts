@@ -82,7 +82,8 @@ async function longInterval(config: Configuration, run: Runner, interval: number
       node: 0,
     }),
     measure: measureGroup,
-    isGood: (each) => amountOf('unread', each) < interval,
+    isGood: (measure, each) =>
+      amountOf('unread', measure) < interval && numberIn(each, keys.heartbeatInterval) < interval,
     candidates,
   })
   return {

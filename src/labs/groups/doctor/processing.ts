@@ -60,11 +60,10 @@ export const processingCheck: Check = {
     const candidates = fixesFor(world).map((fix) =>
       fix.map(({ key, value }) => changeTo(key, key === keys.maxPollRecords ? roundedDown(value) : value)),
     )
-    const result = await runTrial(
-      config,
-      run,
-      membershipTrial(backlog(world, records, verdict === 'tight'), candidates),
-    )
+    const result = await runTrial(config, run, {
+      ...membershipTrial(backlog(world, records, verdict === 'tight'), candidates),
+      upgrades: ['0.10.1', '2.0'],
+    })
     // The batch that exceeds the limit would take many hours.
     if (!result && !isBounded) return undefined
     if (result ? keepsMembers(result.before) : verdict === 'tight')

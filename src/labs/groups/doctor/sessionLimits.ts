@@ -1,33 +1,24 @@
 // Checks that the broker accepts a consumer's session timeout.
 
 import { formatDuration } from '../../../core/text/duration.ts'
+import { rowsOfKind } from '../../../core/trace/trace.ts'
 import type { Check, Configuration } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { formatAmount } from '../results/measures.ts'
+import { exceededSessionLimit } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { ASSIGNED } from '../trace/events.ts'
-import {
-  groupSetup,
-  isClassic,
-  measureGroup,
-  NOT_SIMULATED,
-  rowsOfKind,
-  startsAt,
-  withSessionTimeout,
-} from './setup.ts'
+import { groupSetup, isClassic, measureGroup, NOT_SIMULATED, startsAt, withSessionTimeout } from './setup.ts'
 
-const MIN = 'group.min.session.timeout.ms'
-const MAX = 'group.max.session.timeout.ms'
+const { minSessionTimeout: MIN, maxSessionTimeout: MAX } = keys
 
 /** The broker's setting that rejects the session timeout, if any. */
 export function exceededLimit(config: Configuration): string | undefined {
   if (!isClassic(config)) return undefined
-  const session = numberIn(config, keys.sessionTimeout)
-  if (session < numberIn(brokerFor(config), MIN)) return MIN
-  return session > numberIn(brokerFor(config), MAX) ? MAX : undefined
+  return exceededSessionLimit((key) => numberIn(brokerFor(config), key), numberIn(config, keys.sessionTimeout))
 }
 
 export const sessionLimitsCheck: Check = {
@@ -68,16 +59,11 @@ export const sessionLimitsCheck: Check = {
         settingIn(broker, limit),
         '. The consumer never joins its group, and poll() throws an InvalidSessionTimeoutException.',
       ],
-      ...(result?.fix
-        ? evidenceOf(
-            result,
-            NOT_SIMULATED,
-            (after) => `The consumers get their partitions after ${formatAmount('unread', after)}.`,
-          )
-        : {
-            noRun: 'The consumer group lab has only the default limits of a broker.',
-            fix: { changes, verifiedBy: 'rule' },
-          }),
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) => `The consumers get their partitions after ${formatAmount('unread', after)}.`,
+      ),
     }
   },
 }

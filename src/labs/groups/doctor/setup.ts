@@ -1,10 +1,11 @@
 // The group in which configurations are tried: 2 consumers with 1 partition each. Times are in ms.
 
 import { ceilToSeconds } from '../../../core/time.ts'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
 import { changeTo, scenarioOf, type Trial } from '../../../doctor/trial.ts'
+import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -44,7 +45,8 @@ function groupSettings(config: Configuration): Settings {
   const isCooperative = assignors.split(',').every((name) => name.includes('CooperativeSticky'))
   return {
     ...Object.fromEntries(Object.entries(brokerFor(config).given).filter(([key]) => key.startsWith('group.'))),
-    ...others,
+    // A consumer ignores the settings of a broker.
+    ...Object.fromEntries(Object.entries(others).filter(([key]) => definitionOf('consumer', config.kafka, key))),
     ...(isCooperative && { [keys.assignor]: 'CooperativeStickyAssignor' }),
     ...(instance && { [keys.instanceId]: 'per-consumer' }),
   }
@@ -93,9 +95,6 @@ export const withSessionTimeout = (config: Configuration, timeout: number): Chan
     ? [changeTo(keys.heartbeatInterval, roundedDown(timeout / 3))]
     : []),
 ]
-
-export const rowsOfKind = (trace: Trace, kind: number): number[] =>
-  Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
 
 /** A topic without new records, so that commitSync() does not restart the session timer. */
 export const idleTopic: Partial<Group> = { recordEvery: 3_600_000 }

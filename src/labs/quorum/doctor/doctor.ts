@@ -2,16 +2,18 @@
 
 import type { LabDoctor } from '../../../doctor/check.ts'
 import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
+import { unitCheckWith } from '../../../doctor/units.ts'
 import { controllerReleases } from '../../../kafka/releases.ts'
 import { failoverCheck, leaderStops } from './failover.ts'
 import { idleFetchCheck } from './idleFetch.ts'
 import { lostResponseCheck } from './lostResponse.ts'
 import { isQuorumVoter, requestsExpireAtOnce } from './setup.ts'
-import { quorumUnitCheck } from './units.ts'
+import { smokeTests } from './smokeTests.ts'
 
 export const doctor: LabDoctor = {
-  checks: [quorumUnitCheck, idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
+  checks: [unitCheckWith(smokeTests), idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
     withNearestRelease(check, controllerReleases, isQuorumVoter),
   ),
+  smokeTests,
   baseline: (config) => (isQuorumVoter(config) && !requestsExpireAtOnce(config) ? leaderStops(config) : undefined),
 }

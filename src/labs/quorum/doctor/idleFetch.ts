@@ -4,7 +4,7 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
 import type { Change, Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, type Trial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial, type Trial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
@@ -33,7 +33,7 @@ export const idleFetchCheck: Check = {
   components: ['broker'],
   async examine(config, run) {
     if (!isQuorumVoter(config)) return undefined
-    if (requestsExpireAtOnce(config)) return withoutRun(config)
+    if (requestsExpireAtOnce(config)) return withoutTimeout(config, run)
     const broken = idleFetchFits(config) ? undefined : await withoutFault(config, run)
     return broken ?? withPause(config, run)
   },
@@ -56,13 +56,14 @@ function stabilityTrial(config: Configuration, title: string, faults: readonly F
 
 const describeFixed = (after: QuorumMeasure): string => `The run has ${formatDisruptions(after)}.`
 
-const withoutRun = (config: Configuration): Outcome => ({
-  severity: 'broken',
-  keys: [REQUEST],
-  sentence: [settingIn(config, REQUEST), ' does not disable the timeout. It leaves no time for any response.'],
-  noRun: NOT_SIMULATED,
-  fix: { changes: [changeTo(REQUEST, ceilToSeconds(idleFetchTime(config) + 1))], verifiedBy: 'rule' },
-})
+/** The lab cannot retry without a pause, so the run uses the shortest timeout that it can simulate. */
+async function withoutTimeout(config: Configuration, run: Runner): Promise<Outcome> {
+  const shortest = await withoutFault(withChanges(config, [changeTo(REQUEST, 1)]), run)
+  const sentence = [settingIn(config, REQUEST), ' does not disable the timeout. It leaves no time for any response.']
+  return shortest
+    ? { ...shortest, sentence: [...sentence, ' The run uses 1 ms: ', ...shortest.sentence] }
+    : { severity: 'broken', keys: [REQUEST], sentence, noRun: NOT_SIMULATED }
+}
 
 /** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
 async function withoutFault(config: Configuration, run: Runner): Promise<Outcome | undefined> {

@@ -36,6 +36,7 @@ export const lostResponseCheck: Check = {
       measure: measureQuorum,
       isGood: ({ elections }) => elections === 0,
       candidates,
+      upgrades: ['3.8', '4.0'],
     })
     const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', 1 lost Fetch response ']
     if (!result || result.scenario.until < until) return undefined
@@ -52,7 +53,8 @@ export const lostResponseCheck: Check = {
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `The follower retries in time. The run has ${formatDisruptions(after)}.`,
+        (after) =>
+          `${after.timeouts > 0 ? 'Pre-vote keeps the leader' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
       ),
     }
   },

@@ -5,10 +5,15 @@ import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
 import { partitionReleases } from '../../../kafka/releases.ts'
 import { acksCheck } from './acks.ts'
 import { minIsrCheck } from './minIsr.ts'
+import { misplacedMinIsrCheck } from './misplacedMinIsr.ts'
 import { lastReplicaLosesLog, storesPartitions } from './setup.ts'
+import { smokeTests } from './smokeTests.ts'
 import { uncleanElectionCheck } from './uncleanElection.ts'
 
 export const doctor: LabDoctor = {
-  checks: [minIsrCheck, acksCheck, uncleanElectionCheck].map((check) => withNearestRelease(check, partitionReleases)),
+  checks: [minIsrCheck, misplacedMinIsrCheck, acksCheck, uncleanElectionCheck].map((check) =>
+    withNearestRelease(check, partitionReleases),
+  ),
+  smokeTests,
   baseline: (config) => (storesPartitions(config) ? lastReplicaLosesLog() : undefined),
 }

@@ -47,6 +47,7 @@ export function partitionSetup(title: string, schedule: string, minIsr = minIsrO
     seed,
     until: endOfSchedule(workload),
     world: { ...world, workload },
+    uses: (key) => !key.startsWith('replica.lag.'),
     settings: (config) => ({
       ...topicSettings(config),
       acks: 'all',

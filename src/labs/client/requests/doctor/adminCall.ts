@@ -3,14 +3,14 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Check, Configuration, Setup } from '../../../../doctor/check.ts'
 import { apiTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
-import { settingIn } from '../../../../doctor/sentences.ts'
+import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
 import { runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { world } from '../../presets/world.ts'
 import { REQUEST } from '../presets/parts.ts'
 import { apiCallResult } from '../results/apiCall.ts'
-import { LONGEST_RUN } from './recordTrial.ts'
+import { LONGEST_RUN, NOT_SIMULATED } from './recordTrial.ts'
 
 const API = 'default.api.timeout.ms'
 
@@ -37,6 +37,7 @@ export const adminCallCheck: Check = {
       measure: (trace) => apiCallResult(trace).headline,
       isGood: (endedAt) => endedAt !== undefined,
       candidates: [],
+      mayReset: true,
     })
     if (!trial) return undefined
     const { before, scenario } = trial
@@ -45,7 +46,7 @@ export const adminCallCheck: Check = {
       severity: before === undefined ? 'notable' : 'fine',
       keys: [API, REQUEST],
       sentence: ['With ', settingIn(config, limitKey(config)), `, a call that gets no response ${ends}.`],
-      scenario,
+      ...evidenceOf(trial, NOT_SIMULATED, (after) => `The call times out after ${formatDuration(after ?? 0)}.`),
     }
   },
 }

@@ -10,6 +10,7 @@ import {
   changeTo,
   FIXED,
   GIVEN,
+  runSmokeTest,
   runTrial,
   scenarioOf,
   type TrialResult,
@@ -19,8 +20,10 @@ import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
 import { releasesOf } from '../../../../kafka/verdicts/definitions.ts'
 import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict.ts'
 import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
+import { FIRST_WITH_SETUP_TIMEOUT } from '../../doctor/parts.ts'
 import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
 import { describeFate, fateOf, isDelivered, type RecordFate, recordEvidenceOf, recordSetup } from './recordTrial.ts'
+import { firstCallTest } from './smokeTests.ts'
 
 const RETRIES = 'retries'
 
@@ -62,7 +65,7 @@ export const upgradeCheck: Check = {
   ...deliveryTimeoutTexts,
   id: 'M1-upgrade',
   components: ['producer'],
-  async examine(config) {
+  async examine(config, run) {
     if (!(DELIVERY in config.given) || !hasDeliveryTimeout(config)) return undefined
     const keys = [DELIVERY, REQUEST, LINGER]
     const delivery = settingIn(config, DELIVERY)
@@ -77,6 +80,8 @@ export const upgradeCheck: Check = {
     const changes = [changeTo(DELIVERY, sum)]
     const fixed = withChanges({ ...config, kafka }, changes)
     const name = `Kafka ${minorOf(kafka)}`
+    const test = firstCallTest('producer')
+    const after = await runSmokeTest(test, fixed, run)
     return {
       severity: 'notable',
       keys,
@@ -84,9 +89,9 @@ export const upgradeCheck: Check = {
         delivery,
         ` is valid now, but is rejected from ${name}. There, linger.ms + request.timeout.ms is ${sum}.`,
       ],
-      scenario: scenarioOf(failoverSetup(config), { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
-      fix: { changes, verifiedBy: 'verdict' },
-      withFix: [`${name} accepts the value.`],
+      scenario: scenarioOf(test, { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
+      fix: { changes, verifiedBy: after?.works ? 'run' : 'verdict' },
+      withFix: [`${name} accepts the value.`, after ? ` ${after.says}` : ''],
     }
   },
 }
@@ -105,6 +110,7 @@ export const retryTimeCheck: Check = {
       measure: fateOf,
       isGood: isDelivered,
       candidates: longerDeliveries(config, attemptTime(config)).map((change) => [change]),
+      mayReset: true,
     })
     if (!trial) return undefined
     const isFine = isDelivered(trial.before)
@@ -151,6 +157,7 @@ export const retriesCheck: Check = {
       measure: fateOf,
       isGood: isDelivered,
       candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
+      mayReset: true,
     })
     if (!trial) return undefined
     const { before } = trial
@@ -191,6 +198,8 @@ export const failoverCheck: Check = {
       measure: fateOf,
       isGood: isDelivered,
       candidates,
+      mayReset: true,
+      upgrades: [FIRST_WITH_SETUP_TIMEOUT],
     })
     if (!trial) return undefined
     const { before } = trial

@@ -1,14 +1,17 @@
 // The part of the `requests` lab in the configuration check.
 
 import type { LabDoctor } from '../../../../doctor/check.ts'
+import { unitCheckWith } from '../../../../doctor/units.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'
 import { idleCheck } from './idle.ts'
 import { replicaLagCheck } from './replicaLag.ts'
+import { smokeTests } from './smokeTests.ts'
 
 export const doctor: LabDoctor = {
   checks: [
+    unitCheckWith(smokeTests),
     upgradeCheck,
     retryTimeCheck,
     retriesCheck,
@@ -19,6 +22,7 @@ export const doctor: LabDoctor = {
     adminCallCheck,
     replicaLagCheck,
   ],
+  smokeTests,
   baseline(config) {
     if (config.component === 'producer') return failoverSetup(config)
     return config.component === 'admin' ? adminSetup(config) : undefined

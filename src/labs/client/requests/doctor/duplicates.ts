@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
-import { settingIn } from '../../../../doctor/sentences.ts'
+import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
@@ -12,7 +12,7 @@ import { isTrue } from '../../scenario/settings.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST } from '../presets/parts.ts'
 import { joinWithAnd } from '../results/phrases.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
-import { describeFate, fateOf, isDelivered, LONGEST_RUN, recordEvidenceOf, recordSetup } from './recordTrial.ts'
+import { describeFate, fateOf, isDelivered, LONGEST_RUN, NOT_SIMULATED, recordSetup } from './recordTrial.ts'
 
 const IDEMPOTENCE = 'enable.idempotence'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
@@ -87,6 +87,28 @@ function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: re
   return ['because of ', ...joinWithAnd(conflicts.map(({ key }) => [settingIn(config, key)]))]
 }
 
+const isIdempotent = (config: Configuration): boolean => isTrue(valueIn(config, IDEMPOTENCE) ?? false)
+
+/** A fault that needs a retry, and a clause about it. A producer with acks=0 does not notice a pause. */
+function retryIncident(config: Configuration): readonly [setup: Setup, condition: string] {
+  if (valueIn(config, 'acks') === '0') {
+    const setup = recordSetup(config, {
+      title: 'The connection to the leader is reset',
+      lasts: 0,
+      faults: (at) => [{ at, kind: 'forget connections', resets: true, node: 0, on: true }],
+    })
+    return [setup, 'its connection is reset']
+  }
+  const request = numberIn(config, REQUEST)
+  const lasts = Math.min(numberIn(config, LINGER) + request + Math.min(request, 1000), LONGEST_RUN)
+  const setup = recordSetup(config, {
+    title: 'The leader pauses for longer than the request timeout',
+    lasts,
+    faults: (at) => [{ at, until: at + lasts, kind: 'pause', node: 0, on: true }],
+  })
+  return [setup, `the leader pauses for ${formatDuration(lasts)}`]
+}
+
 export const idempotenceCheck: Check = {
   id: 'M5',
   title: 'Idempotence',
@@ -98,7 +120,7 @@ export const idempotenceCheck: Check = {
     if (!row) return undefined
     const conflicts = conflictChanges(config)
     const keys = [IDEMPOTENCE, ...conflicts.map(({ key }) => key)]
-    if (isTrue(valueIn(config, IDEMPOTENCE) ?? false))
+    if (isIdempotent(config))
       return { severity: 'fine', keys, sentence: ['Idempotence is on, so a retry does not write a record twice.'] }
     if (IDEMPOTENCE in config.given)
       return {
@@ -106,33 +128,25 @@ export const idempotenceCheck: Check = {
         keys,
         sentence: ['Idempotence is explicitly off, so a retry can write a record twice.'],
       }
-    const request = numberIn(config, REQUEST)
-    const lasts = Math.min(numberIn(config, LINGER) + request + Math.min(request, 1000), LONGEST_RUN)
     const isDefault = isTrue(row.default)
+    const [setup, condition] = retryIncident(config)
+    const enabling = [conflicts, [...conflicts, changeTo(IDEMPOTENCE, 'true')]]
     const trial = await runTrial(config, run, {
-      ...recordSetup(config, {
-        title: 'The leader pauses for longer than the request timeout',
-        lasts,
-        faults: (at) => [{ at, until: at + lasts, kind: 'pause', node: 0, on: true }],
-      }),
+      ...setup,
       measure: fateOf,
-      isGood: (fate) => isDelivered(fate) && fate.copies === 1,
-      candidates: [conflicts, [...conflicts, changeTo(IDEMPOTENCE, 'true')]],
+      isGood: (fate, each) => isDelivered(fate) && fate.copies === 1 && isIdempotent(each),
+      candidates: [...enabling, ...enabling.map((changes) => [...changes, changeTo(DELIVERY, setup.until)])],
+      mayReset: true,
     })
     const off = ['Idempotence is off ', ...describeWhyOff(config, isDefault, conflicts), '.']
-    if (!trial?.fix)
-      return {
-        severity: !isDefault && trial && trial.before.copies <= 1 ? 'fine' : 'notable',
-        keys,
-        sentence: off,
-        noRun: 'Idempotence alone does not change the result of a run with these settings.',
-      }
+    if (!trial) return { severity: 'notable', keys, sentence: off, noRun: NOT_SIMULATED }
+    if (!isDefault && isDelivered(trial.before) && trial.before.copies === 1)
+      return { severity: 'fine', keys, sentence: off }
     return {
       severity: isDefault && trial.before.copies > 1 ? 'risky' : 'notable',
       keys,
-      sentence: [...off, ` If the leader pauses for ${formatDuration(lasts)}, a record ${describeFate(trial.before)}.`],
-      ...recordEvidenceOf(trial),
-      withFix: ['The record succeeds and is written once.'],
+      sentence: [...off, ` If ${condition}, a record ${describeFate(trial.before)}.`],
+      ...evidenceOf(trial, NOT_SIMULATED, () => 'The record succeeds and is written once.'),
     }
   },
 }

@@ -1,12 +1,16 @@
 // Checks whether the client closes an idle connection before a load balancer or the broker does.
 
 import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
+import type { Change, Runner } from '../../../../doctor/check.ts'
 import { type Check, type Configuration, defaultAssumptions, type Outcome } from '../../../../doctor/check.ts'
-import { settingIn } from '../../../../doctor/sentences.ts'
+import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
+import type { TrialResult } from '../../../../doctor/trial.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
+import type { RecordFate } from './recordTrial.ts'
 import { describeFate, fateOf, isDelivered, NOT_SIMULATED, recordEvidenceOf, recordSetup } from './recordTrial.ts'
 
 const IDLE = 'connections.max.idle.ms'
@@ -25,17 +29,51 @@ function asProducer(config: Configuration): Configuration {
   }
 }
 
-const brokerClosesFirst = (config: Configuration): Outcome => ({
-  severity: 'notable',
-  keys,
-  sentence: [
-    'With ',
-    settingIn(config, IDLE),
-    `, a broker with default settings closes an idle connection first, after ${formatDuration(BROKER_IDLE)}. A request that is sent at that moment is lost.`,
-  ],
-  noRun: 'The idle timeout of the broker is not simulated.',
-  fix: { changes: [{ key: IDLE }], verifiedBy: 'rule' },
-})
+/** Sends a record on a connection that the other side drops after `idle` ms. With `resets`, it responds with an RST. */
+function tryIdleConnection(
+  config: Configuration,
+  run: Runner,
+  { title, idle, resets }: { readonly title: string; readonly idle: number; readonly resets?: true },
+  change: Change,
+): Promise<TrialResult<RecordFate> | undefined> {
+  const setup = recordSetup(asProducer(config), {
+    title,
+    idle,
+    lasts: 0,
+    faults: (at) => [{ at, kind: 'forget connections', ...(resets && { resets }), node: 0, on: true }],
+  })
+  return runTrial(config, run, {
+    ...setup,
+    settings: (each) => ({ ...asProducer(each).given, 'metadata.max.age.ms': String(setup.until) }),
+    measure: fateOf,
+    isGood: (fate) => isDelivered(fate) && fate.attempts === 1,
+    candidates: [[change]],
+    mayReset: true,
+  })
+}
+
+const nextRecord = ({ component }: Configuration): string =>
+  component === 'producer' ? 'The next record' : 'In a producer with the same timeouts, the next record'
+
+const describeAttempts = (fate: RecordFate): string =>
+  `${describeFate(fate)}, with ${formatCount(fate.attempts, 'attempt')}`
+
+async function brokerClosesFirst(config: Configuration, run: Runner): Promise<Outcome> {
+  const title = 'The broker closes an idle connection just as a record is sent'
+  // The first record is acknowledged up to 1 s before the idle time starts.
+  const trial = await tryIdleConnection(config, run, { title, idle: BROKER_IDLE - 1000, resets: true }, { key: IDLE })
+  return {
+    severity: 'notable',
+    keys,
+    sentence: [
+      'With ',
+      settingIn(config, IDLE),
+      `, a broker with default settings closes an idle connection first, after ${formatDuration(BROKER_IDLE)}. A request that is sent at that moment is lost.`,
+      trial ? ` ${nextRecord(config)} ${describeAttempts(trial.before)}.` : '',
+    ],
+    ...evidenceOf(trial, NOT_SIMULATED, (after) => `The record ${describeAttempts(after)}.`),
+  }
+}
 
 export const idleCheck: Check = {
   id: 'M12',
@@ -49,32 +87,19 @@ export const idleCheck: Check = {
     if (!isOfInterest || !settingOf(config.kafka, IDLE)) return undefined
     const value = numberIn(config, IDLE)
     const idle = value < 0 ? Number.POSITIVE_INFINITY : value
-    if (Math.min(idle, idleLimit) >= BROKER_IDLE) return brokerClosesFirst(config)
+    if (Math.min(idle, idleLimit) >= BROKER_IDLE) return brokerClosesFirst(config, run)
     const setting = settingIn(config, IDLE)
     const drops = `a load balancer drops it (assumed: after ${formatDuration(idleLimit)}).`
     if (idle <= idleLimit)
       return { severity: 'fine', keys, sentence: [setting, ` closes an idle connection by the time ${drops}`] }
-    const setup = recordSetup(asProducer(config), {
-      title: 'A load balancer drops an idle connection',
-      idle: idleLimit,
-      lasts: 0,
-      faults: (at) => [{ at, kind: 'forget connections', node: 0, on: true }],
-    })
-    const trial = await runTrial(config, run, {
-      ...setup,
-      settings: (each) => ({ ...asProducer(each).given, 'metadata.max.age.ms': String(setup.until) }),
-      measure: fateOf,
-      isGood: (fate) => isDelivered(fate) && fate.attempts === 1,
-      candidates: [[changeTo(IDLE, Math.floor(0.75 * idleLimit))]],
-    })
+    const incident = { title: 'A load balancer drops an idle connection', idle: idleLimit }
+    const trial = await tryIdleConnection(config, run, incident, changeTo(IDLE, Math.floor(0.75 * idleLimit)))
     const keeps = [setting, ` keeps an idle connection open until ${drops}`]
     if (!trial) return { severity: 'notable', keys, sentence: keeps, noRun: NOT_SIMULATED }
-    const next =
-      config.component === 'producer' ? 'The next record' : 'In a producer with the same timeouts, the next record'
     return {
       severity: idle >= BROKER_IDLE ? 'risky' : 'notable',
       keys,
-      sentence: [...keeps, ` ${next} ${describeFate(trial.before)}.`],
+      sentence: [...keeps, ` ${nextRecord(config)} ${describeFate(trial.before)}.`],
       ...recordEvidenceOf(trial),
     }
   },

@@ -7,7 +7,7 @@ import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
 import type { TrialResult } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../../scenario/faults.ts'
-import { LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
+import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
 import { attemptCountOf, endRule } from '../results/recordEnds.ts'
 import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
 
@@ -46,11 +46,13 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, fau
   const at = Math.min(ceilToSeconds(linger + 10 * latency + 1), LONGEST_RUN / 2) + idle
   // Kafka 0.8.2 has no request timeout.
   const request = numberIn(config, REQUEST) || 0
+  // The run should show how the record ends, unless that takes much longer than the fault.
+  const delivery = Math.min(numberIn(config, DELIVERY) || 0, 4 * RECOVERY)
   return {
     lab: 'requests',
     title,
     seed: 1,
-    until: at + Math.min(ceilToSeconds(linger + lasts + request + RECOVERY), LONGEST_RUN),
+    until: at + Math.min(ceilToSeconds(Math.max(linger + lasts + request + RECOVERY, delivery + 1000)), LONGEST_RUN),
     world: produceWorld(3, produceWorkload([sendAt(), sendAt(at)]), faults(at), { latency }),
   }
 }

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Check, Configuration } from '../../../../doctor/check.ts'
 import { repair } from '../../../../doctor/repair.ts'
 import { settingIn } from '../../../../doctor/sentences.ts'
-import { runTrial } from '../../../../doctor/trial.ts'
+import { runTrial, withSecondFault } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
 import {
@@ -51,7 +51,7 @@ export const replicaLagCheck: Check = {
           [lasts, usual].map((time, i) => ({ at, until: at + time, kind: 'pause', node: 0, on: i === 0 })),
       }),
       settings: () => producer.given,
-      adapt: ({ given }) => (LAG in given ? {} : { world: { faults: [0, 1].map((i) => [i, i === 1] as const) } }),
+      adapt: ({ given }) => (LAG in given ? {} : withSecondFault),
       measure: fateOf,
       isGood: (fate) => isDelivered(fate) && fate.took < lasts,
       candidates: [[{ key: LAG }]],

@@ -1,0 +1,36 @@
+// Shows what a partition can lose if min.insync.replicas is set for the producer instead of the topic.
+
+import { code } from '../../../core/text/richText.ts'
+import type { Check } from '../../../doctor/check.ts'
+import { runTrial } from '../../../doctor/trial.ts'
+import { unknownKeyTexts } from '../../../doctor/unknownKeys.ts'
+import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { formatLost, lastReplicaLosesLog, lossTrial, MIN_ISR } from './setup.ts'
+
+export const misplacedMinIsrCheck: Check = {
+  ...unknownKeyTexts,
+  components: ['producer'],
+  async examine(config, run) {
+    const value = config.given[MIN_ISR]
+    if (value === undefined || config.others.some(({ given }) => MIN_ISR in given)) return undefined
+    const acks = valueIn(config, 'acks') === 'all' ? [] : [{ key: 'acks', value: 'all' }]
+    const result = await runTrial(config, run, {
+      ...lossTrial(lastReplicaLosesLog(), [{ key: MIN_ISR }, ...acks]),
+      // The fix moves the value to the topic.
+      settings: (each) => ({ acks: String(valueIn(each, 'acks')), [MIN_ISR]: MIN_ISR in each.given ? '1' : value }),
+    })
+    if (!result?.fix) return undefined
+    return {
+      severity: 'risky',
+      keys: [MIN_ISR],
+      sentence: [
+        'A producer ignores ',
+        code(`${MIN_ISR}=${value}`),
+        `, a setting of brokers and topics. With their default of 1, a partition loses ${formatLost(result.before)} when the followers lag and the leader loses its log.`,
+      ],
+      scenario: result.scenario,
+      fix: { ...result.fix, action: `Set ${MIN_ISR}=${value} for the topic.` },
+      withFix: ['The leader alone does not acknowledge the record.'],
+    }
+  },
+}

@@ -1,0 +1,16 @@
+// Whether a healthy partition accepts a write.
+
+import type { Configuration, SmokeTest } from '../../../doctor/check.ts'
+import { ackedRecords } from '../results/recordOutcomes.ts'
+import { partitionSetup, storesPartitions } from './setup.ts'
+
+const healthyWrite = (): SmokeTest => ({
+  ...partitionSetup('A write with all replicas in sync', 'p; f B; f C; f B; f C'),
+  measure(trace) {
+    const works = ackedRecords(trace).length > 0
+    return { works, says: `With 3 replicas in sync, a write ${works ? 'is acknowledged' : 'fails'}.` }
+  },
+})
+
+export const smokeTests = (config: Configuration): readonly SmokeTest[] =>
+  storesPartitions(config) ? [healthyWrite()] : []
