@@ -31,7 +31,8 @@ test.each(labs)('a snapshot of the $name lab has the view that the page opens wi
     expectNewScenario()
     retryRun()
     const inPage = currentSnapshot()
-    const { url, date } = inPage
-    expect(viewIn(snapshotOf(scenario, shown().answers, { url, date }))).toEqual(viewIn(inPage))
+    const { url, date, groups } = inPage
+    const answers = shown().answers.map((answer, variant) => ({ ...answer, group: groups[variant] }))
+    expect(viewIn(snapshotOf(scenario, answers, { url, date }))).toEqual(viewIn(inPage))
   }
 })
