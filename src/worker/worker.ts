@@ -19,6 +19,7 @@ const MIN_RUN_MS = 100
 /** Shorter runs are copied to the page. After the first transfer, V8 recompiles all access to typed arrays with more checks. */
 const MIN_TRANSFERRED_ROWS = 50_000
 
+let latestRequestId = 0
 /** The latest request, until its work starts. */
 let waiting: WorkerRequest | undefined
 let isBusy = false
@@ -29,7 +30,11 @@ let running: Simulation | undefined
 // If this fails, the first request reports it.
 if (self.name) void Promise.allSettled([loadEngine(self.name)])
 
-self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
+self.onmessage = async ({ data }: MessageEvent<WorkerRequest>): Promise<void> => {
+  latestRequestId = data.id
+  // A slow download must not hold up a later request for another lab.
+  await Promise.allSettled([loadEngine(data.lab)])
+  if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
 }
