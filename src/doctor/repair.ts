@@ -20,7 +20,11 @@ const needsAuthor = ({ shape, involved }: Rejection): boolean =>
   ['address', 'roles', 'missing', 'form'].includes(shape) || /\.(id|servers|roles|voters)$/.test(involved[0] ?? '')
 
 /** A change may uncover a conflict, which a later step repairs. It must not be invalid itself, or move a conflict. */
-function changesFor(config: Configuration, rejection: Rejection, excluded: readonly string[]): readonly Change[] {
+function changesFor(
+  config: Configuration,
+  rejection: Rejection,
+  excluded: readonly (readonly Change[])[],
+): readonly Change[] {
   const known = new Set(rejectionsOf(config).map(identityOf))
   const isHarmless = (other: Rejection): boolean =>
     identityOf(other) !== identityOf(rejection) &&
@@ -28,7 +32,7 @@ function changesFor(config: Configuration, rejection: Rejection, excluded: reado
   const helps = (changes: readonly Change[]): boolean => rejectionsOf(withChanges(config, changes)).every(isHarmless)
   return (
     repairCandidates(config, rejection).find(
-      (changes) => !excluded.includes(JSON.stringify(changes)) && helps(changes),
+      (changes) => !excluded.some((each) => JSON.stringify(each) === JSON.stringify(changes)) && helps(changes),
     ) ?? []
   )
 }
@@ -84,11 +88,7 @@ export function repair(given: Configuration, excluded: readonly (readonly Change
   let config = given
   const next = (): Rejection | undefined => rejectionsOf(config).find((each) => !steps.has(identityOf(each)))
   for (let rejection = next(); rejection; rejection = next()) {
-    const changes = changesFor(
-      config,
-      rejection,
-      excluded.map((each) => JSON.stringify(each)),
-    )
+    const changes = changesFor(config, rejection, excluded)
     steps.set(identityOf(rejection), { config, rejection, changes })
     config = withChanges(config, changes)
   }

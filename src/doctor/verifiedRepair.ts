@@ -5,6 +5,7 @@ import type { Change, Configuration, Finding } from './check.ts'
 import { type RunContext, smokeTestsOf } from './findings.ts'
 import { type Repair, repair } from './repair.ts'
 import { runSmokeTest, simulates } from './trial.ts'
+import { unitCheck } from './units.ts'
 
 const MAX_ATTEMPTS = 4
 
@@ -33,7 +34,8 @@ async function withSmokeTest(
       withFix: [...withFix, ` ${result.says}${note}`],
     }
   }
-  return undefined
+  // A number in another format keeps its value. The checks say what is wrong with that value.
+  return finding.id === unitCheck.id ? finding : undefined
 }
 
 /**

@@ -25,6 +25,8 @@ const cases: readonly Case[] = [
   ['M15', 'consumer', 'session.timeout.ms=3000', 'session.timeout.ms=9000', 'groups', 'keep their partitions'],
   ['M17', 'admin', 'default.api.timeout.ms=150', '-default.api.timeout.ms', 'requests', 'listTopics() succeeds'],
   ['M17', 'admin', 'default.api.timeout.ms=5000', 'request.timeout.ms=5000', 'requests', 'listTopics() succeeds'],
+  ['M21', 'consumer', 'heartbeat.interval.ms=500ms', 'heartbeat.interval.ms=500', 'groups', '20 heartbeats'],
+  ['M21', 'consumer', 'session.timeout.ms=5s', 'session.timeout.ms=5000', undefined, 'accepts the configuration'],
   ['M21', 'topic', 'min.insync.replicas="2"', 'min.insync.replicas=2', 'replication', 'is acknowledged'],
   ['M21', 'consumer', 'fetch.max.wait.ms=1s', 'fetch.max.wait.ms=1000', undefined, 'does not run'],
   ['M21', 'consumer', 'metadata.max.age.ms=30', 'metadata.max.age.ms=30000', 'requests', 'no metadata requests'],
