@@ -57,7 +57,7 @@ await withBuiltPage(async (open) => {
   for (const [name, link, partitions] of scenarios)
     for (const [gesture, perform] of Object.entries(gestures)) {
       const page = await open(link)
-      // The page loads the other labs and runs other seeds first.
+      // The page loads the other labs and warms up its worker first.
       await sleep(3000)
       await page.evaluate(recordWaits)
       await perform(page, partitions)

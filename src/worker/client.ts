@@ -22,13 +22,21 @@ const MAX_FAILURES = 3
  */
 const RESPONSE_TIMEOUT_MS = 30_000
 
+/**
+ * A large run takes twice as long until the engine is compiled, which takes about 5 runs. So an idle worker repeats the
+ * first run of this size in each lab. Larger ones are compiled within 1 run.
+ */
+const WARM_UP = { minRows: 3000, maxRows: 30_000, afterMs: 1000 }
+
 /** Creates the client and starts a worker. `fresh` creates the first worker and any replacement. */
 export function createWorkerClient(
   onReply: (reply: WorkerResponse) => void,
   fresh: () => WorkerPort = createWorker,
 ): WorkerClient {
-  let asked = 0
+  let asked: WorkerRequest | undefined
+  const warmLabs = new Set<string>()
   let failures = 0
+  /** Waits for the response, and after it for the warm-up. */
   let watch: ReturnType<typeof setTimeout> | undefined
   let port = connected()
 
@@ -36,7 +44,10 @@ export function createWorkerClient(
     const made = fresh()
     made.onmessage = (event: MessageEvent<WorkerResponse>) => {
       failures = 0
-      if (event.data.id === asked) clearTimeout(watch)
+      if (event.data.id === asked?.id) {
+        clearTimeout(watch)
+        planWarmUp(asked, event.data)
+      }
       onReply(event.data)
     }
     made.onerror = (event) => fail(event.message)
@@ -44,17 +55,25 @@ export function createWorkerClient(
     return made
   }
 
+  function planWarmUp(request: WorkerRequest, response: WorkerResponse): void {
+    if (response.kind !== 'ran' || warmLabs.has(request.lab)) return
+    const rows = response.answers.reduce((sum, { trace }) => sum + trace.rows, 0)
+    if (rows < WARM_UP.minRows || rows > WARM_UP.maxRows) return
+    warmLabs.add(request.lab)
+    watch = setTimeout(() => port.postMessage({ ...request, kind: 'warm up' }), WARM_UP.afterMs)
+  }
+
   // Handles failures that the worker cannot catch, such as running out of memory or a script that fails to load.
   function fail(message: string): void {
     clearTimeout(watch)
     port.terminate()
     if (++failures < MAX_FAILURES) port = connected()
-    onReply({ kind: 'crashed', id: asked, message: message || 'The worker stopped.', at: 0 })
+    onReply({ kind: 'crashed', id: asked?.id ?? 0, message: message || 'The worker stopped.', at: 0 })
   }
 
   return {
     ask(question) {
-      asked = question.id
+      asked = question
       clearTimeout(watch)
       if (failures >= MAX_FAILURES) port = connected()
       watch = setTimeout(() => fail('The worker does not respond.'), RESPONSE_TIMEOUT_MS)

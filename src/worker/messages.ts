@@ -13,8 +13,13 @@ export type VariantOutput = {
 }
 
 export type WorkerRequest =
-  /** Runs these variants. A newer request can cancel this one. */
-  | { readonly kind: 'run'; readonly id: number; readonly lab: string; readonly orders: readonly RunInput[] }
+  /** Runs these variants. `warm up` repeats them briefly and gets no response. A newer request can cancel both. */
+  | {
+      readonly kind: 'run' | 'warm up'
+      readonly id: number
+      readonly lab: string
+      readonly orders: readonly RunInput[]
+    }
   /** Runs the variants with the seeds 1 to `seeds` and returns each headline. A newer request cancels this one. */
   | {
       readonly kind: 'seeds'

@@ -16,6 +16,7 @@ const SLICE_MS = 8
 const ENTRIES_PER_CHECK = 1024
 /** A run is not canceled before this time. Otherwise, a drag would cancel every run that takes longer than a frame. */
 const MIN_RUN_MS = 100
+const WARM_UP_MS = 500
 /** Shorter runs are copied to the page. After the first transfer, V8 recompiles all access to typed arrays with more checks. */
 const MIN_TRANSFERRED_ROWS = 50_000
 
@@ -57,7 +58,8 @@ class SupersededError extends Error {}
 async function handleRequest(question: WorkerRequest): Promise<void> {
   try {
     if (question.kind === 'run') await handleRun(question)
-    else await handleSeeds(question)
+    else if (question.kind === 'seeds') await handleSeeds(question)
+    else await warmUp(question)
   } catch (error) {
     if (!(error instanceof SupersededError)) reportCrash(question, error)
   }
@@ -66,8 +68,7 @@ async function handleRequest(question: WorkerRequest): Promise<void> {
 const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
-async function handleRun({ id, lab, orders }: WorkerRequest): Promise<void> {
-  const begun = performance.now()
+async function runVariants({ lab, orders }: WorkerRequest): Promise<VariantOutput[]> {
   const engine = await loadEngine(lab)
   const answers: VariantOutput[] = []
   for (const input of orders) {
@@ -76,11 +77,25 @@ async function handleRun({ id, lab, orders }: WorkerRequest): Promise<void> {
     await runInSlices((rows) => builder.advance(rows))
     answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(input), ...(opens && { opens }) })
   }
+  return answers
+}
+
+async function warmUp(request: WorkerRequest): Promise<void> {
+  const end = performance.now() + WARM_UP_MS
+  while (!waiting && performance.now() < end) {
+    await runVariants(request)
+    await yieldToMessages()
+  }
+}
+
+async function handleRun(request: WorkerRequest): Promise<void> {
+  const begun = performance.now()
+  const answers = await runVariants(request)
   const digest = digestOf(answers.map(({ trace }) => trace))
   const buffers = answers
     .filter(({ trace }) => trace.rows >= MIN_TRANSFERRED_ROWS)
     .flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])
-  post({ kind: 'ran', id, answers, digest, tookMs: performance.now() - begun }, buffers)
+  post({ kind: 'ran', id: request.id, answers, digest, tookMs: performance.now() - begun }, buffers)
 }
 
 async function traceOf(simulation: Simulation): Promise<Trace> {

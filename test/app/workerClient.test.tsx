@@ -85,3 +85,22 @@ test('a worker that does not respond is replaced and reported', () => {
   client.close()
   vi.useRealTimers()
 })
+
+test.each([
+  ['a large run is repeated once', 4000, 2000, ['run', 'warm up', 'run']],
+  ['a small run is not repeated', 400, 2000, ['run', 'run']],
+  ['an early edit cancels it', 4000, 900, ['run', 'run']],
+])('warm-up: %s', (_, rows, pause, kinds) => {
+  vi.useFakeTimers()
+  const { made, fresh } = fakeWorkers()
+  const client = createWorkerClient(() => undefined, fresh)
+  for (const id of [1, 2]) {
+    client.ask(request(id))
+    const data = { kind: 'ran', id, answers: [{ trace: { rows } }] }
+    made[0].onmessage?.call(made[0] as unknown as Worker, { data } as MessageEvent)
+    vi.advanceTimersByTime(pause)
+  }
+  expect(made[0].received).toMatchObject(kinds.map((kind) => ({ kind })))
+  client.close()
+  vi.useRealTimers()
+})

@@ -14,7 +14,7 @@ import { engineFor, run } from './run.ts'
 /** The worker's reply to a request. */
 export function replyTo(question: WorkerRequest): WorkerResponse {
   const { id, orders } = question
-  if (question.kind === 'run') {
+  if (question.kind !== 'seeds') {
     const answers = orders.map((input) => {
       const { trace } = run(input)
       const { builder, opens } = engineFor(input).lanes(trace, input, 'main')
