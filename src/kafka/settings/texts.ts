@@ -226,11 +226,11 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     source: 'GroupCoordinatorConfig',
   },
   'group.min.session.timeout.ms': {
-    help: 'A broker setting. The shortest session.timeout.ms with which a consumer can join. The simulator applies it if you set it, or turn on the limits under Behavior.',
+    help: 'A broker setting. The shortest session.timeout.ms with which a consumer can join. The simulator applies it if you change it, or turn on the limits under Behavior.',
     source: 'GroupCoordinatorConfig',
   },
   'group.max.session.timeout.ms': {
-    help: 'A broker setting. The longest session.timeout.ms with which a consumer can join. The simulator applies it if you set it, or turn on the limits under Behavior.',
+    help: 'A broker setting. The longest session.timeout.ms with which a consumer can join. The simulator applies it if you change it, or turn on the limits under Behavior.',
     source: 'GroupCoordinatorConfig',
   },
   'group.consumer.session.timeout.ms': {

@@ -29,7 +29,7 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'KIP-1263; observed in recordings of 4.4',
   },
   sessionLimits: {
-    help: 'With the classic protocol, a JoinGroup fails if session.timeout.ms is outside the broker’s limits, and the consumer stops. Every real broker checks its limits. Without this switch, only a limit that you set applies.',
+    help: 'With the classic protocol, a JoinGroup fails if session.timeout.ms is outside the broker’s limits, and the consumer stops. Every real broker checks its limits. Without this switch, only a limit that you change applies.',
     source: 'group.min.session.timeout.ms, group.max.session.timeout.ms',
   },
 }
