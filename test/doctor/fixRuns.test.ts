@@ -36,6 +36,7 @@ const cases: readonly Case[] = [
   ['M22', 'consumer', 'sesion.timeout.ms=5000', '', 'groups', 'No consumer gets a partition'],
   ['M22', 'consumer', 'socket.keepalive.enable=true', '-socket.keepalive.enable', undefined, 'has no effect'],
   ['M22', 'producer', 'min.insync.replicas=2', 'Set min.insync.replicas=2 for the topic. -min.insync.replicas', 'replication', 'does not acknowledge'],
+  ['M22', 'producer', 'min.insync.replicas=4', '-min.insync.replicas', undefined, 'has no effect'],
   ['M22', 'producer', 'min.insync.replicas=1', '-min.insync.replicas', undefined, 'has no effect'],
 ]
 

@@ -44,7 +44,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   }
 }
 
-/** The key of the broker's limit that a classic session timeout in ms exceeds, if any. */
+/** The key of the broker's limit that a classic session timeout in ms exceeds, if any (GroupCoordinator.handleJoinGroup). */
 export function exceededSessionLimit(setting: EffectiveSettings, timeout: number): string | undefined {
   if (timeout < Number(setting(keys.minSessionTimeout))) return keys.minSessionTimeout
   return timeout > Number(setting(keys.maxSessionTimeout)) ? keys.maxSessionTimeout : undefined

@@ -2,9 +2,10 @@
 
 import { code } from '../../../core/text/richText.ts'
 import type { Check } from '../../../doctor/check.ts'
-import { runTrial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { unknownKeyTexts } from '../../../doctor/unknownKeys.ts'
 import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { replicas } from '../scenario/read.ts'
 import { formatLost, lastReplicaLosesLog, lossTrial, MIN_ISR } from './setup.ts'
 
 export const misplacedMinIsrCheck: Check = {
@@ -13,7 +14,9 @@ export const misplacedMinIsrCheck: Check = {
   async examine(config, run) {
     const value = config.given[MIN_ISR]
     if (value === undefined || config.others.some(({ given }) => MIN_ISR in given)) return undefined
-    const acks = valueIn(config, 'acks') === 'all' ? [] : [{ key: 'acks', value: 'all' }]
+    // The run would lose nothing only because it accepts no write.
+    if (Number(value) > replicas.length) return undefined
+    const acks = valueIn(config, 'acks') === 'all' ? [] : [changeTo('acks', 'all')]
     const result = await runTrial(config, run, {
       ...lossTrial(lastReplicaLosesLog(), [{ key: MIN_ISR }, ...acks]),
       // The fix moves the value to the topic.

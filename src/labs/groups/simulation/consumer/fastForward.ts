@@ -51,7 +51,6 @@ function skipPolls(self: Process, until: number): void {
     delivered[partition] = last
     processed[partition] = last
   }
-  self.forwardedTo = last
   self.readTo = last
   self.rotation = ((self.rotation + owned.length - 1) % owned.length) + 1
   self.batchEndsAt = last * recordEvery + takes

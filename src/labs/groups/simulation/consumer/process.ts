@@ -88,9 +88,7 @@ export type Process = {
   /** Since the latest assignment. */
   largestBacklog: number
   keepsUp: boolean
-  /** The log end offset up to which its polls are done in advance. */
-  forwardedTo: number
-  /** The offset that it has reached in all its partitions, or -1 if they may differ. */
+  /** Its offset in all its partitions, or -1 if they may differ. Fast-forwarding moves it past the log end. */
   readTo: number
 
   autoCommitAt: number
@@ -143,7 +141,6 @@ export function createProcess(context: GroupContext, host: Host): Process {
     rotation: 0,
     largestBacklog: 0,
     keepsUp: true,
-    forwardedTo: 0,
     readTo: -1,
     autoCommitAt: now + world.config.autoCommitInterval,
     commitsInFlight: 0,

@@ -14,7 +14,7 @@ const canFetch = ({ owned, host, doubt }: Process): boolean =>
 
 /** When a consumer that has read everything gets its next record, or Infinity. */
 export const nextRecordAt = (self: Process): number =>
-  canFetch(self) ? (Math.max(logEndOffset(self), self.forwardedTo) + 1) * self.context.world.recordEvery : Infinity
+  canFetch(self) ? (Math.max(logEndOffset(self), self.readTo) + 1) * self.context.world.recordEvery : Infinity
 
 /**
  * Takes up to `limit` records, one partition after another, and returns their number. A consumer whose session has run
