@@ -6,8 +6,11 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 
 type Entry = { kind: string; link: string; scenario: Scenario; rows: number[] }
 
-export const corpus: readonly Entry[] = gunzipSync(readFileSync(new URL('../compat/links.jsonl.gz', import.meta.url)))
-  .toString()
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line))
+export const readCorpus = (file: string) =>
+  gunzipSync(readFileSync(new URL(`../compat/${file}`, import.meta.url)))
+    .toString()
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+
+export const corpus: readonly Entry[] = readCorpus('links.jsonl.gz')
