@@ -129,7 +129,7 @@ const bindImportsOnce = (): Plugin => ({
   apply: (_, { mode }) => mode === 'test',
   enforce: 'post',
   transform(code, id) {
-    if (!/^(src|cli)\/(?!app\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id)))) return undefined
+    if (!/^src\/(?!app\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id)))) return undefined
     const bind = (_: string, names: string, from: string, offset: number): string =>
       `import * as module$${offset} from ${from}; const ${names.replaceAll(' as ', ': ')} = module$${offset}`
     // No line moves, so the source map stays valid.

@@ -3,8 +3,8 @@
 
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
-import { replayRecording } from '../cli/replay/layers.ts'
-import { readRecordings } from '../cli/replay/read.ts'
+import { replayRecording } from '../src/cli/replay/layers.ts'
+import { readRecordings } from '../src/cli/replay/read.ts'
 import { EventQueue } from '../src/core/engine/eventQueue.ts'
 import { runToEnd } from '../src/core/engine/simulation.ts'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'

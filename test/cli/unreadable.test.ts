@@ -1,11 +1,11 @@
 // Malformed cases. Each is reported with the path of the error, and none crashes the replay.
 
 import { expect, test } from 'vitest'
-import { casesOf } from '../../cli/replay/checkerResults.ts'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { recordedForm } from '../../cli/replay/partition.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Recording } from '../../cli/replay/recording.ts'
+import { casesOf } from '../../src/cli/replay/checkerResults.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { recordedForm } from '../../src/cli/replay/partition.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Recording } from '../../src/cli/replay/recording.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
 import { playStepTexts } from '../../src/labs/replication/simulation/play.ts'
 import { partitionInput } from '../support/replication/partition.ts'

@@ -1,9 +1,9 @@
 // Replays the calls of real consumers and admin clients, and checks that the tolerances do not hide a difference.
 
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Event } from '../../cli/replay/recording.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Event } from '../../src/cli/replay/recording.ts'
 
 const recordings = readRecordings(new URL('client-calls.real.jsonl.gz', import.meta.url).pathname)
 if (typeof recordings === 'string') throw new Error(recordings)

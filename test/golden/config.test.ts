@@ -1,8 +1,8 @@
 // Replays the recorded configurations in every release.
 
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
 
 const recordings = readRecordings(new URL('config-verdicts.jsonl.gz', import.meta.url).pathname)
 if (typeof recordings === 'string') throw new Error(recordings)

@@ -1,11 +1,11 @@
 // Replays the recordings of real consumer groups, and checks that the seeds and the tolerance do not hide a difference.
 
 import { expect, test } from 'vitest'
-import { replayGroup } from '../../cli/replay/group.ts'
-import type { GroupCase } from '../../cli/replay/groupInput.ts'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Event } from '../../cli/replay/recording.ts'
+import { replayGroup } from '../../src/cli/replay/group.ts'
+import type { GroupCase } from '../../src/cli/replay/groupInput.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Event } from '../../src/cli/replay/recording.ts'
 
 const recordings = readRecordings(new URL('groups.real.jsonl.gz', import.meta.url).pathname)
 if (typeof recordings === 'string') throw new Error(recordings)

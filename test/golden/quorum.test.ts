@@ -3,9 +3,9 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Recording } from '../../cli/replay/recording.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Recording } from '../../src/cli/replay/recording.ts'
 import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 
 const folder = new URL('.', import.meta.url).pathname

@@ -3,10 +3,10 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { producerBehaviorIds } from '../../cli/replay/clientProducer.ts'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Recording } from '../../cli/replay/recording.ts'
+import { producerBehaviorIds } from '../../src/cli/replay/clientProducer.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Recording } from '../../src/cli/replay/recording.ts'
 import { networkBehaviors } from '../../src/labs/client/behavior/connections.ts'
 
 const folder = new URL('.', import.meta.url).pathname

@@ -2,9 +2,9 @@
 // agree with it.
 
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../cli/replay/layers.ts'
-import { readRecordings } from '../../cli/replay/read.ts'
-import type { Recording } from '../../cli/replay/recording.ts'
+import { replayRecording } from '../../src/cli/replay/layers.ts'
+import { readRecordings } from '../../src/cli/replay/read.ts'
+import type { Recording } from '../../src/cli/replay/recording.ts'
 import { replicationBehaviors } from '../../src/labs/replication/behavior/behavior.ts'
 
 function recordingsOf(name: string): Recording[] {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { withOptions } from '../../cli/scenarioOptions.ts'
+import { withOptions } from '../../src/cli/scenarioOptions.ts'
 import { releaseById } from '../../src/kafka/releases.ts'
 import { missingClientProblem } from '../../src/kafka/settings/settings.ts'
 import { exactVersions, minorOf } from '../../src/kafka/versions.ts'

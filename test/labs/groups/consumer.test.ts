@@ -1,7 +1,7 @@
 // What a consumer's application sees in every release and protocol, including the pairs that have no recording.
 
 import { describe, expect, test } from 'vitest'
-import { simulateSteps } from '../../../cli/replay/group.ts'
+import { simulateSteps } from '../../../src/cli/replay/group.ts'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import { behaviorOf } from '../../../src/labs/groups/behavior/releases.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'

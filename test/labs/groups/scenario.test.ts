@@ -1,8 +1,8 @@
 // Consumer group scenarios: files, links, edits and the input of a run.
 
 import { describe, expect, test } from 'vitest'
-import { withSettings } from '../../../cli/setOption.ts'
 import { settingInput } from '../../../src/app/scenario/inputs/settingInput.ts'
+import { withSettings } from '../../../src/cli/setOption.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { comparedVariant } from '../../../src/scenario/edit/compareRelease.ts'

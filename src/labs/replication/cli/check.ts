@@ -1,6 +1,6 @@
 // The command that checks every history of a partition within bounds.
 
-import { type Command, EXIT, InputError, type Terminal } from '../../../../cli/command.ts'
+import { type Command, EXIT, InputError, type Terminal } from '../../../cli/command.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { partitionReleases } from '../../../kafka/releases.ts'

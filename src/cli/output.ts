@@ -1,0 +1,104 @@
+// The formats of `timeout-lab run`, and their options.
+
+import { formatList } from '../core/text/grammar.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import { toCsv } from '../export/csv.ts'
+import { toJson } from '../export/json.ts'
+import { toMarkdownCard } from '../export/markdown.ts'
+import { toMermaid } from '../export/mermaid.ts'
+import { checkedLink } from '../export/resultCheck.ts'
+import type { Snapshot } from '../export/snapshot.ts'
+import { snapshotOf } from '../export/snapshotOf.ts'
+import { toSvg } from '../image/svg.ts'
+import { loadEngine } from '../labs/loadEngine.ts'
+import { transcriptLines } from '../results/transcript.ts'
+import { runInputsOf } from '../scenario/compile.ts'
+import { limits, type Scenario } from '../scenario/scenario.ts'
+import { choiceOf, type OptionValues } from './arguments.ts'
+import { InputError, UsageError } from './command.ts'
+import { baseOption, urlOf } from './pageAddress.ts'
+
+const WIDTH = { least: 600, usual: 1000, most: 4000 }
+const ROWS_PER_SLICE = 20_000
+
+type Settings = {
+  readonly events: boolean
+  readonly theme: 'light' | 'dark'
+  readonly width: number
+  readonly base: string | undefined
+}
+
+type Format = {
+  /** The options that affect it. */
+  readonly options: readonly (keyof Settings)[]
+  /** The most events that a variant may have. */
+  readonly rowLimit: number
+  /** Returns the text in parts, because the events of a long run do not fit in one string. */
+  write(scenario: Scenario, traces: readonly Trace[], settings: Settings): Iterable<string> | Promise<Iterable<string>>
+}
+
+const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
+
+/** A format that shows a run as the page does. */
+const ofSnapshot = (write: (snapshot: Snapshot, settings: Settings) => string, options: Format['options']): Format => ({
+  options,
+  rowLimit: limits.rows,
+  async write(scenario, traces, settings) {
+    return [write(await takeSnapshot(scenario, traces, settings.base), settings).trimEnd(), '\n']
+  },
+})
+
+const formats: ReadonlyMap<string, Format> = new Map([
+  ['text', ofTraces(transcriptLines)],
+  ['json', ofTraces(toJson)],
+  ['csv', ofTraces(toCsv)],
+  ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],
+  ['md', ofSnapshot(toMarkdownCard, ['base'])],
+  ['mermaid', ofSnapshot(toMermaid, [])],
+])
+
+const themes = new Map((['light', 'dark'] as const).map((theme) => [theme, theme]))
+
+export const outputOptions = {
+  events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },
+  format: { value: 'FORMAT', help: `${formatList([...formats.keys()], 'or')} (default: text)` },
+  theme: { value: [...themes.keys()].join('|'), help: 'the colors of an SVG image (default: light)' },
+  width: { value: 'PIXELS', help: `the width of an SVG image (default: ${WIDTH.usual})` },
+  base: baseOption,
+} as const
+
+/** Throws an InputError for an invalid value. `warn` gets a message for each option that has no effect. */
+export function outputOf(
+  values: OptionValues<typeof outputOptions>,
+  warn: (message: string) => void,
+): { readonly format: Format; readonly settings: Settings } {
+  const { format: name = 'text', events = false, theme = 'light', width, base } = values
+  if (name.toLowerCase() === 'png')
+    throw new InputError("PNG needs a browser. Use --format svg, or the Share menu after 'timeout-lab open SCENARIO'.")
+  const format = choiceOf('--format', name, formats)
+  const settings = { events, theme: choiceOf('--theme', theme, themes), width: parseWidth(width), base }
+  for (const option of Object.keys(settings))
+    if (option in values && !format.options.some((each) => each === option))
+      warn(`--${option} has no effect on --format ${name}.`)
+  return { format, settings }
+}
+
+function parseWidth(text: string | undefined): number {
+  if (text === undefined) return WIDTH.usual
+  const width = Number(/^(\d+) ?(?:px)?$/i.exec(text)?.[1])
+  if (width >= WIDTH.least && width <= WIDTH.most) return width
+  throw new UsageError(`--width must be a whole number from ${WIDTH.least} to ${WIDTH.most}, not '${text}'.`)
+}
+
+async function takeSnapshot(scenario: Scenario, traces: readonly Trace[], base: string | undefined): Promise<Snapshot> {
+  const engine = await loadEngine(scenario.lab)
+  const answers = runInputsOf(scenario).map((input, variant) => {
+    const trace = traces[variant]
+    const { builder, opens } = engine.lanes(trace, input)
+    while (!builder.advance(ROWS_PER_SLICE));
+    return { trace, group: builder.finish(), ...(opens && { opens }) }
+  })
+  const link = checkedLink(scenario, traces)
+  const url = link.length <= limits.linkLength ? urlOf(link, base) : undefined
+  return snapshotOf(scenario, answers, { url, date: new Date().toISOString().slice(0, 10) })
+}

@@ -1,0 +1,82 @@
+// Dispatches a recorded case to its layer and formats the result as one line.
+
+import doubted from '../../../test/golden/doubted.json' with { type: 'json' }
+import { errorMessage } from '../../core/errorMessage.ts'
+import { replayCell, replayCount } from './checkerResults.ts'
+import { replayClientCall, validateCallCase } from './clientCalls.ts'
+import { validateCallerCase, validateNetworkCase, validateProducerCase } from './clientInput.ts'
+import { replayClientNetwork } from './clientNetwork.ts'
+import { replayClientProducer } from './clientProducer.ts'
+import { replayClientProducerCaller } from './clientProducerCaller.ts'
+import { replayConfig, validateConfigCase } from './config.ts'
+import { replayGroup } from './group.ts'
+import { validateGroupCase } from './groupInput.ts'
+import { replayPartition } from './partition.ts'
+import { validateCellCase, validateCountCase, validatePartitionCase } from './partitionInput.ts'
+import { replayQuorum } from './quorum.ts'
+import { validateQuorumCase } from './quorumInput.ts'
+import type { Difference, Layer, Recording } from './recording.ts'
+import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
+
+const layers: { readonly [layer: string]: Layer } = {
+  'client-calls-real': { unreadable: validateCallCase, replay: replayClientCall },
+  'client-network': { unreadable: validateNetworkCase, replay: replayClientNetwork },
+  'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
+  'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
+  config: { unreadable: validateConfigCase, replay: replayConfig },
+  'group-real': { unreadable: validateGroupCase, replay: replayGroup },
+  partition: { unreadable: validatePartitionCase, replay: replayPartition },
+  'partition-count': { unreadable: validateCountCase, replay: replayCount },
+  'partition-cell': { unreadable: validateCellCase, replay: replayCell },
+  quorum: { unreadable: validateQuorumCase, replay: replayQuorum },
+}
+
+export const layerNames = Object.keys(layers)
+
+/** The fields that cases of all layers have. */
+const anyCase = object({
+  id: text,
+  layer: oneOf(layerNames),
+  variant: text,
+  draws: listOf(tuple(number, text)),
+  events: listOf(tuple(number)),
+})
+
+/**
+ * Recordings known to be wrong, by id, each with the evidence. They are reported separately and never count as passed.
+ */
+const doubts = new Map(Object.entries<string>(doubted))
+
+export type ReplayResult =
+  | { readonly passed: true }
+  /** `aside` says why the case counts as neither passed nor failed. */
+  | {
+      readonly passed: false
+      readonly aside: 'doubted' | 'not built' | 'unreadable' | undefined
+      readonly line: string
+    }
+
+/** Replays a case. On a mismatch, `line` gives the position and the expected and actual values. */
+export function replayRecording(recording: Recording): ReplayResult {
+  const doubt = doubts.get(recording.id)
+  if (doubt !== undefined) return { passed: false, aside: 'doubted', line: `${recording.id}: doubted: ${doubt}` }
+  const aside = (why: 'not built' | 'unreadable', reason: string): ReplayResult => ({
+    passed: false,
+    aside: why,
+    line: `${recording.id}: ${why}: ${reason}`,
+  })
+  const failed = (line: string): ReplayResult => ({ passed: false, aside: undefined, line: `${recording.id}: ${line}` })
+  try {
+    const layer = layers[recording.layer]
+    const unreadable = anyCase(recording, '') ?? layer?.unreadable(recording)
+    if (unreadable !== undefined) return aside('unreadable', unreadable)
+    const difference = layer?.replay(recording)
+    if (difference === undefined) return { passed: true }
+    return 'reason' in difference ? aside(difference.what, difference.reason) : failed(formatDifference(difference))
+  } catch (error) {
+    return failed(`crashed: ${errorMessage(error)}`)
+  }
+}
+
+const formatDifference = ({ what, index, expected, got }: Difference): string =>
+  `${what} ${index}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(got)}`

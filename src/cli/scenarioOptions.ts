@@ -1,0 +1,74 @@
+// The options that change a scenario before a command uses it.
+
+import { labOf } from '../labs/lab.ts'
+import { configRejectionsOf } from '../scenario/configRejections.ts'
+import { setSeed, setUntil, setVariantWorld } from '../scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
+import { parseField } from '../scenario/parse/fields.ts'
+import type { parse } from '../scenario/parse/parse.ts'
+import { describeProblem, Reader } from '../scenario/parse/reader.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { OptionValues } from './arguments.ts'
+import { InputError, type Terminal } from './command.ts'
+import type { Opened } from './readScenario.ts'
+import { withSettings } from './setOption.ts'
+import { withKernel, withReleases } from './versionOptions.ts'
+
+export const scenarioOptions = {
+  kafka: { value: 'VERSION', multiple: true, help: 'replaces the variants. Repeat it to compare versions.' },
+  kernel: { value: 'VERSION', help: 'the Linux version of all variants, such as 5.15' },
+  seed: { value: 'N', help: 'the random seed of all variants' },
+  until: { value: 'TIME', help: 'the end of the run, such as 30000, 30s or 2min' },
+  set: {
+    value: 'KEY=VALUE',
+    multiple: true,
+    help: 'a setting of all variants, such as request.timeout.ms=5s (repeatable)',
+  },
+} as const
+
+type Values = OptionValues<typeof scenarioOptions>
+
+/** Applies the options. A changed scenario loses its result check. Throws an InputError that lists all problems. */
+export function applyOptions(opened: Opened, values: Values, terminal: Terminal): Opened {
+  const changed = withOptions(opened.scenario, values, terminal.warn)
+  if ('scenario' in changed) return changed.scenario === opened.scenario ? opened : changed
+  throw new InputError([...new Set(changed.problems.map(describeProblem))].join('\n'))
+}
+
+/** Returns the changed scenario or all problems. `warn` gets a message for each setting that has no effect. */
+export function withOptions(
+  original: Scenario,
+  { kafka, kernel, seed, until, set }: Values,
+  warn: Terminal['warn'] = () => undefined,
+): ReturnType<typeof parse> {
+  const reader = new Reader()
+  const compared = kafka ? withReleases(original, kafka, reader) : original
+  let scenario = compared
+  if (kernel !== undefined) scenario = withKernel(scenario, kernel, reader)
+  if (seed !== undefined) scenario = withSeed(scenario, seed, reader)
+  if (until !== undefined) scenario = withUntil(scenario, until, reader)
+  if (set) scenario = withSettings(scenario, set, reader, warn)
+  // Settings depend on each other, so only the end result is validated.
+  if (kafka || set)
+    for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)
+  if (reader.problems.length > 0) return { problems: reader.problems }
+  return { scenario: scenario === compared ? scenario : renameOutdatedVariants(compared, scenario) }
+}
+
+function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
+  const seed = reader.take(parseField('seed', text, '--seed')) ?? scenario.seed
+  return scenario.variants.reduce(
+    (after, _, index) => setVariantWorld(after, index, { seed: undefined }),
+    setSeed(scenario, seed),
+  )
+}
+
+function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
+  if (labOf(scenario).form.untilOf)
+    reader.add(
+      '--until',
+      `In the ${scenario.lab} lab, the workload determines the end of the run.`,
+      'Remove this option.',
+    )
+  return setUntil(scenario, reader.take(parseField('until', text, '--until')) ?? scenario.until)
+}

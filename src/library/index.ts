@@ -1,0 +1,88 @@
+// The library (docs/library.md). Later releases keep everything that this file exports.
+
+import { readFileText } from '../export/reopen.ts'
+import { reportOf } from '../export/report.ts'
+import type { ReportOptions, RunReport } from '../export/types.ts'
+import { runScenario } from '../runs/runScenario.ts'
+import { KEEP_WORDING } from '../scenario/currentWording.ts'
+import { fromValue, textOfFile } from '../scenario/file.ts'
+import { allPresets, presetOf } from '../scenario/findPreset.ts'
+import { asRefusal, decode, encode } from '../scenario/link/link.ts'
+import { describeProblem } from '../scenario/parse/reader.ts'
+import { limits, type Scenario as ParsedScenario } from '../scenario/scenario.ts'
+import { engines } from './labs.ts'
+import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
+
+export type { Preset, Problem, Scenario }
+
+/** What `timeout-lab run --format json` prints. */
+export type Result = RunReport<Scenario>
+
+/** The input is not a valid scenario. The message has a line per problem. */
+export class ScenarioError extends Error {
+  override readonly name = 'ScenarioError'
+  readonly problems: readonly Problem[]
+
+  constructor(problems: readonly Problem[]) {
+    super(problems.map((problem) => describeProblem(problem).trim()).join('\n'))
+    this.problems = problems
+  }
+}
+
+/** The built-in scenarios, grouped by lab. */
+export const presets: readonly Preset[] = allPresets().map(({ id, title, question, scenario }) =>
+  copyOf({ id, title, question, scenario }),
+)
+
+/** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
+export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
+  return copyOf(read(input instanceof Uint8Array ? textOfFile(input) : input, options))
+}
+
+/** Simulates all variants. The same scenario always has the same result. Throws a `ScenarioError`. */
+export function run(input: ScenarioInput, options?: ReportOptions): Result {
+  const scenario = scenarioOf(input)
+  const traces = runScenario(scenario, engines[scenario.lab], limits.rowsHeadless)
+  return { ...reportOf(scenario, traces, options), scenario: copyOf(scenario) }
+}
+
+/** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */
+export function fromLink(link: string): Scenario {
+  const decoded = decode(link)
+  if ('problem' in decoded) throw inputError(asRefusal(decoded.problem))
+  return copyOf(decoded.scenario)
+}
+
+/** The fragment to append to the page's address, with its `#`. Throws a `ScenarioError`, also if it is too long. */
+export function toLink(input: ScenarioInput): string {
+  const link = encode(scenarioOf(input))
+  if (link.length <= limits.linkLength) return `#${link}`
+  throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
+}
+
+function scenarioOf(input: ScenarioInput): ParsedScenario {
+  // The title and the names are the caller's own, even if a preset once had them.
+  if (typeof input !== 'string') return read({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
+  const preset = presetOf(input)
+  if (preset) return preset.scenario
+  throw inputError(
+    `There is no preset '${input.slice(0, 40)}'.`,
+    'Use an id from presets. Read a link with fromLink(), and the text of a file with parse().',
+  )
+}
+
+function read(input: string | object, { onWarning = printWarning }: ParseOptions = {}): ParsedScenario {
+  const parsed = typeof input === 'string' ? readFileText(input) : fromValue(input)
+  for (const warning of parsed.warnings ?? []) onWarning(warning)
+  if ('problems' in parsed) throw new ScenarioError(parsed.problems)
+  return parsed.scenario
+}
+
+const printWarning = (warning: Problem): void => console.warn(`timeout-lab: ${describeProblem(warning)}`)
+
+const inputError = (what: string, hint = ''): ScenarioError => new ScenarioError([{ path: '', what, hint }])
+
+/** Callers may change what they get. `structuredClone` would keep the objects that variants share with each other. */
+function copyOf<Data>(data: Data): Data {
+  return JSON.parse(JSON.stringify(data))
+}
