@@ -1,7 +1,16 @@
 // Checks the effect of a fault: whether two runs have the same events, and whether anything encountered the fault.
 
 import { FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
+import {
+  causeOf,
+  fieldAt,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import { notableRows } from './notableEvents.ts'
 
@@ -25,7 +34,7 @@ function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
     return false
   const { fields = [], rest } = kinds[what] ?? {}
   // Ignore row references, because equal events can have different row numbers.
-  const same = fields.every(([, type], n) => type === 'row' || fieldOf(a, rowA, n) === fieldOf(b, rowB, n))
+  const same = fields.every(([, type], n) => type === 'row' || fieldAt(a, rowA, n) === fieldAt(b, rowB, n))
   return same && (rest === undefined || rest === 'row' || `${restFieldsOf(a, rowA)}` === `${restFieldsOf(b, rowB)}`)
 }
 
@@ -38,7 +47,7 @@ export function wasFaultEncountered(trace: Trace, fault: number): boolean | unde
   if (began === undefined) return undefined
   const { isMet: met } = labOf(trace).events
   if (met) return met(trace, began)
-  const until = fieldOf(trace, began, 2)
+  const until = fieldOf(trace, began, 'until')
   const broker = nameOf(trace, began)
   return notableRows(trace).some(
     (row) =>
@@ -51,6 +60,6 @@ export function wasFaultEncountered(trace: Trace, fault: number): boolean | unde
 /** The event at which a fault began, or undefined if it never did. `fault`: its index in the scenario. */
 export function faultRow(trace: Trace, fault: number): number | undefined {
   for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === FAULT && fieldOf(trace, row, 0) === fault) return row
+    if (kindOf(trace, row) === FAULT && fieldOf(trace, row, 'fault') === fault) return row
   return undefined
 }

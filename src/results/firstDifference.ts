@@ -8,7 +8,7 @@
 
 import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../core/text/richText.ts'
 import { type EventKind, FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
+import { fieldAt, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatTraceInstant, variantName } from './names.ts'
@@ -112,7 +112,7 @@ class EventCursor {
     const { trace } = this
     const what = kindOf(trace, row)
     let key = `${this.subject(row)} ${what}`
-    for (const n of comparedFields(what)) key += ` ${fieldOf(trace, row, n)}`
+    for (const n of comparedFields(what)) key += ` ${fieldAt(trace, row, n)}`
     return kinds[what]?.rest === undefined ? key : `${key} ${comparedRest(trace, row)}`
   }
 }
@@ -124,7 +124,7 @@ const nodesOf = (trace: Trace, row: number): readonly number[] => restFieldsOf(t
 function isEqual(a: EventCursor, b: EventCursor): boolean {
   const what = kindOf(a.trace, a.row)
   if (what !== kindOf(b.trace, b.row) || a.subject(a.row) !== b.subject(b.row)) return false
-  for (const n of comparedFields(what)) if (fieldOf(a.trace, a.row, n) !== fieldOf(b.trace, b.row, n)) return false
+  for (const n of comparedFields(what)) if (fieldAt(a.trace, a.row, n) !== fieldAt(b.trace, b.row, n)) return false
   return kinds[what]?.rest === undefined || a.keyOf(a.row) === b.keyOf(b.row)
 }
 

@@ -3,8 +3,7 @@
 import { formatMillis } from '../core/text/duration.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { fieldOf, type Subject, subjectOf, type Trace } from '../core/trace/trace.ts'
-import { type Word, words } from '../core/trace/words.ts'
+import { fieldOf, type Subject, subjectOf, type Trace, wordAt } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
@@ -18,16 +17,13 @@ export function variantName({ variants }: Pick<Scenario, 'variants'>, index: num
 /** The subject of a row. */
 export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)] as Subject
 
-/** Decodes field `n` of a row as a word. */
-export const wordAt = (trace: Trace, row: number, n: number): Word => words[fieldOf(trace, row, n)] as Word
-
 /** Formats an instant: `10,047 ms`, or `step 4` in the replication lab. */
 export const formatTraceInstant = (trace: Trace, at: number): string =>
   labOf(trace).events.steps?.nameOf(at) ?? formatMillis(at)
 
 /** Describes the event that ends a run at one of its limits. */
 export const describeLimitReached = (trace: Trace, row: number): string =>
-  `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 1))} events${wordAt(trace, row, 0) === 'rows' ? '' : ' in 1 ms'}.`
+  `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 'limit'))} events${wordAt(trace, row, 'what') === 'rows' ? '' : ' in 1 ms'}.`
 
 /** What happened at an event, in the words of the trace's lab. */
 export const sentenceOf = (trace: Trace, row: number): string => labOf(trace).events.sentence(trace, row)

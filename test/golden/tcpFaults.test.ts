@@ -3,8 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { instant } from '../../src/core/time.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
-import { words } from '../../src/core/trace/words.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/core/trace/trace.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
 import type { Kernel } from '../../src/kafka/kernel/types.ts'
 import { IcmpLimit, NeighborEntry } from '../../src/labs/client/simulation/network/unreachable.ts'
@@ -63,7 +62,7 @@ const at = (trace: Trace, row: number): number => (row < 0 ? Number.NaN : timeOf
 /** Measures from the last connect() before the final event. */
 const connect = (trace: Trace): number => at(trace, rowOf(trace, [CONNECT]))
 /** Measures from the write of the lost data. */
-const write = (trace: Trace): number => fieldOf(trace, rowOf(trace, [LOST]), 3)
+const write = (trace: Trace): number => fieldOf(trace, rowOf(trace, [LOST]), 'sentAt')
 const firstSend = (trace: Trace): number => at(trace, rowOf(trace, [SEND]))
 /** Measures from the last byte received. */
 function heard(trace: Trace): number {
@@ -209,7 +208,7 @@ function errnoOf(trace: Trace, row: number): string {
   const what = row < 0 ? -1 : kindOf(trace, row)
   if (what === KERNEL_TIMEOUT) return 'ETIMEDOUT'
   if (what === REFUSED) return 'ECONNREFUSED'
-  return what === UNREACHABLE || what === DROPPED ? (words[fieldOf(trace, row, 0)] ?? '') : 'PENDING'
+  return what === UNREACHABLE || what === DROPPED ? (wordAt(trace, row, 'error') ?? '') : 'PENDING'
 }
 
 const named = measured.map((each) => [`${each.scenario} ${JSON.stringify(each.params)}`, each] as const)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { kindOf, namedWord, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../src/core/trace/trace.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { clientFaultRemarks } from '../../src/labs/client/scenario/faultRemarks.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/labs/client/trace/events.ts'
@@ -75,7 +75,7 @@ const rowsOf = (trace: Trace, kind: number): number[] =>
 const firstMetadata = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)
-    const row = rowsOf(trace, METADATA).find((each) => namedWord(trace, each, 'what') === 'updated')
+    const row = rowsOf(trace, METADATA).find((each) => wordAt(trace, each, 'what') === 'updated')
     return row === undefined ? undefined : timeOfRow(trace, row)
   })
 

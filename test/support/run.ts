@@ -1,7 +1,7 @@
 // Runs any lab's simulation synchronously in the test's thread.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { declarationOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
+import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
@@ -37,7 +37,7 @@ export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): st
   return rows.map((row) => {
     const declared = declarationOf(trace, row).fields.slice(0, fields)
     const values = declared.map(([, type], n) =>
-      type === 'word' ? words[fieldOf(trace, row, n)] : fieldOf(trace, row, n),
+      type === 'word' ? words[fieldAt(trace, row, n)] : fieldAt(trace, row, n),
     )
     return [
       timeOfRow(trace, row),

@@ -5,7 +5,7 @@
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import { uniform } from '../../core/random.ts'
 import { ms } from '../../core/time.ts'
-import { kindOf, namedWord, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import { clientReleases } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { ClientWorld } from '../../labs/client/compile/world.ts'
@@ -115,7 +115,7 @@ function observe(trace: Trace): Seen {
   let connectedAt: number | undefined
   for (let row = 0; row < trace.rows; row++) {
     const [at, kind] = [timeOfRow(trace, row), kindOf(trace, row)]
-    if (kind === UNBLOCKED) return { ms: at, end: namedWord(trace, row, 'outcome') ?? '', broker }
+    if (kind === UNBLOCKED) return { ms: at, end: wordAt(trace, row, 'outcome'), broker }
     if (kind === CONNECTED) connectedAt ??= at
     const event = brokerEvent(trace, row)
     if (event && connectedAt !== undefined) broker.push([at - connectedAt, event])
@@ -125,7 +125,7 @@ function observe(trace: Trace): Seen {
 
 function brokerEvent(trace: Trace, row: number): string | undefined {
   const kind = kindOf(trace, row)
-  if (kind === SEND) return namedWord(trace, row, 'api') === 'API_VERSIONS' ? 'API_VERSIONS' : 'METADATA'
+  if (kind === SEND) return wordAt(trace, row, 'api') === 'API_VERSIONS' ? 'API_VERSIONS' : 'METADATA'
   if (kind === CONNECTED) return 'connect'
   return kind === CLOSE ? 'closed' : undefined
 }

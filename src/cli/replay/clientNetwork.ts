@@ -6,7 +6,7 @@ import { FOREVER, type Instant, instant, type Ms, ms } from '../../core/time.ts'
 import type { FieldType } from '../../core/trace/eventKinds.ts'
 import {
   declarationOf,
-  fieldOf,
+  fieldAt,
   kindOf,
   restFieldsOf,
   subjectOf,
@@ -294,7 +294,7 @@ function reorderAsRecorded(events: Event[]): Event[] {
 function argumentsOf(trace: Trace, row: number, told: number): unknown[] {
   const values = declarationOf(trace, row)
     .fields.slice(0, told)
-    .map(([, type], n) => plainValue(fieldOf(trace, row, n), type))
+    .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
   const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
   switch (kindOf(trace, row)) {
     case kind.CALL:

@@ -6,6 +6,7 @@ import { instant, ms } from '../../core/time.ts'
 import {
   armedByOf,
   declarationOf,
+  fieldAt,
   fieldOf,
   kindOf,
   restFieldsOf,
@@ -13,6 +14,7 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../core/trace/trace.ts'
 import { words } from '../../core/trace/words.ts'
 import { compileKernel } from '../../kafka/kernel/timers.ts'
@@ -231,7 +233,8 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
   let drained = new Set<number>()
   for (let row = 0; row < trace.rows; row++) {
     const rowKind = kindOf(trace, row)
-    if (rowKind === producing.BATCH && newBatchState(trace, row) === 'IN_FLIGHT') drained.add(fieldOf(trace, row, 0))
+    if (rowKind === producing.BATCH && newBatchState(trace, row) === 'IN_FLIGHT')
+      drained.add(fieldOf(trace, row, 'batch'))
     if (rowKind === kind.POLL) drained = new Set()
     if (rowKind === kind.METADATA) {
       if (!seen(trace, row)) continue
@@ -255,18 +258,18 @@ function repeatedRetryEvents(trace: Trace): (row: number) => Event[] {
   const retrying = new Map<number, number>()
   return (row) => {
     if (kindOf(trace, row) !== producing.BATCH) return []
-    const batch = fieldOf(trace, row, 0)
+    const batch = fieldOf(trace, row, 'batch')
     retrying.delete(batch)
     if (ruleOf(trace, row).id !== 'batch-retried-in-order') return []
     retrying.set(batch, row)
     return [...retrying]
       .filter(([other, at]) => other < batch && subjectOf(trace, at) === subjectOf(trace, row))
       .sort(([a], [b]) => b - a)
-      .map(([other, at]) => [timeOfRow(trace, row), 'RETRY', other, fieldOf(trace, at, 4)])
+      .map(([other, at]) => [timeOfRow(trace, row), 'RETRY', other, fieldOf(trace, at, 'attempts')])
   }
 }
 
-const newBatchState = (trace: Trace, row: number): string => words[fieldOf(trace, row, 2)] as string
+const newBatchState = (trace: Trace, row: number): string => wordAt(trace, row, 'to')
 
 /**
  * Selects the metadata events that the recorder could observe: a request when the flag becomes true, and a failure when
@@ -276,7 +279,7 @@ function metadataEventFilter(): (trace: Trace, row: number) => boolean {
   let requested = false
   let failedAt = -1
   return (trace, row) => {
-    const what = words[fieldOf(trace, row, 0)]
+    const what = wordAt(trace, row, 'what')
     if (what === 'requested') {
       const goesUp = !requested
       requested = true
@@ -297,7 +300,7 @@ function networkEvent(trace: Trace, row: number): [string, ...unknown[]] {
   const { name, fields } = declarationOf(trace, row)
   const values = fields
     .slice(0, recordedFieldCounts[rowKind] ?? 0)
-    .map(([, type], n) => plainValue(fieldOf(trace, row, n), type))
+    .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
   const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
   switch (rowKind) {
     case kind.METADATA:
@@ -320,7 +323,7 @@ function networkEvent(trace: Trace, row: number): [string, ...unknown[]] {
 function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
   const rowKind = kindOf(trace, row)
   const { name, fields } = declarationOf(trace, row)
-  const values = fields.map(([, type], n) => plainValue(fieldOf(trace, row, n), type))
+  const values = fields.map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
   const { partition } = trace.subjects[subjectOf(trace, row)] ?? {}
   switch (rowKind) {
     case producing.ASKED: {
@@ -343,10 +346,10 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
 
 /** The recorder reports only three batch transitions: retry, expiry, and abort by a forced close. */
 function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
-  const batch = fieldOf(trace, row, 0)
+  const batch = fieldOf(trace, row, 'batch')
   const to = newBatchState(trace, row)
-  if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, row, 4)]
-  const from = words[fieldOf(trace, row, 1)]
+  if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, row, 'attempts')]
+  const from = wordAt(trace, row, 'from')
   const where = from !== 'IN_FLIGHT' ? 'queued' : drained.has(batch) ? 'drained' : 'inFlight'
   if (to === 'ABORTED') return ['ABORT', batch, where === 'queued' ? where : 'inFlight']
   const { id } = ruleOf(trace, row)

@@ -2,8 +2,7 @@
 // connections but never responds, and how constructors validate a set of properties.
 
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { words } from '../../core/trace/words.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import { clientReleases, isAtLeastVersion } from '../../kafka/releases.ts'
 import type { Properties } from '../../kafka/settings/crossValidation.ts'
 import { type ExplainedField, validateWithMessages } from '../../kafka/settings/messages.ts'
@@ -62,7 +61,7 @@ function replayPartitionsFor(recording: Recording, input: Input): Event | NotBui
   const trace = traceOf(recording, input, { calls: [[0, 'partitionsFor']] })
   const row = rowsOf(trace).find((each) => kindOf(trace, each) === PARTITIONS)
   if (row === undefined) return BLOCKS_FOREVER
-  const outcome = words[fieldOf(trace, row, 0)]
+  const outcome = wordAt(trace, row, 'outcome')
   return outcome === 'ok'
     ? [timeOfRow(trace, row), 'RETURN', 'ok']
     : [timeOfRow(trace, row), 'RETURN', 'thrown', outcome]
@@ -147,10 +146,10 @@ const rowsOf = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_
 /** The outcome of a send(). */
 function sendOutcome(trace: Trace, record: number): Event {
   const row = rowsOf(trace).find(
-    (each) => (isThrown(trace, each) || kindOf(trace, each) === CALLBACK) && fieldOf(trace, each, 0) === record,
+    (each) => (isThrown(trace, each) || kindOf(trace, each) === CALLBACK) && fieldOf(trace, each, 'record') === record,
   )
   if (row === undefined) return BLOCKS_FOREVER
-  return [timeOfRow(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', words[fieldOf(trace, row, 1)]]
+  return [timeOfRow(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', wordAt(trace, row, 'outcome')]
 }
 
 const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === THREW

@@ -4,7 +4,7 @@
 
 import { runToEnd } from '../../core/engine/simulation.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, namedWord, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import type { GroupWorld } from '../../labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../labs/groups/simulation/group.ts'
 import {
@@ -113,16 +113,16 @@ function labelOf(trace: Trace, row: number): string | undefined {
     case LOST:
       return `lost ${restFieldsOf(trace, row).length}`
     case LONG_BATCH:
-      return `working ${fieldOf(trace, row, 1)}`
+      return `working ${fieldOf(trace, row, 'takes')}`
     case BATCH_DONE:
       return 'worked'
     case COMMIT_FAILED: {
-      const isSync = fieldOf(trace, row, 1) === 1
-      const reason = namedWord(trace, row, 'error') === 'REBALANCE_IN_PROGRESS' ? 'RebalanceInProgress' : 'CommitFailed'
+      const isSync = fieldOf(trace, row, 'sync') === 1
+      const reason = wordAt(trace, row, 'error') === 'REBALANCE_IN_PROGRESS' ? 'RebalanceInProgress' : 'CommitFailed'
       return isSync ? `commitFailed ${reason}Exception` : undefined
     }
     case FAULT:
-      return namedWord(trace, row, 'what') === 'close' ? 'closing' : undefined
+      return wordAt(trace, row, 'what') === 'close' ? 'closing' : undefined
     case CLOSED:
       return 'closed'
     default:

@@ -5,7 +5,16 @@ import type { RandomSource } from '../../core/engine/randomSource.ts'
 import { runToEnd } from '../../core/engine/simulation.ts'
 import { instant, ms, NEVER } from '../../core/time.ts'
 import { rules } from '../../core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import {
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../core/trace/trace.ts'
 import { words } from '../../core/trace/words.ts'
 import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from '../../labs/quorum/behavior/behavior.ts'
 import type {
@@ -169,49 +178,56 @@ type EventBody = [kind: string, ...unknown[]]
 
 function eventAt(trace: Trace, row: number): EventBody | undefined {
   const node = trace.subjects[subjectOf(trace, row)]?.node
-  const field = (n: number): number | null => orNull(fieldOf(trace, row, n))
-  const text = (n: number): string => words[fieldOf(trace, row, n)] as string
-  const message = (n: number): string => recordedNames.get(text(n)) as string
+  const field = (name: string): number | null => orNull(fieldOf(trace, row, name))
+  const text = (name: string): string => wordAt(trace, row, name)
+  const message = (): string => recordedNames.get(text('message')) as string
   switch (kindOf(trace, row)) {
     case kind.SENT:
-      return ['SEND', node, field(1), message(0), field(2), ...payloadAt(trace, row)]
+      return ['SEND', node, field('to'), message(), field('nth'), ...payloadAt(trace, row)]
     case kind.MISSED:
-      return ['LOST', node, field(1), message(0), field(2)]
+      return ['LOST', node, field('to'), message(), field('nth')]
     case kind.DISCONNECTED:
-      return ['RESET', node, field(1), message(0), field(2)]
+      return ['RESET', node, field('to'), message(), field('nth')]
     case kind.ARRIVED:
-      return ['ARRIVE', field(1), node, message(0), field(2)]
+      return ['ARRIVE', field('from'), node, message(), field('nth')]
     case kind.HANDLED:
-      return ['HANDLE', field(1), node, message(0), field(2)]
+      return ['HANDLE', field('from'), node, message(), field('nth')]
     case kind.IGNORED:
-      return ['IGNORE', field(1), node, message(0), field(2)]
+      return ['IGNORE', field('from'), node, message(), field('nth')]
     case kind.ROLE:
-      return ['ROLE', node, text(0) === 'ABSENT' ? null : text(0), text(1), field(2), field(3)]
+      return [
+        'ROLE',
+        node,
+        text('from') === 'ABSENT' ? null : text('from'),
+        text('to'),
+        field('epoch'),
+        field('leader'),
+      ]
     case kind.LOG:
-      return ['LOG', node, field(0), field(1)]
+      return ['LOG', node, field('end'), field('epoch')]
     case kind.HIGH_WATERMARK:
-      return ['HW', node, field(0)]
+      return ['HW', node, field('mark')]
     case kind.VOTES: {
       const voters = restFieldsOf(trace, row)
-      const granted = field(0) ?? 0
+      const granted = field('granted') ?? 0
       return ['VOTES', node, voters.slice(0, granted), voters.slice(granted)]
     }
     case kind.PARKED:
-      return ['PARK', node, field(0), field(1), field(2)]
+      return ['PARK', node, field('from'), field('nth'), field('until')]
     case kind.UNPARKED:
-      return ['ANSWER', node, field(0), field(1), reasonOf(trace, row)]
+      return ['ANSWER', node, field('from'), field('nth'), reasonOf(trace, row)]
     case kind.TICK:
-      return ['TICK', node, field(0), restFieldsOf(trace, row)]
+      return ['TICK', node, field('deadline'), restFieldsOf(trace, row)]
     case kind.FETCH_TIMER:
-      return ['FETCH_TIMER', node, field(0)]
+      return ['FETCH_TIMER', node, field('deadline')]
     case kind.ELECTION_TIMER:
-      return ['ELECTION_TIMER', node, field(0)]
+      return ['ELECTION_TIMER', node, field('deadline')]
     case kind.BACKOFF:
-      return ['BACKOFF', node, field(0)]
+      return ['BACKOFF', node, field('deadline')]
     case kind.QUORUM_TIMER:
-      return ['QUORUM_TIMER', node, field(0)]
+      return ['QUORUM_TIMER', node, field('deadline')]
     case kind.HAPPENED:
-      return ['FAULT', text(0), node]
+      return ['FAULT', text('what'), node]
     default:
       return undefined
   }
@@ -219,9 +235,9 @@ function eventAt(trace: Trace, row: number): EventBody | undefined {
 
 /** The values after a message's number: its epoch and the fields specific to its kind. */
 function payloadAt(trace: Trace, row: number): unknown[] {
-  const name = words[fieldOf(trace, row, 0)] as string
-  const epoch = orNull(fieldOf(trace, row, 3))
-  const error = words[fieldOf(trace, row, 4)]
+  const name = wordAt(trace, row, 'message')
+  const epoch = orNull(fieldOf(trace, row, 'epoch'))
+  const error = wordAt(trace, row, 'error')
   const rest = restFieldsOf(trace, row).map(orNull)
   switch (name) {
     case 'Fetch answer':

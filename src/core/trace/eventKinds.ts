@@ -1,6 +1,8 @@
 // The kinds of trace events and their fields. Field values are stored in one shared pool of numbers, in declaration
 // order.
 
+import { assert } from '../assert.ts'
+
 /**
  * ms: a duration, or Infinity for unbounded.
  * instant: a point in time, or Infinity for never.
@@ -17,6 +19,8 @@ export const NONE = Number.NEGATIVE_INFINITY
 export type EventKind = {
   readonly name: string
   readonly fields: readonly (readonly [name: string, type: FieldType])[]
+  /** The position of each field, by its name. */
+  readonly positions: ReadonlyMap<string, number>
   /** The type of any further values after the declared ones. */
   readonly rest?: FieldType
   /** The row records routine activity of a loop, such as a wait or a random draw, rather than a notable event. */
@@ -27,12 +31,20 @@ const table: EventKind[] = []
 
 /**
  * Returns a function that declares event kinds and numbers them consecutively from `first`. Kinds that only some runs
- * use have their own range, so the numbers do not depend on the order in which modules load.
+ * use have their own range, so the numbers do not depend on the order in which modules load. It throws if a number is taken.
  */
 export function defineKindsFrom(first: number) {
   let next = first
   return (name: string, fields: Record<string, FieldType>, rest?: FieldType, quiet?: 'quiet'): number => {
-    table[next] = { name, fields: Object.entries(fields), ...(rest && { rest }), ...(quiet && { quiet: true }) }
+    assert((table[next]?.name ?? name) === name, `the events ${table[next]?.name} and ${name} have the number ${next}`)
+    const positions = new Map(Object.keys(fields).map((field, n) => [field, n]))
+    table[next] = {
+      name,
+      fields: Object.entries(fields),
+      positions,
+      ...(rest && { rest }),
+      ...(quiet && { quiet: true }),
+    }
     return next++
   }
 }

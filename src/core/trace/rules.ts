@@ -2,6 +2,8 @@
 // is one. Each lab declares its rules in its own range of numbers and provides their descriptions. A trace stores only
 // the numbers.
 
+import { assert } from '../assert.ts'
+
 /** What decides the length of a wait. */
 export type DecidedBy = 'kernel' | 'setting' | 'world' | 'client'
 
@@ -26,6 +28,7 @@ const table: Rule[] = []
 export function defineRulesFrom(first: number) {
   let next = first
   return <Id extends string>(id: Id, owner: DecidedBy, setting?: string): RuleNumber<Id> => {
+    assert((table[next]?.id ?? id) === id, `the rules ${table[next]?.id} and ${id} have the number ${next}`)
     table[next] = { id, owner, ...(setting && { setting }) }
     return next++
   }

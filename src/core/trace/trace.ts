@@ -88,20 +88,22 @@ const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).
 const poolValue = (trace: Trace, index: number): number =>
   (trace.pool[index >>> CHUNK_BITS] as Float64Array)[index & SLOT_MASK] as number
 
-/** The n-th field of a row, as declared by its kind. */
-export const fieldOf = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)
+/** The n-th field of a row, for code that visits all fields. Use `fieldOf` to read a certain one. */
+export const fieldAt = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)
 
-/** Looks up a field of a row by name. Returns undefined if the event kind has no such field. Too slow for hot paths. */
-function namedField(trace: Trace, row: number, name: string): number | undefined {
-  const n = declarationOf(trace, row).fields.findIndex(([field]) => field === name)
-  return n < 0 ? undefined : fieldOf(trace, row, n)
+export const hasFieldNamed = (trace: Trace, row: number, name: string): boolean =>
+  declarationOf(trace, row).positions.has(name)
+
+/** A field of a row, by the name that its kind declares. Throws if the kind has no such field. */
+export function fieldOf(trace: Trace, row: number, name: string): number {
+  const kind = declarationOf(trace, row)
+  const n = kind.positions.get(name)
+  if (n === undefined) throw new Error(`the event ${kind.name} has no field ${name}`)
+  return fieldAt(trace, row, n)
 }
 
-/** Looks up a word field of a row by name. Returns undefined if there is none. */
-export function namedWord(trace: Trace, row: number, name: string): Word | undefined {
-  const value = namedField(trace, row, name)
-  return value === undefined ? undefined : words[value]
-}
+/** Like `fieldOf`, for a field of the type `word`. */
+export const wordAt = (trace: Trace, row: number, name: string): Word => words[fieldOf(trace, row, name)]
 
 /** The values after the declared fields. */
 export function restFieldsOf(trace: Trace, row: number): number[] {

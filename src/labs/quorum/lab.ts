@@ -1,11 +1,10 @@
 // The `quorum` lab: leader election in a KRaft quorum.
 
 import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace, wordAt } from '../../core/trace/trace.ts'
 import { controllerReleases, type Release } from '../../kafka/releases.ts'
 import { defaultCard } from '../../results/card.ts'
 import { formatDurationRange } from '../../results/headlineFormat.ts'
-import { wordAt } from '../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../results/result.ts'
 import type { Scenario, Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabForm, LabResults } from '../lab.ts'
@@ -110,7 +109,7 @@ const events: LabEvents = {
  * The fields of a Fetch to compare. Omits the high watermark: only newer releases send it, so every Fetch would differ.
  */
 function comparedFetchFields(trace: Trace, row: number): readonly number[] | undefined {
-  return kindOf(trace, row) === SENT && wordAt(trace, row, 0) === 'Fetch'
+  return kindOf(trace, row) === SENT && wordAt(trace, row, 'message') === 'Fetch'
     ? restFieldsOf(trace, row).slice(0, 2)
     : undefined
 }

@@ -167,7 +167,7 @@ class PartitionLanePass implements RowPass {
     switch (what) {
       case kind.SENT_TO_NOBODY:
       case kind.RECORD_APPENDED:
-        this.records[fieldOf(trace, row, 0)] = {
+        this.records[fieldOf(trace, row, 'record')] = {
           strip: new SpanTrack(this.producer, DETAIL_ROW),
           status: 'waiting',
           taken: false,
@@ -220,7 +220,7 @@ class PartitionLanePass implements RowPass {
     switch (what) {
       case kind.ELECTED:
         this.leader = this.replicaOf(row)?.broker ?? NONE
-        this.epoch = fieldOf(trace, row, 0)
+        this.epoch = fieldOf(trace, row, 'epoch')
         break
       case kind.OFFLINE:
         this.leader = NONE
@@ -234,7 +234,7 @@ class PartitionLanePass implements RowPass {
         this.elr = restFieldsOf(trace, row)
         break
       case kind.DETECTED:
-        this.detections.push(at, at, 'failed', `${letterOf(fieldOf(trace, row, 0))} failed`, row)
+        this.detections.push(at, at, 'failed', `${letterOf(fieldOf(trace, row, 'broker'))} failed`, row)
         return
       default:
         return
@@ -247,7 +247,7 @@ class PartitionLanePass implements RowPass {
     switch (what) {
       case kind.CRASHED:
         replica.isUp = false
-        replica.highWatermark = fieldOf(trace, row, 0)
+        replica.highWatermark = fieldOf(trace, row, 'mark')
         this.addDot(replica, row, at, 'failed', 'crash')
         break
       case kind.RESTARTED:
@@ -258,11 +258,11 @@ class PartitionLanePass implements RowPass {
         this.addDot(replica, row, at, 'plain', isUncleanElection(trace, row) ? 'unclean election' : 'elected')
         break
       case kind.RECORD_APPENDED:
-        this.setLog(replica, row, [...replica.records, fieldOf(trace, row, 0)])
+        this.setLog(replica, row, [...replica.records, fieldOf(trace, row, 'record')])
         break
       case kind.REPLICA_FETCH:
         this.setLog(replica, row, [...replica.records, ...restFieldsOf(trace, row)])
-        this.addDot(replica, row, at, 'plain', fieldOf(trace, row, 1) === 1 ? 'fetch · response lost' : 'fetch')
+        this.addDot(replica, row, at, 'plain', fieldOf(trace, row, 'lost') === 1 ? 'fetch · response lost' : 'fetch')
         break
       case kind.LOG_CUT:
       case kind.LOG_LOST: {
@@ -284,7 +284,7 @@ class PartitionLanePass implements RowPass {
       }
       case kind.FOLLOWER_MARK:
       case kind.LEADER_MARK:
-        replica.highWatermark = fieldOf(trace, row, 1)
+        replica.highWatermark = fieldOf(trace, row, 'to')
         replica.logRow = row
         break
       case kind.SKIPPED:

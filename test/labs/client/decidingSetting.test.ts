@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
-import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { words } from '../../../src/core/trace/words.ts'
+import { kindOf, type Trace, wordAt } from '../../../src/core/trace/trace.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -81,7 +80,7 @@ describe('the details of a wait', () => {
   }
   const state = (to: string) => (trace: Trace) =>
     [...Array(trace.rows).keys()].findLast(
-      (row) => kindOf(trace, row) === kind.STATE && words[fieldOf(trace, row, 1)] === to,
+      (row) => kindOf(trace, row) === kind.STATE && wordAt(trace, row, 'to') === to,
     ) ?? -1
 
   test('metadata: where the time before it went', () => {

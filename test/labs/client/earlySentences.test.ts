@@ -3,8 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { words } from '../../../src/core/trace/words.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import { previousPoll } from '../../../src/labs/client/explain/previousPoll.ts'
 import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
@@ -28,7 +27,7 @@ const leader = (until: number, ...variants: VariantSpec[]) =>
 /** The n-th event of a kind. For state changes, `state` filters by the new state. */
 function rowOf(trace: Trace, what: number, nth = 0, state?: string): number {
   const found = Array.from({ length: trace.rows }, (_, row) => row).filter(
-    (row) => kindOf(trace, row) === what && (state === undefined || words[fieldOf(trace, row, 1)] === state),
+    (row) => kindOf(trace, row) === what && (state === undefined || wordAt(trace, row, 'to') === state),
   )[nth]
   if (found === undefined) throw new Error('no such row')
   return found

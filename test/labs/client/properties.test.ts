@@ -3,7 +3,16 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FAULT, kinds } from '../../../src/core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldAt,
+  fieldOf,
+  kindOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
 import type { ClientWorld } from '../../../src/labs/client/compile/world.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile/compile.ts'
@@ -156,8 +165,8 @@ test('the states of a connection follow one another without a gap', () => {
       if (kindOf(trace, row) !== STATE) continue
       const connection = subjectOf(trace, row)
       const before = state.get(connection)
-      if (before !== undefined) expect(fieldOf(trace, row, 0)).toBe(before)
-      state.set(connection, fieldOf(trace, row, 1))
+      if (before !== undefined) expect(fieldOf(trace, row, 'from')).toBe(before)
+      state.set(connection, fieldOf(trace, row, 'to'))
     }
   })
 })
@@ -182,11 +191,11 @@ test('a select returns when it said, or earlier; a consumer or Sender may sleep 
     const sleeps = world.apiCall?.client === 'consumer'
     let wakesAt = 0
     for (const row of rowsOf(trace)) {
-      if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 3))
-      if (kindOf(trace, row) === SLEEP) wakesAt = timeOfRow(trace, row) + fieldOf(trace, row, 0)
+      if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 'retryAt'))
+      if (kindOf(trace, row) === SLEEP) wakesAt = timeOfRow(trace, row) + fieldOf(trace, row, 'duration')
       if (kindOf(trace, row) !== POLL) continue
       expect(timeOfRow(trace, row)).toBeLessThanOrEqual(wakesAt)
-      wakesAt = fieldOf(trace, row, 2)
+      wakesAt = fieldOf(trace, row, 'wakesAt')
     }
   })
 })
@@ -205,7 +214,7 @@ const freshSocket = (): Socket => ({ isOpen: true, tcpUp: false, syns: 0, halves
 /** Calls `law` for each socket event, before applying the event to the socket state. */
 function socketRows(trace: Trace, law: (socket: Socket, what: number, row: number) => void): void {
   const sockets = new Map<number, Socket>()
-  const half = (row: number, field: number) => (fieldOf(trace, row, field) === word('request') ? 'request' : 'answer')
+  const half = (row: number, field: number) => (fieldAt(trace, row, field) === word('request') ? 'request' : 'answer')
   for (const row of rowsOf(trace)) {
     const what = kindOf(trace, row)
     const subject = subjectOf(trace, row)
@@ -213,7 +222,7 @@ function socketRows(trace: Trace, law: (socket: Socket, what: number, row: numbe
     const socket = sockets.get(subject)
     if (!socket) continue
     law(socket, what, row)
-    const correlation = fieldOf(trace, row, 1)
+    const correlation = fieldAt(trace, row, 1)
     if (what === SYN) socket.syns += 1
     else if (what === CONNECTED) socket.tcpUp = true
     else if (what === SEND) socket.halves.set(`request ${correlation}`, 'sent')
@@ -243,7 +252,7 @@ test('nothing arrives, is lost or is sent again on a connection that is closed, 
 test('an answer comes once, after its request reached the broker, and a request reaches it once, after it was sent', () => {
   onWire((trace) =>
     socketRows(trace, ({ halves }, what, row) => {
-      const correlation = fieldOf(trace, row, 1)
+      const correlation = fieldAt(trace, row, 1)
       const [request, answer] = [halves.get(`request ${correlation}`), halves.get(`answer ${correlation}`)]
       if (what === REACHED) expect(['sent', 'lost'], `row ${row}`).toContain(request)
       if (what !== RECEIVE) return
@@ -257,7 +266,7 @@ test('what is lost is there only after it was sent again', () => {
   onWire((trace) => {
     const again = new Set<string>()
     socketRows(trace, ({ halves }, what, row) => {
-      const correlation = fieldOf(trace, row, 1)
+      const correlation = fieldAt(trace, row, 1)
       if (what === RETRANSMIT) {
         expect(halves.size, `row ${row}`).toBeGreaterThan(0)
         again.add(`${subjectOf(trace, row)} ${correlation}`)
@@ -278,7 +287,7 @@ test('nothing crosses faster than its link', () => {
     const since = (what: number, row: number, id: number | string) =>
       timeOfRow(trace, row) - (at.get(`${subjectOf(trace, row)} ${what} ${id}`) ?? Number.NaN)
     socketRows(trace, (_, what, row) => {
-      const id = what === CONNECT ? '' : fieldOf(trace, row, 1)
+      const id = what === CONNECT ? '' : fieldAt(trace, row, 1)
       if ([CONNECT, SEND, REACHED].includes(what))
         at.set(`${subjectOf(trace, row)} ${what} ${id}`, timeOfRow(trace, row))
       if (what === CONNECTED) expect(since(CONNECT, row, '')).toBeGreaterThanOrEqual(out + back)
@@ -294,7 +303,7 @@ test('a connection that a firewall forgot delivers nothing any more', () => {
     const address = new Map<number, number>()
     socketRows(trace, (_, what, row) => {
       const subject = subjectOf(trace, row)
-      if (what === CONNECT) address.set(subject, fieldOf(trace, row, 0))
+      if (what === CONNECT) address.set(subject, fieldOf(trace, row, 'address'))
       if (what === CONNECTED) upAt.set(subject, timeOfRow(trace, row))
       if (what !== REACHED && what !== RECEIVE) return
       const forgotten = hosts[trace.subjects[subject]?.host ?? -1]?.resets.find(

@@ -229,8 +229,8 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
             expect(kindOf(trace, row)).toBe(kind.SENT)
             expect(subjectOf(trace, row)).toBe(l)
             expect(track.from[i]).toBe(timeOfRow(trace, row))
-            expect(trace.subjects[track.other ?? 0]?.node).toBe(fieldOf(trace, row, 1))
-            if (track.lost[i] !== 1) expect(track.to[i]).toBe(fieldOf(trace, row, 5))
+            expect(trace.subjects[track.other ?? 0]?.node).toBe(fieldOf(trace, row, 'to'))
+            if (track.lost[i] !== 1) expect(track.to[i]).toBe(fieldOf(trace, row, 'arrivesAt'))
           }
   })
 

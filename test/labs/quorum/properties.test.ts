@@ -105,7 +105,7 @@ test('a margin is the deadline before minus the arrival of a successful response
         expect(reset.left).toBe((deadlines.get(subjectOf(trace, row)) ?? Number.NaN) - reset.at)
         expect(reset.left).toBeGreaterThan(0)
       }
-      deadlines.set(subjectOf(trace, row), fieldOf(trace, row, 0))
+      deadlines.set(subjectOf(trace, row), fieldOf(trace, row, 'deadline'))
     }
   })
 })

@@ -274,7 +274,7 @@ describe('a margin', () => {
         if (kindOf(trace, row) !== FETCH_TIMER) continue
         const subject = subjectOf(trace, row)
         left.set(row, (deadline.get(subject) ?? Number.NaN) - timeOfRow(trace, row))
-        deadline.set(subject, fieldOf(trace, row, 0))
+        deadline.set(subject, fieldOf(trace, row, 'deadline'))
       }
       const { resets } = quorumHistory(trace)
       expect(resets.length).toBeGreaterThan(3)

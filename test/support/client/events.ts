@@ -2,7 +2,7 @@
 
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kinds } from '../../../src/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { fieldAt, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { CauseLink } from '../../../src/results/result.ts'
@@ -14,7 +14,7 @@ import { clientScenario, fault } from './scenario.ts'
 export function rowOf(trace: Trace, what: number, word?: string): number {
   for (let row = 0; row < trace.rows; row++) {
     if (kindOf(trace, row) !== what) continue
-    const first = fieldOf(trace, row, 0)
+    const first = fieldAt(trace, row, 0)
     if (word === undefined || words[first] === word || (what === kind.SYN && String(first) === word)) return row
   }
   throw new Error(`no such row: ${kinds[what]?.name} ${word ?? ''}`)

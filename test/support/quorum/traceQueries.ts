@@ -1,7 +1,7 @@
 // Reads roles, epochs, messages and timers from a quorum trace.
 
 import type { Trace } from '../../../src/core/trace/trace.ts'
-import { fieldOf, kindOf, namedWord, subjectOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
 import { gapsAndOverlaps, leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { FETCH_TIMER, ROLE, SENT, SPIN, TICK } from '../../../src/labs/quorum/trace/events.ts'
 
@@ -13,35 +13,37 @@ const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(t
 /** `2020 n2 Leader 2`: each role that is entered after the start, with its epoch. */
 export const roleChanges = (trace: Trace, role?: string): string[] =>
   rowsOf(trace, ROLE)
-    .filter((row) => timeOfRow(trace, row) > 0 && (role === undefined || namedWord(trace, row, 'to') === role))
+    .filter((row) => timeOfRow(trace, row) > 0 && (role === undefined || wordAt(trace, row, 'to') === role))
     .map(
       (row) =>
-        `${timeOfRow(trace, row)} ${nameOf(trace, row)} ${namedWord(trace, row, 'to')} ${fieldOf(trace, row, 2)}`,
+        `${timeOfRow(trace, row)} ${nameOf(trace, row)} ${wordAt(trace, row, 'to')} ${fieldOf(trace, row, 'epoch')}`,
     )
 
 /** `n2 Leader 2`: every node's role and epoch at the end. */
 export function finalRoles(trace: Trace): string[] {
   const last = new Map<string, string>()
   for (const row of rowsOf(trace, ROLE))
-    last.set(nameOf(trace, row), `${namedWord(trace, row, 'to')} ${fieldOf(trace, row, 2)}`)
+    last.set(nameOf(trace, row), `${wordAt(trace, row, 'to')} ${fieldOf(trace, row, 'epoch')}`)
   return [...last].map(([name, role]) => `${name} ${role}`)
 }
 
 /** The highest epoch that any node reached. */
 export const highestEpoch = (trace: Trace): number =>
-  Math.max(...rowsOf(trace, ROLE).map((row) => fieldOf(trace, row, 2)))
+  Math.max(...rowsOf(trace, ROLE).map((row) => fieldOf(trace, row, 'epoch')))
 
 /** The least time left on a fetch timer at a successful response, in ms. */
 export const fetchTimerMargin = (trace: Trace): number =>
   Math.min(
-    ...rowsOf(trace, FETCH_TIMER).flatMap((row) => (fieldOf(trace, row, 1) >= 0 ? [fieldOf(trace, row, 1)] : [])),
+    ...rowsOf(trace, FETCH_TIMER).flatMap((row) =>
+      fieldOf(trace, row, 'left') >= 0 ? [fieldOf(trace, row, 'left')] : [],
+    ),
   )
 
 /** The send time and recipient of each message of a type, such as `1000 n2`. */
 export const sentMessages = (trace: Trace, message: string): string[] =>
   rowsOf(trace, SENT)
-    .filter((row) => namedWord(trace, row, 'message') === message)
-    .map((row) => `${timeOfRow(trace, row)} n${fieldOf(trace, row, 1)}`)
+    .filter((row) => wordAt(trace, row, 'message') === message)
+    .map((row) => `${timeOfRow(trace, row)} n${fieldOf(trace, row, 'to')}`)
 
 /** The time of each tick. */
 export const tickTimes = (trace: Trace): number[] => rowsOf(trace, TICK).map((row) => timeOfRow(trace, row))

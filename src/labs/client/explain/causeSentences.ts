@@ -13,9 +13,10 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { sentenceOf, wordAt } from '../../../results/names.ts'
+import { sentenceOf } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
@@ -28,7 +29,7 @@ import { metadataBackoffText, textByRule } from './sentences.ts'
 export type CauseText = Pick<CauseLink, 'says' | 'details'>
 
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
-  kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 0) === what
+  kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 'what') === what
 
 export const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
@@ -60,7 +61,7 @@ export function describeCause(trace: Trace, row: number): CauseText {
     }
     case kind.CHOSEN:
       return explained(
-        `The client chooses ${nodeName(trace, fieldOf(trace, row, 0))} for a metadata request.`,
+        `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request.`,
         'An update is due, so it calls ',
         code('leastLoadedNode'),
         `. ${ruleSentence(trace, row)}`,
@@ -80,8 +81,8 @@ function describeClose(trace: Trace, row: number): CauseText {
   const age = linkedNumber(formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy)), armedBy)
   const [what, timeout, limit] =
     kindOf(trace, armedBy) === kind.CONNECT
-      ? ['The attempt to reach', 'setup', fieldOf(trace, armedBy, 1)]
-      : ['A request to', 'request', fieldOf(trace, armedBy, 3) - timeOfRow(trace, armedBy)]
+      ? ['The attempt to reach', 'setup', fieldOf(trace, armedBy, 'setupTimeout')]
+      : ['A request to', 'request', fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)]
   return {
     says: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
     details: [`The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it when a poll returns.`],
@@ -90,9 +91,9 @@ function describeClose(trace: Trace, row: number): CauseText {
 
 function describeSyn(trace: Trace, row: number): CauseText {
   if (!isLost(trace, row)) return describeDeliveredSyn(trace, row)
-  const count = fieldOf(trace, row, 0) + 1
+  const count = fieldOf(trace, row, 'nth') + 1
   const peer = peerOf(trace, row)
-  const isIgnored = wordAt(trace, row, 1) === 'ignored'
+  const isIgnored = wordAt(trace, row, 'fate') === 'ignored'
   if (count === 1)
     return explained(
       isIgnored ? `${capitalize(peer)} ignores the SYN because its backlog is full.` : `The SYN to ${peer} is lost.`,
@@ -105,7 +106,7 @@ function describeSyn(trace: Trace, row: number): CauseText {
 }
 
 function describeDeliveredSyn(trace: Trace, row: number): CauseText {
-  const which = `SYN ${fieldOf(trace, row, 0) + 1}`
+  const which = `SYN ${fieldOf(trace, row, 'nth') + 1}`
   const peer = peerOf(trace, row)
   const before = armedByOf(trace, row)
   if (before >= 0 && kindOf(trace, before) === kind.SYN && !isLost(trace, before))
@@ -114,11 +115,11 @@ function describeDeliveredSyn(trace: Trace, row: number): CauseText {
 }
 
 /** Whether a SYN was lost or was ignored by the listener's kernel. */
-export const isLost = (trace: Trace, syn: number): boolean => ['lost', 'ignored'].includes(wordAt(trace, syn, 1))
+export const isLost = (trace: Trace, syn: number): boolean => ['lost', 'ignored'].includes(wordAt(trace, syn, 'fate'))
 
 /** Whether this is the last SYN of its attempt: no other was scheduled, or the attempt moved on before it was sent. */
 function isLastSyn(trace: Trace, row: number): boolean {
-  if (!Number.isFinite(fieldOf(trace, row, 2))) return true
+  if (!Number.isFinite(fieldOf(trace, row, 'nextAt'))) return true
   const subject = subjectOf(trace, row)
   for (let r = row + 1; r < trace.rows; r++) {
     if (subjectOf(trace, r) === subject) return kindOf(trace, r) !== kind.SYN
@@ -140,7 +141,7 @@ function describeMetadataEvent(trace: Trace, row: number): CauseText {
 
 /** Explains that an update was due because the metadata had reached its maximum age. */
 export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
-  const age = formatSecondsOrMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))
+  const age = formatSecondsOrMillis(fieldOf(trace, row, 'retryAt') - timeOfRow(trace, row))
   return explained(
     `The client receives metadata that expires after ${age}.`,
     code('metadata.max.age.ms'),
@@ -161,10 +162,10 @@ const pollWaitTexts: readonly (readonly [rule: number, text: string])[] = [
 export function describePollDelay(trace: Trace, poll: number): CauseText {
   const { setting } = ruleOf(trace, poll)
   if (setting === undefined) return explained('The client starts a poll.', ruleSentence(trace, poll))
-  const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 1)), poll)
+  const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 'timeout')), poll)
   if (hasRule(trace, poll, rule.WAIT_BACKOFF)) {
     // A select can return later than its timeout.
-    const late = formatSecondsOrMillis(fieldOf(trace, poll, 2) - timeOfRow(trace, poll))
+    const late = formatSecondsOrMillis(fieldOf(trace, poll, 'wakesAt') - timeOfRow(trace, poll))
     return {
       says: ['The client polls every ', length, '.'],
       details: [code(setting), ` sets this interval. The client detects a timeout up to ${late} late.`],
@@ -185,7 +186,7 @@ export function describeArmedTimer(trace: Trace, row: number): CauseText {
     case kind.CONNECT:
       return describeConnect(trace, row)
     case kind.SEND: {
-      const timeout = fieldOf(trace, row, 3) - timeOfRow(trace, row)
+      const timeout = fieldOf(trace, row, 'expiresAt') - timeOfRow(trace, row)
       if (!Number.isFinite(timeout)) return describeEvent(trace, row, 'The request has no timeout.')
       return describeEvent(
         trace,
@@ -200,8 +201,8 @@ export function describeArmedTimer(trace: Trace, row: number): CauseText {
     case kind.SYN:
       return {
         says: [
-          `SYN ${fieldOf(trace, row, 0) + 1} gets no response by `,
-          linkedNumber(formatMillis(fieldOf(trace, row, 2)), row),
+          `SYN ${fieldOf(trace, row, 'nth') + 1} gets no response by `,
+          linkedNumber(formatMillis(fieldOf(trace, row, 'nextAt')), row),
           '.',
         ],
         details: ['The kernel then retransmits it.'],
@@ -215,12 +216,12 @@ export function describeArmedTimer(trace: Trace, row: number): CauseText {
 
 function describeBackoff(trace: Trace, row: number): CauseText {
   const peer = peerOf(trace, row)
-  const state = wordAt(trace, row, 1)
+  const state = wordAt(trace, row, 'to')
   if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${state}.`)
   return {
     says: [
       `The reconnect backoff for ${peer} lasts until `,
-      linkedNumber(formatMillis(fieldOf(trace, row, 2)), row),
+      linkedNumber(formatMillis(fieldOf(trace, row, 'until')), row),
       '.',
     ],
   }

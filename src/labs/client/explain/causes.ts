@@ -3,8 +3,16 @@
 // pass a cause on are skipped.
 
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -73,13 +81,13 @@ const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
   row !== top &&
   isMetadata(trace, row, 'updated') &&
   kindOf(trace, top) !== kind.UNBLOCKED &&
-  timeOfRow(trace, top) >= fieldOf(trace, row, 1)
+  timeOfRow(trace, top) >= fieldOf(trace, row, 'retryAt')
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -1)
 
 /** Whether a caller timed out waiting for metadata. */
 const isCallerTimeout = (trace: Trace, row: number): boolean =>
-  (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 1) === 'TimeoutException') ||
+  (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 'outcome') === 'TimeoutException') ||
   ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
     (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
 
@@ -92,8 +100,8 @@ function lastFailureBefore(trace: Trace, row: number): number {
     const what = kindOf(trace, r)
     if (what === kind.LOST || isMetadata(trace, r, 'failed')) return r
     if (what === kind.SYN && isLost(trace, r)) return r
-    if (what === kind.RETRANSMIT && wordAt(trace, r, 4) === 'lost') return r
-    if (what === kind.REACHED && wordAt(trace, r, 2) !== 'answers') return r
+    if (what === kind.RETRANSMIT && wordAt(trace, r, 'fate') === 'lost') return r
+    if (what === kind.REACHED && wordAt(trace, r, 'fate') !== 'answers') return r
   }
   return causeOf(trace, row)
 }
@@ -109,11 +117,11 @@ function isPassThrough(trace: Trace, row: number): boolean {
     case kind.CONNECT:
       return caused
     case kind.METADATA:
-      return caused && wordAt(trace, row, 0) === 'requested'
+      return caused && wordAt(trace, row, 'what') === 'requested'
     case kind.REACHED:
-      return wordAt(trace, row, 2) === 'answers'
+      return wordAt(trace, row, 'fate') === 'answers'
     case kind.SYN:
-      return fieldOf(trace, row, 0) === 0 && !isLost(trace, row)
+      return fieldOf(trace, row, 'nth') === 0 && !isLost(trace, row)
     default:
       return false
   }
@@ -173,8 +181,8 @@ function armingRule(trace: Trace, row: number): Rule {
   if (kindOf(trace, row) !== kind.SYN) return citedRule(trace, row)
   const before = armedByOf(trace, row)
   const isLinear =
-    fieldOf(trace, row, 0) > 0 &&
-    fieldOf(trace, row, 2) - timeOfRow(trace, row) === timeOfRow(trace, row) - timeOfRow(trace, before)
+    fieldOf(trace, row, 'nth') > 0 &&
+    fieldOf(trace, row, 'nextAt') - timeOfRow(trace, row) === timeOfRow(trace, row) - timeOfRow(trace, before)
   return rules[isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED] as Rule
 }
 
@@ -218,7 +226,7 @@ const isExpiryDetectedLate = (trace: Trace, row: number): boolean =>
 /** Whether an event armed a timer, rather than just being an earlier step of the same exchange. */
 function armsTimer(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
-  if (what === kind.METADATA) return wordAt(trace, row, 0) === 'failed'
-  if (what === producerKind.BATCH) return wordAt(trace, row, 1) === 'ABSENT'
+  if (what === kind.METADATA) return wordAt(trace, row, 'what') === 'failed'
+  if (what === producerKind.BATCH) return wordAt(trace, row, 'from') === 'ABSENT'
   return what === kind.CONNECT || what === kind.SEND || what === kind.BLOCKED || what === kind.STATE
 }

@@ -2,8 +2,16 @@
 
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { DecidingFactor, SettingWithOrigin } from '../../../results/result.ts'
 import { withSetting } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -47,7 +55,8 @@ export function decidingSettingOf(
 function reconnectBackoffBefore(trace: Trace, row: number): number {
   for (let r = row; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r = causeOf(trace, r)) {
     const start = armedByOf(trace, r)
-    if (start >= 0 && kindOf(trace, start) === kind.STATE) return fieldOf(trace, start, 2) - timeOfRow(trace, start)
+    if (start >= 0 && kindOf(trace, start) === kind.STATE)
+      return fieldOf(trace, start, 'until') - timeOfRow(trace, start)
   }
   return 0
 }
@@ -56,7 +65,7 @@ function reconnectBackoffBefore(trace: Trace, row: number): number {
 function decidingRule(trace: Trace, row: number, records: RecordWaits | undefined): Rule {
   const ofBatch = records?.ruleAt(row)
   if (ofBatch) return ofBatch
-  const isLaterSyn = kindOf(trace, row) === kind.SYN && fieldOf(trace, row, 0) > 0
+  const isLaterSyn = kindOf(trace, row) === kind.SYN && fieldOf(trace, row, 'nth') > 0
   if (isLaterSyn) return synRule(trace, row)
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0) {
@@ -82,7 +91,7 @@ function synRule(trace: Trace, row: number): Rule {
   const before = armedByOf(trace, row)
   const wait = timeOfRow(trace, row) - timeOfRow(trace, before)
   const isLinear =
-    fieldOf(trace, row, 0) > 1 && wait === timeOfRow(trace, before) - timeOfRow(trace, armedByOf(trace, before))
+    fieldOf(trace, row, 'nth') > 1 && wait === timeOfRow(trace, before) - timeOfRow(trace, armedByOf(trace, before))
   return rules[isLinear ? SYN_RETRANSMITTED : SYN_DOUBLED] as Rule
 }
 
@@ -92,6 +101,6 @@ function synRule(trace: Trace, row: number): Rule {
  */
 const endsWait = (trace: Trace, row: number): boolean => {
   const what = kindOf(trace, row)
-  if (what === producerKind.BATCH) return wordAt(trace, row, 2) !== 'OPEN'
+  if (what === producerKind.BATCH) return wordAt(trace, row, 'to') !== 'OPEN'
   return what !== kind.METADATA && what !== kind.STATE && ruleOf(trace, row) !== rules[PRODUCE_SENT]
 }

@@ -2,9 +2,9 @@
 
 import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'
 
@@ -30,8 +30,8 @@ const faultStartTexts: { readonly [what in Word]?: FaultText } = {
 
 /** A sentence that starts with the broker's name as it is written, and what the fault means for the client. */
 export function faultText(trace: Trace, row: number): FaultText {
-  const what = wordAt(trace, row, 1)
-  const until = fieldOf(trace, row, 2)
+  const what = wordAt(trace, row, 'what')
+  const until = fieldOf(trace, row, 'until')
   const [does, ...effect] = faultStartTexts[what] ?? [what]
   const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatSecondsOrMillis(until)}` : ''
   const except = what === 'mute' ? responsiveApisText(trace, row) : ''
@@ -46,10 +46,10 @@ export const describeFaultStart = (trace: Trace, row: number): string => capital
 function responsiveApisText(trace: Trace, fault: number): string {
   const { host } = subjectAt(trace, fault)
   const answered = new Set<Word>()
-  const until = fieldOf(trace, fault, 2)
+  const until = fieldOf(trace, fault, 'until')
   for (let row = fault + 1; row < trace.rows && timeOfRow(trace, row) < until; row++) {
     if (kindOf(trace, row) !== kind.REACHED || subjectAt(trace, row).host !== host) continue
-    if (wordAt(trace, row, 2) === 'answers') answered.add(wordAt(trace, row, 0))
+    if (wordAt(trace, row, 'fate') === 'answers') answered.add(wordAt(trace, row, 'api'))
   }
   return answered.size > 0 ? `, except to ${formatList([...answered])}` : ''
 }
@@ -72,6 +72,6 @@ const faultEndTexts: { readonly [what in Word]?: string } = {
 }
 
 export function describeFaultEnd(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 1)
+  const what = wordAt(trace, row, 'what')
   return `${capitalize(peerOf(trace, row))} ${faultEndTexts[what] ?? 'recovers'}.`
 }

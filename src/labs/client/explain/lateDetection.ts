@@ -43,6 +43,7 @@ function deadlineOf(trace: Trace, row: number): number | undefined {
   const armedBy = armedByOf(trace, row)
   if (kindOf(trace, row) !== CLOSE || armedBy < 0) return undefined
   // A negative timeout expires immediately.
-  if (kindOf(trace, armedBy) === CONNECT) return timeOfRow(trace, armedBy) + Math.max(fieldOf(trace, armedBy, 1), 0)
-  return kindOf(trace, armedBy) === SEND ? fieldOf(trace, armedBy, 3) : undefined
+  if (kindOf(trace, armedBy) === CONNECT)
+    return timeOfRow(trace, armedBy) + Math.max(fieldOf(trace, armedBy, 'setupTimeout'), 0)
+  return kindOf(trace, armedBy) === SEND ? fieldOf(trace, armedBy, 'expiresAt') : undefined
 }

@@ -1,8 +1,7 @@
 // The client events that are mentioned in the summary of a time range.
 
 import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
@@ -32,7 +31,7 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case kind.FAULT:
       return 'fault started'
     case kind.SYN:
-      return wordAt(trace, row, 1) === 'lost' ? 'SYN lost' : undefined
+      return wordAt(trace, row, 'fate') === 'lost' ? 'SYN lost' : undefined
     case kind.KERNEL_TIMEOUT:
       return 'kernel timeout'
     case kind.REFUSED:
@@ -44,19 +43,19 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case kind.EXPIRED:
       return 'request timeout'
     case kind.UNBLOCKED:
-      return wordAt(trace, row, 1) === 'TimeoutException' ? 'TimeoutException' : undefined
+      return wordAt(trace, row, 'outcome') === 'TimeoutException' ? 'TimeoutException' : undefined
     case producerKind.CALLBACK:
-      return wordAt(trace, row, 1) === 'ok' ? 'record succeeded' : 'record failed'
+      return wordAt(trace, row, 'outcome') === 'ok' ? 'record succeeded' : 'record failed'
     case producerKind.THREW:
       return 'record failed'
     case producerKind.BATCH:
-      return wordAt(trace, row, 2) === 'RETRYING' ? 'attempt failed' : undefined
+      return wordAt(trace, row, 'to') === 'RETRYING' ? 'attempt failed' : undefined
     case producerKind.APPENDED:
-      return fieldOf(trace, row, 3) > 1 ? 'duplicate batch written' : undefined
+      return fieldOf(trace, row, 'times') > 1 ? 'duplicate batch written' : undefined
     case producerKind.KNOWN_AGAIN:
       return 'duplicate batch detected'
     case kind.STATE:
-      return wordAt(trace, row, 1) === 'READY' ? 'connection ready' : undefined
+      return wordAt(trace, row, 'to') === 'READY' ? 'connection ready' : undefined
     default:
       return undefined
   }

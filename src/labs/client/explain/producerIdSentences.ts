@@ -8,21 +8,21 @@ import * as producerRule from '../trace/producerRules.ts'
 import { nodeName } from './peers.ts'
 
 function describeNodeWait(trace: Trace, row: number): string {
-  const length = formatDuration(fieldOf(trace, row, 1) - timeOfRow(trace, row))
+  const length = formatDuration(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
   return ruleOf(trace, row) === rules[producerRule.PRODUCER_ID_NO_NODE]
     ? `The Sender needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
-    : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 0))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
+    : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
 }
 
 function describeSleep(trace: Trace, row: number): string {
-  const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 0))}`
+  const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
   return ruleOf(trace, row) === rules[producerRule.PRODUCER_ID_BACKOFF]
     ? `${sleeps} before it requests the producer ID again (retry.backoff.ms).`
     : `${sleeps} (retry.backoff.ms). The node that it chose for the producer ID did not become ready.`
 }
 
 const describeReceived = (trace: Trace, row: number): string =>
-  `The producer gets its producer ID from ${nodeName(trace, fieldOf(trace, row, 0))}. Batches can now be sent, and can expire.`
+  `The producer gets its producer ID from ${nodeName(trace, fieldOf(trace, row, 'node'))}. Batches can now be sent, and can expire.`
 
 /** Keyed by row kind. */
 export const producerIdDescribers = [

@@ -5,9 +5,18 @@ import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration
 import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
-import { armedByOf, fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import {
+  armedByOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { describeLimitReached, wordAt } from '../../../results/names.ts'
+import { describeLimitReached } from '../../../results/names.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerRule from '../trace/producerRules.ts'
@@ -41,17 +50,17 @@ const callTexts: { readonly [what in Word]?: (node: string) => string } = {
 }
 
 function describeCall(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 0)
-  return callTexts[what]?.(nodeName(trace, fieldOf(trace, row, 1))) ?? `The caller calls ${what}.`
+  const what = wordAt(trace, row, 'what')
+  return callTexts[what]?.(nodeName(trace, fieldOf(trace, row, 'node'))) ?? `The caller calls ${what}.`
 }
 
 const describeBlocked: RowDescriber = (trace, row) =>
-  `${wordAt(trace, row, 0)} waits for metadata for up to ${formatSecondsOrMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))} (${ruleOf(trace, row).setting}).`
+  `${wordAt(trace, row, 'what')} waits for metadata for up to ${formatSecondsOrMillis(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))} (${ruleOf(trace, row).setting}).`
 
 function describeUnblocked(trace: Trace, row: number): string {
-  const waited = formatSecondsOrMillis(fieldOf(trace, row, 2))
-  const what = wordAt(trace, row, 0)
-  if (wordAt(trace, row, 1) === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
+  const waited = formatSecondsOrMillis(fieldOf(trace, row, 'waited'))
+  const what = wordAt(trace, row, 'what')
+  if (wordAt(trace, row, 'outcome') === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
   return `${what} times out after ${waited}. Its future and callback get a TimeoutException.`
 }
 
@@ -79,7 +88,7 @@ export function describePoll(trace: Trace, row: number, why: string = textByRule
   if (hasRule(trace, row, rule.WAIT_SPIN))
     return 'The poll timeout is 0 ms, so the loop spins. The next simulated poll is 1 ms later.'
   if (hasRule(trace, row, rule.WAIT_NOTHING)) return 'The poll returns immediately because work is pending.'
-  const length = fieldOf(trace, row, 1)
+  const length = fieldOf(trace, row, 'timeout')
   const most =
     Number.isFinite(length) && !hasRule(trace, row, rule.WAIT_RESPONSE)
       ? `up to ${formatSecondsOrMillis(length)}`
@@ -95,7 +104,7 @@ const updateReasonTexts: readonly (readonly [rule: number, says: string])[] = [
 
 function describeMetadata(trace: Trace, row: number): string {
   const nodes = formatList(restFieldsOf(trace, row).map((node) => nodeName(trace, node)))
-  switch (wordAt(trace, row, 0)) {
+  switch (wordAt(trace, row, 'what')) {
     case 'updated':
       return `The client receives metadata that lists ${formatList(brokersOf(trace, row)) || 'no brokers'}.`
     case 'failed':
@@ -114,10 +123,10 @@ function describeMetadata(trace: Trace, row: number): string {
  * before jitter.
  */
 export function metadataBackoffText(trace: Trace, failed: number): string {
-  const nominal = fieldOf(trace, failed, 1) - timeOfRow(trace, failed)
+  const nominal = fieldOf(trace, failed, 'retryAt') - timeOfRow(trace, failed)
   for (let row = failed + 1; row < trace.rows && kindOf(trace, row) !== kind.POLL; row++) {
-    const isDrawn = kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 0) === 'metadata'
-    if (isDrawn && fieldOf(trace, row, 4) !== nominal) return `about ${formatMillis(nominal)}`
+    const isDrawn = kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 'name') === 'metadata'
+    if (isDrawn && fieldOf(trace, row, 'value') !== nominal) return `about ${formatMillis(nominal)}`
   }
   return formatMillis(nominal)
 }
@@ -129,7 +138,7 @@ const brokersOf = (trace: Trace, row: number): string[] =>
     .map((node) => trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`)
 
 const describeNodeChoice: RowDescriber = (trace, row) =>
-  `The client chooses ${nodeName(trace, fieldOf(trace, row, 0))} for a metadata request (leastLoadedNode).`
+  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request (leastLoadedNode).`
 
 const drawTexts: { readonly [what in Word]?: string } = {
   reconnect: 'reconnect backoff',
@@ -139,26 +148,26 @@ const drawTexts: { readonly [what in Word]?: string } = {
 }
 
 function describeDraw(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 0)
-  const node = fieldOf(trace, row, 1)
+  const what = wordAt(trace, row, 'name')
+  const node = fieldOf(trace, row, 'node')
   if (what === 'shuffle') {
-    const first = fieldOf(trace, row, 4)
+    const first = fieldOf(trace, row, 'value')
     return `The shuffled node list ${first === kind.NONE ? 'is empty' : `starts with ${nodeName(trace, first)}`}.`
   }
-  const [base, value] = [fieldOf(trace, row, 3), fieldOf(trace, row, 4)]
+  const [base, value] = [fieldOf(trace, row, 'argument'), fieldOf(trace, row, 'value')]
   if (what === 'offset') return `The node scan starts at random offset ${formatNumber(value)} of ${formatNumber(base)}.`
   const whose = node === kind.NONE ? '' : ` for ${nodeName(trace, node)}`
   return `The ${drawTexts[what] ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
 }
 
 const describeThrow: RowDescriber = (trace, row) =>
-  `poll() throws ${wordAt(trace, row, 0)}, and the client stops working. ${clientRuleText(ruleOf(trace, row)).says}`
+  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${clientRuleText(ruleOf(trace, row)).says}`
 
 function describeStateChange(trace: Trace, row: number): string {
-  const to = wordAt(trace, row, 1)
-  const until = fieldOf(trace, row, 2)
-  const failures = fieldOf(trace, row, 3)
-  const change = `The connection to ${peerOf(trace, row)} changes from ${wordAt(trace, row, 0)} to ${to}`
+  const to = wordAt(trace, row, 'to')
+  const until = fieldOf(trace, row, 'until')
+  const failures = fieldOf(trace, row, 'count')
+  const change = `The connection to ${peerOf(trace, row)} changes from ${wordAt(trace, row, 'from')} to ${to}`
   if (to === 'DISCONNECTED' || to === 'AUTHENTICATION_FAILED') {
     return `${change}. ${reconnectText(trace, row, until)}.`
   }
@@ -175,9 +184,9 @@ function reconnectText(trace: Trace, row: number, until: number): string {
 
 function describeConnect(trace: Trace, row: number): string {
   const at = timeOfRow(trace, row)
-  const timeout = fieldOf(trace, row, 1)
-  const kernel = fieldOf(trace, row, 2) - at
-  const address = fieldOf(trace, row, 0)
+  const timeout = fieldOf(trace, row, 'setupTimeout')
+  const kernel = fieldOf(trace, row, 'kernelGivesUpAt') - at
+  const address = fieldOf(trace, row, 'address')
   const peer = `${peerOf(trace, row)}${address > 0 ? `, address ${address + 1}` : ''}`
   const limit = (ms: number, name: string): string =>
     Number.isFinite(ms) ? `a ${name} of ${formatSecondsOrMillis(ms)}` : `no ${name}`
@@ -185,9 +194,9 @@ function describeConnect(trace: Trace, row: number): string {
 }
 
 function describeSyn(trace: Trace, row: number): string {
-  const nth = fieldOf(trace, row, 0)
-  const fate = wordAt(trace, row, 1)
-  const nextAt = fieldOf(trace, row, 2)
+  const nth = fieldOf(trace, row, 'nth')
+  const fate = wordAt(trace, row, 'fate')
+  const nextAt = fieldOf(trace, row, 'nextAt')
   const what = nth === 0 ? 'The first SYN' : `SYN ${nth + 1}`
   const next = Number.isFinite(nextAt) ? `The next one is due at ${formatMillis(nextAt)}` : 'It is the last one'
   if (fate === 'ignored') return `${what} to ${peerOf(trace, row)} is ignored because the backlog is full. ${next}.`
@@ -204,11 +213,11 @@ const describeKernelTimeout: RowDescriber = (trace, row) =>
 const describeRefused: RowDescriber = (trace, row) => `${capitalize(peerOf(trace, row))} refuses the connection (RST).`
 const describeUnreachable: RowDescriber = (trace, row) =>
   hasRule(trace, row, rule.ARP_FAILED)
-    ? `The ARP requests for ${peerOf(trace, row)} get no response (${wordAt(trace, row, 0)}).`
-    : `An ICMP error reports that ${peerOf(trace, row)} is unreachable (${wordAt(trace, row, 0)}).`
+    ? `The ARP requests for ${peerOf(trace, row)} get no response (${wordAt(trace, row, 'error')}).`
+    : `An ICMP error reports that ${peerOf(trace, row)} is unreachable (${wordAt(trace, row, 'error')}).`
 
 function describeDropped(trace: Trace, row: number): string {
-  const error = wordAt(trace, row, 0)
+  const error = wordAt(trace, row, 'error')
   const kernel = `The kernel times out the connection to ${peerOf(trace, row)} (${error}).`
   const told = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
   if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${told}`
@@ -221,10 +230,10 @@ function describeClose(trace: Trace, row: number): string {
   const what = `The client disconnects from ${peerOf(trace, row)}`
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0 && kindOf(trace, armedBy) === kind.CONNECT) {
-    return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 1))} has expired, so the client disconnects from ${peerOf(trace, row)}.`
+    return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 'setupTimeout'))} has expired, so the client disconnects from ${peerOf(trace, row)}.`
   }
   if (armedBy >= 0 && kindOf(trace, armedBy) === kind.SEND) {
-    const limit = fieldOf(trace, armedBy, 3) - timeOfRow(trace, armedBy)
+    const limit = fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)
     return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, row)}.`
   }
   if (hasRule(trace, row, rule.REBOOTSTRAP_TRIGGERED))
@@ -236,8 +245,8 @@ function describeClose(trace: Trace, row: number): string {
 
 /** Names a request by API and correlation id, the first two fields of its rows: `METADATA request 4`. */
 const requestName = (trace: Trace, row: number): string => {
-  const api = wordAt(trace, row, 0)
-  return `${api === 'USER' ? 'the caller’s' : api} request ${fieldOf(trace, row, 1)}`
+  const api = wordAt(trace, row, 'api')
+  return `${api === 'USER' ? 'the caller’s' : api} request ${fieldOf(trace, row, 'correlation')}`
 }
 
 /** The batches in a PRODUCE request: ` with batch 4`. Empty for other requests. */
@@ -252,8 +261,8 @@ const describeSend: RowDescriber = (trace, row) =>
 
 function describeRequestArrival(trace: Trace, row: number): string {
   const what = `${capitalize(peerOf(trace, row))} receives ${requestName(trace, row)}`
-  const backAt = fieldOf(trace, row, 3)
-  switch (wordAt(trace, row, 2)) {
+  const backAt = fieldOf(trace, row, 'arrivesAt')
+  switch (wordAt(trace, row, 'fate')) {
     case 'swallowed':
       return `${what} and never responds.`
     case 'waits':
@@ -266,17 +275,18 @@ function describeRequestArrival(trace: Trace, row: number): string {
 }
 
 const describeLoss: RowDescriber = (trace, row) =>
-  wordAt(trace, row, 2) === 'request'
+  wordAt(trace, row, 'what') === 'request'
     ? `${capitalize(requestName(trace, row))} to ${peerOf(trace, row)} is lost.`
     : `The response from ${peerOf(trace, row)} to ${requestName(trace, row)} is lost.`
 
 function describeRetransmit(trace: Trace, row: number): string {
   const peer = peerOf(trace, row)
   const request = requestName(trace, row)
-  const what = wordAt(trace, row, 2) === 'request' ? `${request} to ${peer}` : `the response from ${peer} to ${request}`
-  const again = `TCP retransmission ${fieldOf(trace, row, 3)} of ${what}`
-  if (wordAt(trace, row, 4) !== 'lost') return `${again} gets through.`
-  return `${again} is lost. The timer expires again at ${formatMillis(fieldOf(trace, row, 5))}.`
+  const what =
+    wordAt(trace, row, 'half') === 'request' ? `${request} to ${peer}` : `the response from ${peer} to ${request}`
+  const again = `TCP retransmission ${fieldOf(trace, row, 'nth')} of ${what}`
+  if (wordAt(trace, row, 'fate') !== 'lost') return `${again} gets through.`
+  return `${again} is lost. The timer expires again at ${formatMillis(fieldOf(trace, row, 'nextAt'))}.`
 }
 
 function describeReceive(trace: Trace, row: number): string {
@@ -302,11 +312,11 @@ const outcomeTexts: { readonly [outcome in Word]?: string } = {
 }
 
 function describeCompletion(trace: Trace, row: number): string {
-  const outcome = wordAt(trace, row, 1)
+  const outcome = wordAt(trace, row, 'outcome')
   if (hasRule(trace, row, rule.REQUEST_EXPIRED))
-    return `The caller’s request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} times out. The connection stays open.`
+    return `The caller’s request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)} times out. The connection stays open.`
   const whose = requestsProducerId(trace) ? 'INIT_PRODUCER_ID' : 'The caller’s'
-  return `${whose} request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
+  return `${whose} request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
 }
 
 const describers = new Map<number, RowDescriber>([

@@ -5,9 +5,8 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { isReadyState } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { firstMetadataRow, firstRowOfKind } from '../results/headlineEvent.ts'
 import { type WaitTotals, waitsWithin } from '../results/waits.ts'
@@ -51,7 +50,7 @@ export function explainTimeBeforeReady(
 function isArrival(trace: Trace, row: number): boolean {
   const first = firstMetadataRow(trace)
   if (row === first) return true
-  return kindOf(trace, row) === STATE && isReadyState(wordAt(trace, row, 1)) && (first < 0 || row < first)
+  return kindOf(trace, row) === STATE && isReadyState(wordAt(trace, row, 'to')) && (first < 0 || row < first)
 }
 
 /** Whether a setting or the kernel decides the length of the wait. */

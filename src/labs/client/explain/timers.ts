@@ -11,9 +11,9 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type BatchExpirySetting, batchExpirySetting } from '../results/batchExpiry.ts'
@@ -53,7 +53,7 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
     if (kindOf(trace, row) !== kind.POLL) continue
     if (ruleOf(trace, row) === rules[WAIT_BUSY]) return undefined
     const { owner, setting } = ruleOf(trace, row)
-    const deadline = fieldOf(trace, row, 2)
+    const deadline = fieldOf(trace, row, 'wakesAt')
     if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_RESPONSE]) return undefined
     return {
       name: setting ? `poll timeout, ${setting}` : 'poll timeout',
@@ -103,7 +103,7 @@ class TimerCollector {
     const subject = subjectOf(trace, row)
     switch (what) {
       case kind.BLOCKED:
-        this.arm('blocked', ruleOf(trace, row).setting ?? 'send()', row, fieldOf(trace, row, 1), 'setting')
+        this.arm('blocked', ruleOf(trace, row).setting ?? 'send()', row, fieldOf(trace, row, 'deadline'), 'setting')
         break
       case kind.UNBLOCKED:
         this.end('blocked', row)
@@ -119,15 +119,21 @@ class TimerCollector {
           `setup ${subject}`,
           `setup timeout, ${peerOf(trace, row)}`,
           row,
-          timeOfRow(trace, row) + Math.max(fieldOf(trace, row, 1), 0),
+          timeOfRow(trace, row) + Math.max(fieldOf(trace, row, 'setupTimeout'), 0),
           'setting',
         )
-        this.arm(`kernel ${subject}`, `kernel timeout, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'kernel')
+        this.arm(
+          `kernel ${subject}`,
+          `kernel timeout, ${peerOf(trace, row)}`,
+          row,
+          fieldOf(trace, row, 'kernelGivesUpAt'),
+          'kernel',
+        )
         break
       case kind.SYN:
         this.end(`syn ${subject}`, row)
-        if (wordAt(trace, row, 1) !== 'refused')
-          this.arm(`syn ${subject}`, `next SYN, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'kernel')
+        if (wordAt(trace, row, 'fate') !== 'refused')
+          this.arm(`syn ${subject}`, `next SYN, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 'nextAt'), 'kernel')
         break
       case kind.CONNECTED:
         for (const name of ['syn', 'kernel']) this.end(`${name} ${subject}`, row)
@@ -136,18 +142,18 @@ class TimerCollector {
         this.retransmitted(row, subject)
         break
       case kind.SEND:
-        if (wordAt(trace, row, 0) === 'INIT_PRODUCER_ID') this.end('producer id', row)
+        if (wordAt(trace, row, 'api') === 'INIT_PRODUCER_ID') this.end('producer id', row)
         this.arm(
-          `request ${subject} ${fieldOf(trace, row, 1)}`,
-          `request timeout, ${wordAt(trace, row, 0)} to ${peerOf(trace, row)}`,
+          `request ${subject} ${fieldOf(trace, row, 'correlation')}`,
+          `request timeout, ${wordAt(trace, row, 'api')} to ${peerOf(trace, row)}`,
           row,
-          fieldOf(trace, row, 3),
+          fieldOf(trace, row, 'expiresAt'),
           'setting',
         )
         break
       case kind.RECEIVE:
       case kind.EXPIRED:
-        this.end(`request ${subject} ${fieldOf(trace, row, 1)}`, row)
+        this.end(`request ${subject} ${fieldOf(trace, row, 'correlation')}`, row)
         break
       default:
         this.producer(row, what)
@@ -158,14 +164,14 @@ class TimerCollector {
     const { trace } = this
     switch (what) {
       case producerKind.AWAITS: {
-        const record = fieldOf(trace, row, 0)
+        const record = fieldOf(trace, row, 'record')
         const name = `${ruleOf(trace, row).setting}, record ${record}`
-        this.arm(`awaits ${record}`, name, row, fieldOf(trace, row, 1), 'setting')
+        this.arm(`awaits ${record}`, name, row, fieldOf(trace, row, 'deadline'), 'setting')
         break
       }
       case producerKind.AWAITS_MEMORY: {
-        const record = fieldOf(trace, row, 0)
-        this.arm(`awaits ${record}`, `max.block.ms, record ${record}`, row, fieldOf(trace, row, 1), 'setting')
+        const record = fieldOf(trace, row, 'record')
+        this.arm(`awaits ${record}`, `max.block.ms, record ${record}`, row, fieldOf(trace, row, 'deadline'), 'setting')
         break
       }
       case producerKind.PARTITIONS:
@@ -174,10 +180,10 @@ class TimerCollector {
       case producerKind.APPEND:
       case producerKind.CALLBACK:
       case producerKind.THREW:
-        this.end(`awaits ${fieldOf(trace, row, 0)}`, row)
+        this.end(`awaits ${fieldOf(trace, row, 'record')}`, row)
         break
       case producerKind.ASKED:
-        this.called(row, wordAt(trace, row, 0), fieldOf(trace, row, 3))
+        this.called(row, wordAt(trace, row, 'what'), fieldOf(trace, row, 'deadline'))
         break
       case producerKind.FORCE:
       case producerKind.CLOSED:
@@ -188,7 +194,7 @@ class TimerCollector {
           'producer id',
           `${ruleOf(trace, row).setting}, node for the producer ID`,
           row,
-          fieldOf(trace, row, 1),
+          fieldOf(trace, row, 'deadline'),
           'setting',
         )
         break
@@ -198,12 +204,12 @@ class TimerCollector {
           'backoff of the Sender',
           'retry.backoff.ms, producer ID',
           row,
-          timeOfRow(trace, row) + fieldOf(trace, row, 0),
+          timeOfRow(trace, row) + fieldOf(trace, row, 'duration'),
           'setting',
         )
         break
       case producerKind.BATCH:
-        this.batch(row, fieldOf(trace, row, 0))
+        this.batch(row, fieldOf(trace, row, 'batch'))
         break
     }
   }
@@ -220,8 +226,8 @@ class TimerCollector {
    */
   private batch(row: number, batch: number): void {
     const { trace, bound } = this
-    const state = wordAt(trace, row, 2)
-    const [until, tooOldAt] = [fieldOf(trace, row, 3), fieldOf(trace, row, 5)]
+    const state = wordAt(trace, row, 'to')
+    const [until, tooOldAt] = [fieldOf(trace, row, 'until'), fieldOf(trace, row, 'expiresAt')]
     const isQueued = state === 'OPEN' || state === 'RETRYING'
     const waits = state === 'OPEN' ? 'linger.ms' : this.retryBackoff
     this.end(`linger ${batch}`, row)
@@ -236,15 +242,15 @@ class TimerCollector {
   /** A segment that gets through is normally acknowledged before its timer fires. */
   private retransmitted(row: number, subject: number): void {
     const { trace } = this
-    const key = `data ${subject} ${wordAt(trace, row, 2)}`
-    if (wordAt(trace, row, 4) !== 'lost') this.end(key, row)
-    else this.arm(key, `retransmission, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 5), 'kernel')
+    const key = `data ${subject} ${wordAt(trace, row, 'half')}`
+    if (wordAt(trace, row, 'fate') !== 'lost') this.end(key, row)
+    else this.arm(key, `retransmission, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 'nextAt'), 'kernel')
   }
 
   private metadata(row: number): void {
     const { trace } = this
-    const at = fieldOf(trace, row, 1)
-    switch (wordAt(trace, row, 0)) {
+    const at = fieldOf(trace, row, 'retryAt')
+    switch (wordAt(trace, row, 'what')) {
       case 'failed':
         this.arm('retry', 'retry backoff, metadata', row, at, 'setting')
         break
@@ -262,14 +268,20 @@ class TimerCollector {
 
   private state(row: number, subject: number): void {
     const { trace } = this
-    const to = wordAt(trace, row, 1)
-    if (wordAt(trace, row, 0) === 'CONNECTING')
+    const to = wordAt(trace, row, 'to')
+    if (wordAt(trace, row, 'from') === 'CONNECTING')
       for (const name of ['setup', 'syn', 'kernel']) this.end(`${name} ${subject}`, row)
     if (!isReadyState(to)) this.endAll(`data ${subject} `, row)
     if (isReadyState(to) || to === 'CONNECTING' || to === 'CHECKING_API_VERSIONS') return
     this.endAll(`request ${subject} `, row)
     if (to !== 'ABSENT')
-      this.arm(`backoff ${subject}`, `reconnect backoff, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'setting')
+      this.arm(
+        `backoff ${subject}`,
+        `reconnect backoff, ${peerOf(trace, row)}`,
+        row,
+        fieldOf(trace, row, 'until'),
+        'setting',
+      )
   }
 
   /** Arms a timer, replacing any earlier one with the same key. */
@@ -303,8 +315,8 @@ class TimerCollector {
 /** Whether jitter changed the retry backoff of any batch. */
 function isJittered(trace: Trace): boolean {
   for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 0) === 'retry')
-      if (fieldOf(trace, row, 3) !== fieldOf(trace, row, 4)) return true
+    if (kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 'name') === 'retry')
+      if (fieldOf(trace, row, 'argument') !== fieldOf(trace, row, 'value')) return true
   return false
 }
 

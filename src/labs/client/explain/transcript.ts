@@ -46,7 +46,7 @@ class PollSeries {
 
   add(trace: Trace, row: number): void {
     const term = ruleOf(trace, row)
-    const length = fieldOf(trace, row, 1)
+    const length = fieldOf(trace, row, 'timeout')
     if (this.times > 0 && term === this.term && length === this.length) {
       this.times++
       return

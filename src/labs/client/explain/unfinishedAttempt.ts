@@ -3,8 +3,7 @@
 import { formatMillis } from '../../../core/text/duration.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import { NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from '../results/connectionAttempts.ts'
 import { expectedEndRule } from '../results/waits.ts'
@@ -42,7 +41,7 @@ export function explainUnfinishedAttempt(
 /** Whether the connection enters a state in which it waits for a response. */
 function beginsWait(trace: Trace, row: number): boolean {
   if (kindOf(trace, row) !== STATE) return false
-  const to = wordAt(trace, row, 1)
+  const to = wordAt(trace, row, 'to')
   return to === 'CONNECTING' || to === 'CHECKING_API_VERSIONS' || to === 'CONNECTED'
 }
 
@@ -57,5 +56,5 @@ function lastRow(trace: Trace, subject: number, what: number): number {
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt, ender: number): number {
   if (ender === KERNEL_GAVE_UP) return attempt.at + attempt.kernelGivesUpAfter
   if (ender !== attempt.expiryRule) return setupDeadlineOf(attempt)
-  return fieldOf(trace, lastRow(trace, subjectOf(trace, attempt.row), SEND), 3)
+  return fieldOf(trace, lastRow(trace, subjectOf(trace, attempt.row), SEND), 'expiresAt')
 }

@@ -1,12 +1,11 @@
 // Builds the lanes of the client lab: the caller, the poll loop, and one lane per broker. Makes one pass over the
 // trace, chunk by chunk.
 
-import { assert } from '../../../core/assert.ts'
 import type { Lane, LaneGroup } from '../../../core/lanes/lane.ts'
 import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
-import { isReadyState, type Word, words } from '../../../core/trace/words.ts'
+import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { isReadyState, type Word } from '../../../core/trace/words.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
@@ -86,40 +85,47 @@ class ClientLanePass implements RowPass {
     this.producer?.row(row, at, what, why)
     switch (what) {
       case kind.POLL:
-        this.loop.onPoll(at, row, why, this.field(row, 1), this.field(row, 2))
+        this.loop.onPoll(at, row, why, this.field(row, 'timeout'), this.field(row, 'wakesAt'))
         break
       case producerKind.SLEEP:
         this.loop.onSleep(at)
         break
       case kind.BLOCKED:
-        this.caller.onBlocked(at, row, this.word(row, 0), this.field(row, 1), rules[why]?.setting ?? 'bound')
+        this.caller.onBlocked(
+          at,
+          row,
+          this.word(row, 'what'),
+          this.field(row, 'deadline'),
+          rules[why]?.setting ?? 'bound',
+        )
         break
       case kind.UNBLOCKED:
-        this.caller.onUnblocked(at, row, this.word(row, 0), this.word(row, 1))
+        this.caller.onUnblocked(at, row, this.word(row, 'what'), this.word(row, 'outcome'))
         break
       case callKind.ATTEMPT: {
-        const node = this.nodeNames.get(this.field(row, 2)) ?? ''
-        this.caller.onAttemptStart(at, row, this.word(row, 0), this.field(row, 1), node)
+        const node = this.nodeNames.get(this.field(row, 'node')) ?? ''
+        this.caller.onAttemptStart(at, row, this.word(row, 'what'), this.field(row, 'attempt'), node)
         break
       }
       case callKind.ATTEMPTED: {
-        this.caller.onAttemptEnd(at, row, this.word(row, 0), this.word(row, 2), this.field(row, 3))
+        this.caller.onAttemptEnd(at, row, this.word(row, 'what'), this.word(row, 'outcome'), this.field(row, 'retryAt'))
         break
       }
       case kind.CALL:
-        this.caller.onCall(at, row, this.word(row, 0), this.nodeNames.get(this.field(row, 1)) ?? '')
+        this.caller.onCall(at, row, this.word(row, 'what'), this.nodeNames.get(this.field(row, 'node')) ?? '')
         break
       case kind.COMPLETED:
-        if (!requestsProducerId(this.trace)) this.caller.onCompleted(at, row, this.field(row, 0), this.word(row, 1))
+        if (!requestsProducerId(this.trace))
+          this.caller.onCompleted(at, row, this.field(row, 'request'), this.word(row, 'outcome'))
         break
       case producerKind.APPENDED:
-        this.lanes[subject]?.onAppended(at, row, this.field(row, 2), this.field(row, 3))
+        this.lanes[subject]?.onAppended(at, row, this.field(row, 'offset'), this.field(row, 'times'))
         break
       case producerKind.KNOWN_AGAIN:
-        this.lanes[subject]?.onDeduplicated(at, row, this.field(row, 2))
+        this.lanes[subject]?.onDeduplicated(at, row, this.field(row, 'offset'))
         break
       case kind.FAULT:
-        this.lanes[subject]?.onFault(at, row, this.word(row, 1), this.field(row, 2))
+        this.lanes[subject]?.onFault(at, row, this.word(row, 'what'), this.field(row, 'until'))
         break
       default: {
         const connection = this.connections[subject]
@@ -131,14 +137,14 @@ class ClientLanePass implements RowPass {
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
     switch (what) {
       case kind.STATE:
-        c.onStateChange(at, row, this.word(row, 1), this.field(row, 2))
-        this.updateCallerLane(c, row, at, this.word(row, 1), why, subject)
+        c.onStateChange(at, row, this.word(row, 'to'), this.field(row, 'until'))
+        this.updateCallerLane(c, row, at, this.word(row, 'to'), why, subject)
         break
       case kind.CONNECT:
-        c.onConnect(at, row, this.field(row, 1), this.field(row, 2))
+        c.onConnect(at, row, this.field(row, 'setupTimeout'), this.field(row, 'kernelGivesUpAt'))
         break
       case kind.SYN:
-        c.onSyn(at, row, this.field(row, 0), this.word(row, 1))
+        c.onSyn(at, row, this.field(row, 'nth'), this.word(row, 'fate'))
         break
       case kind.STALLED:
         c.onStalled()
@@ -152,10 +158,10 @@ class ClientLanePass implements RowPass {
         break
       case kind.UNREACHABLE:
         if (why === rule.ICMP_UNREACHABLE) c.onIcmpError(at, row)
-        c.onConnectionLost(at, row, what, why, this.word(row, 0))
+        c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
         break
       case kind.DROPPED:
-        c.onConnectionLost(at, row, what, why, this.word(row, 0))
+        c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
         break
       case kind.KERNEL_TIMEOUT:
       case kind.AUTH_FAILED:
@@ -178,29 +184,42 @@ class ClientLanePass implements RowPass {
   private requestRow(c: ConnectionTrack, row: number, at: number, what: number): void {
     switch (what) {
       case kind.SEND:
-        c.onSend(at, row, this.requestName(row), this.field(row, 1), this.field(row, 3), this.field(row, 4))
+        c.onSend(
+          at,
+          row,
+          this.requestName(row),
+          this.field(row, 'correlation'),
+          this.field(row, 'expiresAt'),
+          this.field(row, 'arrivesAt'),
+        )
         break
       case kind.REACHED:
-        c.onReached(row, this.word(row, 0), this.field(row, 1), this.field(row, 3))
+        c.onReached(row, this.word(row, 'api'), this.field(row, 'correlation'), this.field(row, 'arrivesAt'))
         break
       case kind.LOST:
-        c.onMessageLost(row, this.word(row, 0), this.field(row, 1), this.word(row, 2), this.field(row, 3))
+        c.onMessageLost(
+          row,
+          this.word(row, 'api'),
+          this.field(row, 'correlation'),
+          this.word(row, 'what'),
+          this.field(row, 'sentAt'),
+        )
         break
       case kind.RETRANSMIT:
         c.onRetransmit(
           at,
           row,
-          this.word(row, 0),
-          this.field(row, 1),
-          this.word(row, 2) === 'request',
-          this.word(row, 4) === 'lost',
+          this.word(row, 'api'),
+          this.field(row, 'correlation'),
+          this.word(row, 'half') === 'request',
+          this.word(row, 'fate') === 'lost',
         )
         break
       case kind.EXPIRED:
-        c.onExpired(at, row, this.field(row, 1))
+        c.onExpired(at, row, this.field(row, 'correlation'))
         break
       case kind.RECEIVE:
-        c.onReceive(at, this.field(row, 1))
+        c.onReceive(at, this.field(row, 'correlation'))
         break
     }
   }
@@ -228,16 +247,14 @@ class ClientLanePass implements RowPass {
   }
 
   private requestName(row: number): string {
-    return this.producer?.request(row) ?? this.word(row, 0)
+    return this.producer?.request(row) ?? this.word(row, 'api')
   }
 
-  private field(row: number, n: number): number {
-    return fieldOf(this.trace, row, n)
+  private field(row: number, name: string): number {
+    return fieldOf(this.trace, row, name)
   }
 
-  private word(row: number, n: number): Word {
-    const text = words[fieldOf(this.trace, row, n)]
-    assert(text !== undefined, `row ${row} has no word in field ${n}`)
-    return text
+  private word(row: number, name: string): Word {
+    return wordAt(this.trace, row, name)
   }
 }

@@ -2,8 +2,8 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { awaitedConnection, producerIdRowsOf } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -32,5 +32,7 @@ function styleOf(trace: Trace, row: number, next: number | undefined): [Tone, st
     return ['plain', `waits for ${trace.subjects[awaitedConnection(trace, row)]?.name ?? 'an available broker'}`]
   const { name } = subjectAt(trace, row)
   if (next === undefined) return ['plain', `in flight · ${name}`]
-  return wordAt(trace, next, 1) === 'response' ? ['healthy', `request · ${name}`] : ['failed', `no response · ${name}`]
+  return wordAt(trace, next, 'outcome') === 'response'
+    ? ['healthy', `request · ${name}`]
+    : ['failed', `no response · ${name}`]
 }

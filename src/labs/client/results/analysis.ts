@@ -1,7 +1,7 @@
 // What the headline, the bands and the comparison need to know about a variant's run, up to its result.
 
-import { kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { variantName, wordAt } from '../../../results/names.ts'
+import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { variantName } from '../../../results/names.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
@@ -108,6 +108,6 @@ function goalOf(
 
 function firstRebootstrapRow(trace: Trace, rows: number): number {
   for (let row = 0; row < rows; row++)
-    if (kindOf(trace, row) === METADATA && wordAt(trace, row, 0) === 'rebootstrap') return row
+    if (kindOf(trace, row) === METADATA && wordAt(trace, row, 'what') === 'rebootstrap') return row
   return -1
 }

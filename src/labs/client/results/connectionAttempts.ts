@@ -1,9 +1,18 @@
 // The connection attempts of a run: when each started, when it became ready, and how it ended.
 
 import { rules } from '../../../core/trace/rules.ts'
-import { armedByOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import {
+  armedByOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import { isReadyState } from '../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import {
   DATA_GAVE_UP,
@@ -111,8 +120,8 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
     host,
     row,
     at,
-    setupTimeout: fieldOf(trace, row, 1),
-    kernelGivesUpAfter: fieldOf(trace, row, 2) - at,
+    setupTimeout: fieldOf(trace, row, 'setupTimeout'),
+    kernelGivesUpAfter: fieldOf(trace, row, 'kernelGivesUpAt') - at,
     syns: 0,
     synsLost: 0,
     synAt: at,
@@ -141,11 +150,11 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
     attempt.synAt = timeOfRow(trace, row)
     attempt.synRow = row
     // A SYN ignored because of a full backlog counts as lost.
-    if (['lost', 'ignored'].includes(wordAt(trace, row, 1))) attempt.synsLost++
+    if (['lost', 'ignored'].includes(wordAt(trace, row, 'fate'))) attempt.synsLost++
     return false
   }
   if (what === kind.STATE) {
-    const to = wordAt(trace, row, 1)
+    const to = wordAt(trace, row, 'to')
     if (isReadyState(to) && !attempt.stalled) {
       attempt.readyAt = timeOfRow(trace, row)
       attempt.readyRow = row
@@ -157,7 +166,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
   if (what === kind.STALLED) attempt.stalled = true
   if (what === kind.SEND) {
     attempt.askedRow = row
-    attempt.expiresAt = fieldOf(trace, row, 3)
+    attempt.expiresAt = fieldOf(trace, row, 'expiresAt')
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
   if (what === kind.EXPIRED) recordRequestTimeout(trace, row, attempt)

@@ -3,8 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
-import { fieldOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { VariantResult } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import * as kind from '../trace/events.ts'
@@ -213,7 +212,11 @@ export function sendOutcomeOf(trace: Trace): SendOutcome | undefined {
   if (start < 0) return undefined
   const row = firstRowOfKind(trace, kind.UNBLOCKED)
   if (row < 0) return { state: 'blocked', waited: trace.until - timeOfRow(trace, start), row: start }
-  return { state: wordAt(trace, row, 1) === 'metadata' ? 'continued' : 'failed', waited: fieldOf(trace, row, 2), row }
+  return {
+    state: wordAt(trace, row, 'outcome') === 'metadata' ? 'continued' : 'failed',
+    waited: fieldOf(trace, row, 'waited'),
+    row,
+  }
 }
 
 function describeSend(trace: Trace, send: SendOutcome | undefined, metadataAt: number | undefined): RichTextParts {

@@ -1,7 +1,6 @@
 // Finds the headline event of a run: the event at which the workload reached its goal.
 
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { VariantResult } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -16,7 +15,7 @@ export function firstRowOfKind(trace: Trace, what: number, from = 0): number {
 /** The row of the first successful metadata update, or -1. */
 export function firstMetadataRow(trace: Trace): number {
   let row = firstRowOfKind(trace, kind.METADATA)
-  while (row >= 0 && wordAt(trace, row, 0) !== 'updated') row = firstRowOfKind(trace, kind.METADATA, row + 1)
+  while (row >= 0 && wordAt(trace, row, 'what') !== 'updated') row = firstRowOfKind(trace, kind.METADATA, row + 1)
   return row
 }
 
@@ -42,7 +41,7 @@ export function lastRecordEndRow(trace: Trace): number {
   let last = -1
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (what === producerKind.ASKED && wordAt(trace, row, 0) === 'send') open++
+    if (what === producerKind.ASKED && wordAt(trace, row, 'what') === 'send') open++
     if (what !== producerKind.CALLBACK && what !== producerKind.THREW) continue
     open--
     last = row
@@ -60,10 +59,10 @@ export function failedSends(trace: Trace): FailedSend[] {
   const failed: FailedSend[] = []
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (what === producerKind.ASKED && wordAt(trace, row, 0) === 'send') calledAt.push(timeOfRow(trace, row))
-    if (what === producerKind.APPEND) taken.add(fieldOf(trace, row, 0))
+    if (what === producerKind.ASKED && wordAt(trace, row, 'what') === 'send') calledAt.push(timeOfRow(trace, row))
+    if (what === producerKind.APPEND) taken.add(fieldOf(trace, row, 'record'))
     if (what !== producerKind.CALLBACK && what !== producerKind.THREW) continue
-    const record = fieldOf(trace, row, 0)
+    const record = fieldOf(trace, row, 'record')
     if (!taken.has(record)) failed.push({ row, record, waited: timeOfRow(trace, row) - (calledAt[record] ?? 0) })
   }
   return failed
@@ -82,13 +81,13 @@ export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'ro
 /** The row at which a consumer or admin client call ended, or -1. */
 export function callEndRow(trace: Trace): number {
   const row = firstRowOfKind(trace, kind.UNBLOCKED)
-  return row >= 0 && wordAt(trace, row, 0) !== 'send()' ? row : -1
+  return row >= 0 && wordAt(trace, row, 'what') !== 'send()' ? row : -1
 }
 
 /** The row at which a consumer or admin client call started, or -1 if the run has no such call. */
 export function callStartRow(trace: Trace): number {
   const row = firstRowOfKind(trace, kind.BLOCKED)
-  return row >= 0 && wordAt(trace, row, 0) !== 'send()' ? row : -1
+  return row >= 0 && wordAt(trace, row, 'what') !== 'send()' ? row : -1
 }
 
 /** The row of the headline event, or -1. `leader` is the broker that the workload connects to, if any. */

@@ -1,7 +1,6 @@
 // Finds the steps in which a new idempotent producer gets its producer ID.
 
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 
@@ -25,7 +24,7 @@ function readRows(trace: Trace): ProducerIdRows {
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === producerKind.PRODUCER_ID) return { steps, received: row }
-    const api = what === kind.SEND ? wordAt(trace, row, 0) : undefined
+    const api = what === kind.SEND ? wordAt(trace, row, 'api') : undefined
     if (api === 'PRODUCE') break
     const isWait = what === producerKind.AWAITS_PRODUCER_ID || what === producerKind.SLEEP
     if (isWait || api === 'INIT_PRODUCER_ID' || (what === kind.COMPLETED && steps.length > 0)) steps.push(row)
@@ -45,9 +44,9 @@ export function lacksProducerId(trace: Trace): boolean {
 export function isExpiryPostponed(trace: Trace, row: number): boolean {
   const { received } = producerIdRowsOf(trace)
   const opened = armedByOf(trace, row)
-  return received >= 0 && opened >= 0 && timeOfRow(trace, received) > fieldOf(trace, opened, 5)
+  return received >= 0 && opened >= 0 && timeOfRow(trace, received) > fieldOf(trace, opened, 'expiresAt')
 }
 
 /** The subject of the connection that an AWAITS_PRODUCER_ID row waits for, or -1 if no node is available. */
 export const awaitedConnection = (trace: Trace, row: number): number =>
-  trace.subjects.findIndex(({ node }) => node === fieldOf(trace, row, 0))
+  trace.subjects.findIndex(({ node }) => node === fieldOf(trace, row, 'node'))

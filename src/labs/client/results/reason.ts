@@ -84,7 +84,7 @@ function describeRecovery(run: RunAnalysis, other: RunAnalysis): RichTextParts |
     return because(key, 'return to its bootstrap servers')
   const lookup = 'client.dns.lookup'
   const usesOtherAddress = ({ trace, attempts }: RunAnalysis): boolean =>
-    attempts.some(({ row }) => fieldOf(trace, row, 0) > 0)
+    attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
   if (usesOtherAddress(run) && !usesOtherAddress(other) && run.setting(lookup)?.value !== other.setting(lookup)?.value)
     return because(lookup, 'try the next address')
   return undefined

@@ -199,7 +199,7 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
 /** The deadline of the setup timeout or request timeout that ended an attempt. */
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
   if (attempt.end === 'setup timeout') return setupDeadlineOf(attempt)
-  return fieldOf(trace, armedByOf(trace, attempt.endRow), 3)
+  return fieldOf(trace, armedByOf(trace, attempt.endRow), 'expiresAt')
 }
 
 /** The time up to the deadline is attributed to the timeout. The detection delay is attributed to the poll's rule. */
@@ -240,7 +240,7 @@ function addPolls(totals: WaitAccumulator, trace: Trace, rows: number, end: numb
   }
   const close = (at: number) => {
     if (poll < 0) return
-    const isEarly = kindOf(trace, poll) === POLL && at < fieldOf(trace, poll, 2)
+    const isEarly = kindOf(trace, poll) === POLL && at < fieldOf(trace, poll, 'wakesAt')
     totals.add(isEarly ? ruleByNumber(LATENCY) : ruleOf(trace, poll), freeUntil(at))
   }
   for (let r = 0; r < rows; r++) {

@@ -15,7 +15,7 @@ export const AWAITS = kind('AWAITS', { record: 'count', deadline: 'instant' })
 /** A record's future and callback complete. `outcome` is ok or an exception. */
 export const CALLBACK = kind('CALLBACK', { record: 'count', outcome: 'word' })
 /** send() itself throws. */
-export const THREW = kind('THREW', { record: 'count', class: 'word' })
+export const THREW = kind('THREW', { record: 'count', outcome: 'word' })
 /**
  * FLUSHED: flush() returns. FORCE: the timeout of close() expires. CLOSED: the Sender has stopped and close() returns.
  */

@@ -1,14 +1,13 @@
 // The group in which configurations are tried: 2 consumers with 1 partition each. Times are in ms.
 
 import { ceilToSeconds } from '../../../core/time.ts'
-import { rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
 import { changeTo, scenarioOf, type Trial } from '../../../doctor/trial.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
-import { wordAt } from '../../../results/names.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type VariantRun, variantRun } from '../results/variantRun.ts'
@@ -105,7 +104,7 @@ export const heartbeatRows = (trace: Trace, consumer: number): number[] =>
     (row) =>
       subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + consumer &&
       timeOfRow(trace, row) > 0 &&
-      wordAt(trace, row, 0) === 'Heartbeat',
+      wordAt(trace, row, 'api') === 'Heartbeat',
   )
 
 /** When a consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */

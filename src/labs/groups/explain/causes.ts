@@ -2,8 +2,7 @@
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { causeOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { causeOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
@@ -24,7 +23,7 @@ function isProtocolStep(trace: Trace, row: number): boolean {
     case kind.REQUEST:
       return true
     case kind.RESPONSE:
-      return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, row, 1))
+      return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, row, 'error'))
     case kind.STATE:
       if (hasRule(trace, row, ALL_JOINED)) return !hasKind(trace, causeOf(trace, row), kind.REMOVED)
       return hasRule(trace, row, ASSIGNMENT_COMPLETE) || hasRule(trace, row, INJECTED_FAULT)

@@ -2,8 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type EventDescriber, type EventText, hasRule, nameAt, subjectDoes, waitBefore } from './rows.ts'
@@ -22,7 +21,7 @@ function partitionsAt(trace: Trace, row: number): string {
 }
 
 export const hasPartitions = (trace: Trace, row: number): boolean => restFieldsOf(trace, row).length > 0
-const recordsAt = (trace: Trace, row: number): string => formatCount(fieldOf(trace, row, 0), 'record')
+const recordsAt = (trace: Trace, row: number): string => formatCount(fieldOf(trace, row, 'records'), 'record')
 
 /** Turns a text that starts with a verb into one about the consumer. */
 const withName =
@@ -55,18 +54,18 @@ const revoked: EventDescriber = (trace, row) => {
 }
 
 const batch: EventDescriber = (trace, row) => {
-  const takes = fieldOf(trace, row, 1)
+  const takes = fieldOf(trace, row, 'takes')
   const what = `a batch of ${recordsAt(trace, row)}`
   return [Number.isFinite(takes) ? `starts ${what} that takes ${formatDuration(takes)}` : `hangs in ${what}`]
 }
 
 const pollTimeout: EventDescriber = (trace, row) => [
-  `has not polled for ${formatDuration(fieldOf(trace, row, 0))}: “consumer poll timeout has expired”`,
+  `has not polled for ${formatDuration(fieldOf(trace, row, 'since'))}: “consumer poll timeout has expired”`,
 ]
 
 const commitFailed: EventDescriber = (trace, row) => {
-  const error = wordAt(trace, row, 0)
-  const commit = `The ${fieldOf(trace, row, 1) ? 'commitSync() call' : 'auto-commit'} of ${nameAt(trace, row)} fails`
+  const error = wordAt(trace, row, 'error')
+  const commit = `The ${fieldOf(trace, row, 'sync') ? 'commitSync() call' : 'auto-commit'} of ${nameAt(trace, row)} fails`
   if (error === 'REBALANCE_IN_PROGRESS') return [`${commit} because the group is rebalancing.`]
   return [
     `${commit} with CommitFailedException.`,
@@ -75,7 +74,7 @@ const commitFailed: EventDescriber = (trace, row) => {
 }
 
 const repeated: EventDescriber = (trace, row) => [
-  `gets ${recordsAt(trace, row)} of ${partitionsAt(trace, row)} that ${fieldOf(trace, row, 0) === 1 ? 'was' : 'were'} already read`,
+  `gets ${recordsAt(trace, row)} of ${partitionsAt(trace, row)} that ${fieldOf(trace, row, 'records') === 1 ? 'was' : 'were'} already read`,
   hasRule(trace, row, rule.PREFETCHED)
     ? 'It does not know yet that it was removed.'
     : 'It starts at the committed offset.',
@@ -88,7 +87,7 @@ export function heartbeatPurpose(trace: Trace, row: number): 'acknowledge' | 'le
 }
 
 const request: EventDescriber = (trace, row) => {
-  const api = wordAt(trace, row, 0)
+  const api = wordAt(trace, row, 'api')
   if (api !== 'ConsumerGroupHeartbeat')
     return [`sends ${api}${hasRule(trace, row, rule.PROCESSING) ? ' after its batch' : ''}`]
   const purpose = heartbeatPurpose(trace, row)
@@ -112,7 +111,7 @@ const errorMeanings: { readonly [error: string]: string } = {
 }
 
 function response(trace: Trace, row: number): EventText {
-  const [api, error] = [wordAt(trace, row, 0), wordAt(trace, row, 1)]
+  const [api, error] = [wordAt(trace, row, 'api'), wordAt(trace, row, 'error')]
   if (error !== 'NONE') return [`learns that ${errorMeanings[error]}`, `${api} returns ${error}.`]
   return [
     api === 'ConsumerGroupHeartbeat'
@@ -123,7 +122,7 @@ function response(trace: Trace, row: number): EventText {
 
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
-  [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 0) as kind.Activity]])],
+  [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 'activity') as kind.Activity]])],
   [kind.READING, withName(reading)],
   [kind.ASSIGNED, withName(assigned)],
   [kind.REVOKED, withName(revoked)],

@@ -2,15 +2,14 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { causeOf, fieldOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { causeOf, fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type EventDescriber, type EventText, hasKind, hasRule, nameAt, subjectDoes } from './rows.ts'
 
 const session: EventDescriber = (trace, row) => {
   const timer = `session timer of ${nameAt(trace, row)}`
-  const [api, timeout] = [wordAt(trace, row, 0), fieldOf(trace, row, 1)]
+  const [api, timeout] = [wordAt(trace, row, 'api'), fieldOf(trace, row, 'timeout')]
   if (!Number.isFinite(timeout)) return [`The ${timer} stops while its ${api} waits.`]
   return [
     hasRule(trace, row, rule.AT_START) ? `The ${timer} is running.` : `${api} restarts the ${timer}.`,
@@ -27,7 +26,7 @@ const added: EventDescriber = (trace, row) => [
 const removed: EventDescriber = (trace, row) => {
   if (hasRule(trace, row, rule.LEFT_GROUP)) return [subjectDoes(trace, row, 'leaves the group')]
   const reason = hasRule(trace, row, rule.SESSION_TIMEOUT)
-    ? `after ${formatDuration(fieldOf(trace, row, 0))} without a heartbeat`
+    ? `after ${formatDuration(fieldOf(trace, row, 'since'))} without a heartbeat`
     : 'because it missed the rebalance timeout'
   return [`The coordinator removes ${nameAt(trace, row)} ${reason}.`]
 }
@@ -40,7 +39,7 @@ function describeJoinEnd(trace: Trace, row: number): string {
 }
 
 const state: EventDescriber = (trace, row) => {
-  const members = formatCount(fieldOf(trace, row, 2), 'member')
+  const members = formatCount(fieldOf(trace, row, 'members'), 'member')
   const texts: Record<kind.GroupState, EventText> = {
     Empty: ['The group is Empty.'],
     PreparingRebalance: [
@@ -49,22 +48,22 @@ const state: EventDescriber = (trace, row) => {
     ],
     CompletingRebalance: [
       describeJoinEnd(trace, row),
-      `Generation ${fieldOf(trace, row, 1)} is in CompletingRebalance with ${members}.`,
+      `Generation ${fieldOf(trace, row, 'generation')} is in CompletingRebalance with ${members}.`,
     ],
     Reconciling: ['The group is Reconciling until each member has its target assignment.'],
     Stable: [`The group is Stable with ${members}.`],
     Loading: ['Another broker starts to load the group.'],
   }
-  return texts[wordAt(trace, row, 0) as kind.GroupState]
+  return texts[wordAt(trace, row, 'state') as kind.GroupState]
 }
 
 const target: EventDescriber = (trace, row) => [
-  `The coordinator computes a target assignment that moves ${formatCount(fieldOf(trace, row, 1), 'partition')}.`,
-  `Its epoch is ${fieldOf(trace, row, 0)}.`,
+  `The coordinator computes a target assignment that moves ${formatCount(fieldOf(trace, row, 'moved'), 'partition')}.`,
+  `Its epoch is ${fieldOf(trace, row, 'epoch')}.`,
 ]
 
 const skipped: EventDescriber = (trace, row) => [
-  `Nothing changes for ${formatDuration(fieldOf(trace, row, 0))}.`,
+  `Nothing changes for ${formatDuration(fieldOf(trace, row, 'length'))}.`,
   'The simulation skips this time.',
 ]
 

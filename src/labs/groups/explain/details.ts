@@ -1,8 +1,7 @@
 // Classifies events for the event list, the summary of a range and the fault tool.
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { LabDetails } from '../../lab.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
@@ -31,7 +30,7 @@ const notableByKind = new Map<number, readonly [one: string, many: string]>([
 
 function notableOf(trace: Trace, row: number): string | undefined {
   const what = kindOf(trace, row)
-  if (what === kind.STATE && wordAt(trace, row, 0) === 'PreparingRebalance') return 'rebalance'
+  if (what === kind.STATE && wordAt(trace, row, 'state') === 'PreparingRebalance') return 'rebalance'
   return notableByKind.get(what)?.[0]
 }
 
@@ -46,7 +45,8 @@ const snapLabels = new Map([
 
 function snapText(trace: Trace, row: number): string | undefined {
   const what = kindOf(trace, row)
-  const label = what === kind.STATE || what === kind.REQUEST ? wordAt(trace, row, 0) : snapLabels.get(what)
+  const field = what === kind.STATE ? 'state' : what === kind.REQUEST && 'api'
+  const label = field ? wordAt(trace, row, field) : snapLabels.get(what)
   return label && `${nameAt(trace, row)}: ${label}`
 }
 

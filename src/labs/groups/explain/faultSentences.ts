@@ -2,14 +2,13 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize } from '../../../core/text/grammar.ts'
-import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { GroupFaultKind } from '../scenario/world.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 
 export const describeFault: EventDescriber = (trace, row) => {
   const name = nameAt(trace, row)
-  const length = fieldOf(trace, row, 2) - timeOfRow(trace, row)
+  const length = fieldOf(trace, row, 'until') - timeOfRow(trace, row)
   const lasting = Number.isFinite(length) ? ` for ${formatDuration(length)}` : ''
   const texts: Record<GroupFaultKind, EventText> = {
     crash: [`${name} crashes.`, 'It does not commit or leave the group.'],
@@ -24,13 +23,13 @@ export const describeFault: EventDescriber = (trace, row) => {
       `Consumers can fetch, but cannot commit or join${lasting}.`,
     ],
   }
-  const [brief, more] = texts[wordAt(trace, row, 1) as GroupFaultKind]
+  const [brief, more] = texts[wordAt(trace, row, 'what') as GroupFaultKind]
   return [capitalize(brief), more]
 }
 
 export const describeFaultEnd: EventDescriber = (trace, row) => {
   const name = nameAt(trace, row)
-  const what = wordAt(trace, row, 1)
+  const what = wordAt(trace, row, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
   return [`The ${what === 'crash' || what === 'close' ? 'downtime' : what} of ${name} ends.`]
 }

@@ -1,7 +1,6 @@
 // Connects the timeout that ends a membership with the errors that the consumer sees.
 
-import { kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { LEFT_GROUP, NOT_A_MEMBER } from '../trace/rules.ts'
 import { hasKind, hasRule } from './rows.ts'
@@ -10,7 +9,7 @@ const showsEnd = (trace: Trace, row: number): boolean =>
   hasRule(trace, row, NOT_A_MEMBER) ||
   hasRule(trace, row, LEFT_GROUP) ||
   hasKind(trace, row, kind.LOST) ||
-  (hasKind(trace, row, kind.RESPONSE) && wordAt(trace, row, 1) === 'UNKNOWN_MEMBER_ID')
+  (hasKind(trace, row, kind.RESPONSE) && wordAt(trace, row, 'error') === 'UNKNOWN_MEMBER_ID')
 
 /** For an event that shows the end of a membership, the POLL_TIMEOUT or REMOVED row of the timeout. Otherwise -1. */
 export function timeoutBehind(trace: Trace, event: number): number {

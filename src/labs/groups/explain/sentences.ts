@@ -12,7 +12,7 @@ import type { EventDescriber } from './rows.ts'
 const describeLimit: EventDescriber = (trace, row) =>
   trace.ended === 'steps'
     ? [
-        `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 1))} steps.`,
+        `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 'limit'))} steps.`,
         'Each poll, request and response is a step, even if it is not listed as an event.',
       ]
     : [describeLimitReached(trace, row)]

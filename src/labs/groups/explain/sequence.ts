@@ -2,8 +2,7 @@
 
 import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -40,7 +39,7 @@ export function sequence(trace: Trace): Sequence {
 function isNoted(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
   if (what === kind.STATE)
-    return wordAt(trace, row, 0) === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
+    return wordAt(trace, row, 'state') === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
   if (what !== kind.ASSIGNED && what !== kind.REVOKED) return NOTED_KINDS.has(what)
   // In an eager rebalance, each JoinGroup implies a revocation.
   return hasPartitions(trace, row) && !hasRule(trace, row, rule.AT_START) && !hasRule(trace, row, rule.EAGER_REVOKE)
@@ -55,12 +54,12 @@ const toCoordinator = (trace: Trace, row: number, text: string): SequenceMessage
 })
 
 function requestText(trace: Trace, row: number): string {
-  const api = wordAt(trace, row, 0)
+  const api = wordAt(trace, row, 'api')
   return api === 'ConsumerGroupHeartbeat' ? `${api} to ${heartbeatPurpose(trace, row)}` : api
 }
 
 function response(trace: Trace, row: number): SequenceMessage {
-  const [api, error] = [wordAt(trace, row, 0), wordAt(trace, row, 1)]
+  const [api, error] = [wordAt(trace, row, 'api'), wordAt(trace, row, 'error')]
   const success = api === 'ConsumerGroupHeartbeat' ? ', new assignment' : ''
   const message = toCoordinator(trace, row, `${api} response${error === 'NONE' ? success : `, ${error}`}`)
   return { ...message, from: message.to, to: message.from, isResponse: true }
@@ -83,10 +82,13 @@ function periodicHeartbeats(trace: Trace): SequenceMessage[] {
       latest.set(consumer, row)
     } else if (followsHeartbeat(trace, row)) important.add(latest.get(consumer))
   }
-  return rows.map((row) => ({ ...toCoordinator(trace, row, wordAt(trace, row, 0)), isRoutine: !important.has(row) }))
+  return rows.map((row) => ({
+    ...toCoordinator(trace, row, wordAt(trace, row, 'api')),
+    isRoutine: !important.has(row),
+  }))
 }
 
-const isHeartbeat = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith('Heartbeat')
+const isHeartbeat = (trace: Trace, row: number): boolean => wordAt(trace, row, 'api').endsWith('Heartbeat')
 
 const followsHeartbeat = (trace: Trace, row: number): boolean =>
   hasKind(trace, row, kind.RESPONSE)

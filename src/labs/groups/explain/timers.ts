@@ -1,7 +1,6 @@
 // The timers that run at an instant: sessions, the poll timers of long batches, and the rebalance timeout.
 
-import { fieldOf, firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
@@ -30,11 +29,11 @@ function applyRow(trace: Trace, row: number, { sessions, waits }: StartRows, wor
       if (world.behavior.heartbeatThread) waits.set(subject, row)
       break
     case kind.ACTIVITY:
-      if (wordAt(trace, row, 0) === 'down') waits.delete(subject)
+      if (wordAt(trace, row, 'activity') === 'down') waits.delete(subject)
       break
     case kind.STATE:
-      if (wordAt(trace, row, 0) === 'Loading') sessions.clear()
-      if (wordAt(trace, row, 0).endsWith('Rebalance')) waits.set(subject, row)
+      if (wordAt(trace, row, 'state') === 'Loading') sessions.clear()
+      if (wordAt(trace, row, 'state').endsWith('Rebalance')) waits.set(subject, row)
       else waits.delete(subject)
   }
 }
@@ -46,13 +45,13 @@ function timerFrom(trace: Trace, row: number, name: string, length: number): Arm
 
 /** A commit restarts the session timer without a row, so a timer that expires is corrected from the removal. */
 function sessionTimer(trace: Trace, row: number, at: number, world: GroupWorld): ArmedTimer {
-  const timer = timerFrom(trace, row, keyInForce(settingKeys.sessionTimeout, world), fieldOf(trace, row, 1))
+  const timer = timerFrom(trace, row, keyInForce(settingKeys.sessionTimeout, world), fieldOf(trace, row, 'timeout'))
   const removal = analyzeRun(trace, world).removals.find(
     (each) => each > row && subjectOf(trace, each) === subjectOf(trace, row),
   )
   if (removal === undefined || !hasRule(trace, removal, SESSION_TIMEOUT)) return timer
   const deadline = timeOfRow(trace, removal)
-  const armedAt = deadline - fieldOf(trace, removal, 0)
+  const armedAt = deadline - fieldOf(trace, removal, 'since')
   return armedAt >= timer.armedAt && armedAt <= at ? { ...timer, armedAt, deadline } : timer
 }
 
@@ -66,7 +65,7 @@ export function timersAt(trace: Trace, at: number, world: GroupWorld): readonly 
   const timers = [...started.sessions.values()].map((row) => sessionTimer(trace, row, at, world))
   for (const row of started.waits.values()) {
     if (kindOf(trace, row) === kind.STATE) timers.push(timerFrom(trace, row, 'rebalance timeout', maxPollInterval))
-    else if (at < timeOfRow(trace, row) + fieldOf(trace, row, 1))
+    else if (at < timeOfRow(trace, row) + fieldOf(trace, row, 'takes'))
       timers.push(timerFrom(trace, row, settingKeys.maxPollInterval, maxPollInterval))
   }
   return timers

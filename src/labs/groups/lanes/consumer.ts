@@ -52,13 +52,19 @@ export class ConsumerLane {
   row(row: number, at: number, what: number, why: number): void {
     switch (what) {
       case kind.SESSION:
-        this.session.restart(at, row, this.field(row, 1))
+        this.session.restart(at, row, this.field(row, 'timeout'))
         break
       case kind.ACTIVITY:
         this.activity(at, row)
         break
       case kind.BATCH:
-        this.batches.push(at, at + this.field(row, 1), 'setting', formatCount(this.field(row, 0), 'record'), row)
+        this.batches.push(
+          at,
+          at + this.field(row, 'takes'),
+          'setting',
+          formatCount(this.field(row, 'records'), 'record'),
+          row,
+        )
         break
       case kind.LONG_BATCH:
         this.longBatch(at, row)
@@ -102,7 +108,7 @@ export class ConsumerLane {
   }
 
   private activity(at: number, row: number): void {
-    const activity = words[this.field(row, 0)] as kind.Activity
+    const activity = words[this.field(row, 'activity')] as kind.Activity
     if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
     else if (activity === 'down' && this.crashedAt === at) this.states.enter(at, 'failed', 'crashed', row)
     else this.states.enter(at, ...styles[activity], row)
@@ -119,7 +125,7 @@ export class ConsumerLane {
   }
 
   private showBatch(at: number): void {
-    const takes = this.field(this.batchRow, 1)
+    const takes = this.field(this.batchRow, 'takes')
     const length = Number.isFinite(takes) ? `1 batch takes ${formatDuration(takes)}` : 'never ends'
     this.states.enter(at, 'setting', `processing · ${length}`, this.batchRow)
   }
@@ -127,7 +133,7 @@ export class ConsumerLane {
   private removed(at: number, row: number, why: number): void {
     if (why === rule.SESSION_TIMEOUT) {
       this.hasSessionExpired = true
-      this.session.expire(at, row, this.field(row, 0))
+      this.session.expire(at, row, this.field(row, 'since'))
       this.removals.push(at, at, 'failed', 'removed · session timeout', row)
       return
     }
@@ -137,14 +143,14 @@ export class ConsumerLane {
   }
 
   private fault(at: number, row: number): void {
-    const what = words[this.field(row, 1)] as GroupFaultKind
+    const what = words[this.field(row, 'what')] as GroupFaultKind
     const bands = what === 'cut link' || what === 'slow link' ? this.linkBands : this.bands
-    bands.push(at, what === 'start' ? at : this.field(row, 2), 'fault', what, row)
+    bands.push(at, what === 'start' ? at : this.field(row, 'until'), 'fault', what, row)
     if (what === 'crash') this.crashedAt = at
   }
 
-  private field(row: number, n: number): number {
-    return fieldOf(this.trace, row, n)
+  private field(row: number, name: string): number {
+    return fieldOf(this.trace, row, name)
   }
 }
 

@@ -20,13 +20,13 @@ export class CoordinatorLane {
   constructor(private readonly trace: Trace) {}
 
   row(row: number, at: number, what: number): void {
-    const field = (n: number): number => fieldOf(this.trace, row, n)
+    const field = (name: string): number => fieldOf(this.trace, row, name)
     if (what === kind.STATE) {
-      const state = words[field(0)] as kind.GroupState
-      const label = state === 'Stable' ? `Stable · ${formatCount(field(2), 'member')}` : state
+      const state = words[field('state')] as kind.GroupState
+      const label = state === 'Stable' ? `Stable · ${formatCount(field('members'), 'member')}` : state
       this.states.enter(at, tones[state] ?? 'plain', label, row)
-    } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field(0)}`, row)
-    else if (what === FAULT) this.bands.push(at, field(2), 'fault', 'moves to another broker', row)
+    } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field('epoch')}`, row)
+    else if (what === FAULT) this.bands.push(at, field('until'), 'fault', 'moves to another broker', row)
   }
 
   /** The lane is a detail unless the coordinator moves or `isMain` is set. */

@@ -10,7 +10,7 @@ export function skipLane(trace: Trace, rows: readonly number[]): Lane {
   const spans = new TrackColumns('span', labels)
   for (const row of rows) {
     const at = timeOfRow(trace, row)
-    spans.push(at, at + fieldOf(trace, row, 0), 'plain', 'skipped · nothing changes', row)
+    spans.push(at, at + fieldOf(trace, row, 'length'), 'plain', 'skipped · nothing changes', row)
   }
   return { id: 'skipped', name: 'Skipped time', about: '', labels: labels.texts, tracks: [spans.finish(trace.until)] }
 }

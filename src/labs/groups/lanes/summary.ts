@@ -33,7 +33,7 @@ export function summaryOf(
   }
   const last = trace.rows - 1
   if (kindOf(trace, last) === LIMIT) {
-    const label = `simulation stopped · limit of ${formatNumber(fieldOf(trace, last, 1))} ${trace.ended === 'steps' ? 'steps' : 'events'}`
+    const label = `simulation stopped · limit of ${formatNumber(fieldOf(trace, last, 'limit'))} ${trace.ended === 'steps' ? 'steps' : 'events'}`
     spans.push(trace.until, until, 'plain', label, last)
   }
   return { labels: labels.texts, tracks: [spans.finish(until)] }

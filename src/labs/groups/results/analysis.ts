@@ -2,8 +2,16 @@
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { words } from '../../../core/trace/words.ts'
+import {
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { SLOW_COMMIT } from '../trace/rules.ts'
@@ -26,10 +34,10 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
   return {
     gaps,
     longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
-    processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 0), 0),
+    processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
     ...longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
     rebalances: rowsOf(kind.STATE, kind.TARGET).filter(
-      (row) => kindOf(trace, row) === kind.TARGET || words[fieldOf(trace, row, 0)] === 'PreparingRebalance',
+      (row) => kindOf(trace, row) === kind.TARGET || wordAt(trace, row, 'state') === 'PreparingRebalance',
     ),
     faults: rowsOf(FAULT),
     removals: rowsOf(kind.REMOVED),
@@ -64,7 +72,7 @@ function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[]
     if (ruleOf(trace, row) === rules[SLOW_COMMIT]) batchAt[consumer] = at
     if (what === kind.READING) finder.read(at, row, consumer, restFieldsOf(trace, row), batchAt[consumer] === at)
     else if (what === kind.LONG_BATCH) batchAt[consumer] = at
-    else if (words[fieldOf(trace, row, 1)] === 'start') finder.begin(at, row)
+    else if (wordAt(trace, row, 'what') === 'start') finder.begin(at, row)
   }
   return finder.finish()
 }
@@ -79,7 +87,7 @@ function longestWaitOf(trace: Trace, world: GroupWorld, activities: readonly num
     const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
     const length = (endsAt[consumer] ?? trace.until) - at
     endsAt[consumer] = at
-    if (length === 0 || words[fieldOf(trace, row, 0)] !== 'waiting') continue
+    if (length === 0 || wordAt(trace, row, 'activity') !== 'waiting') continue
     const wait = waits[consumer] as Wait
     wait.stoodStill += length
     wait.stops++

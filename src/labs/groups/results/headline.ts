@@ -129,7 +129,7 @@ function consequence(runs: readonly VariantRun[]): string {
 }
 
 const repeatsOneBatch = ({ trace, longBatches, pollTimeouts, processedTwice }: VariantRun): boolean =>
-  longBatches.length === 1 && pollTimeouts.length === 1 && fieldOf(trace, longBatches[0], 0) === processedTwice
+  longBatches.length === 1 && pollTimeouts.length === 1 && fieldOf(trace, longBatches[0], 'records') === processedTwice
 
 /** The event behind the headline, in the first compared variant that has a bad result. */
 export const firstEvent: LabResults['firstEvent'] = (scenario, traces, compared) => {

@@ -49,7 +49,7 @@ export const SIMILAR = 1.15
 export function keepsRebalancing({ trace, world, timeouts, longBatches }: VariantRun): boolean {
   const last = longBatches.at(-1)
   if (last === undefined || timeouts.length <= world.consumers.length) return false
-  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 1) >= trace.until
+  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 'takes') >= trace.until
 }
 
 /** The measure that says the most about the runs of a scenario without a preset. */

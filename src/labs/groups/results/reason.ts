@@ -6,8 +6,16 @@ import { letterOf } from '../../../core/text/letter.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { LATENCY } from '../../../core/trace/rules.ts'
-import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import {
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import { hasRule, lowerFirst, nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'
@@ -117,7 +125,7 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(rule.SLOW_COMMIT)) return reason(`${who} waits in commitSync() on a slow link`)
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
-  const fault = wordAt(trace, row, 1)
+  const fault = wordAt(trace, row, 'what')
   if (fault === 'move coordinator') return reason('The group waits for its new coordinator')
   return reason(`The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`)
 }
@@ -130,7 +138,7 @@ function describeBatchAt(
 ): string | undefined {
   const batch = longBatches.findLast((each) => each < row && subjectOf(trace, each) === subjectOf(trace, row))
   if (batch === undefined) return undefined
-  const takes = fieldOf(trace, batch, 1)
+  const takes = fieldOf(trace, batch, 'takes')
   if (timeOfRow(trace, batch) + takes < at) return undefined
   return Number.isFinite(takes) ? `needs ${formatDuration(takes)} for one batch` : 'never finishes its batch'
 }
@@ -149,7 +157,9 @@ function stopReason(run: VariantRun): Reason {
 
 function duplicateReason({ trace, repeats }: VariantRun): Reason {
   if (repeats.length === 0) return { says: 'No consumer takes over records that were processed but not committed' }
-  const row = repeats.reduce((most, each) => (fieldOf(trace, each, 0) > fieldOf(trace, most, 0) ? each : most))
+  const row = repeats.reduce((most, each) =>
+    fieldOf(trace, each, 'records') > fieldOf(trace, most, 'records') ? each : most,
+  )
   if (hasRule(trace, row, rule.SINCE_AUTO_COMMIT))
     return {
       row,
@@ -179,13 +189,13 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
   }
   if (removals.length > 0) return { row: rebalances[0], says: 'Leaving and joining each start a rebalance' }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
-    (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 0) === 'CompletingRebalance',
+    (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 'state') === 'CompletingRebalance',
   )
   if (delayed === undefined) return { row: rebalances[0], says: 'The group rebalances when a consumer joins' }
   if (rebalances.length > 1)
     return { row: rebalances[1], says: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
   const wait = formatTime(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
-  const members = formatCount(fieldOf(trace, delayed, 2), 'consumer')
+  const members = formatCount(fieldOf(trace, delayed, 'members'), 'consumer')
   return { row: delayed, says: `Nobody reads for ${wait} while the group waits for ${members}` }
 }
 

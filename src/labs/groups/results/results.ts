@@ -119,7 +119,7 @@ function describeEffects(run: VariantRun): RichTextParts {
 
 function describeSkips({ trace, skips }: VariantRun): RichTextParts {
   if (skips.length === 0) return []
-  const total = skips.reduce((sum, row) => sum + fieldOf(trace, row, 0), 0)
+  const total = skips.reduce((sum, row) => sum + fieldOf(trace, row, 'length'), 0)
   return [' The simulation skips ', linkedNumber(formatTime(total), skips[0]), ' in which nothing changes.']
 }
 

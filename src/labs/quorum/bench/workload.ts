@@ -149,8 +149,8 @@ export function countWorkloadEvents(trace: Trace): number {
 
 function isWorkloadEvent(trace: Trace, row: number): boolean {
   const kind = kindOf(trace, row)
-  if (kind === ARRIVED) return arrivals.has(fieldOf(trace, row, 0))
+  if (kind === ARRIVED) return arrivals.has(fieldOf(trace, row, 'message'))
   // The workload has no timeout event for a request of the leader. The next tick detects that it has expired.
-  if (kind === REQUEST_TIMEOUT) return fieldOf(trace, row, 0) === FETCH_WORD
+  if (kind === REQUEST_TIMEOUT) return fieldOf(trace, row, 'message') === FETCH_WORD
   return kind === UNPARKED || kind === TICK
 }

@@ -2,8 +2,7 @@
 // yet.
 
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf } from './events.ts'
@@ -30,7 +29,7 @@ export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
   if (!stay) return undefined
   const isFollower = stay.role === 'Follower' && stay.leader !== NONE
   const timer = isFollower ? lastTimer(trace, row, stay.row) : -1
-  const isOver = timer >= 0 && fieldOf(trace, timer, 0) <= timeOfRow(trace, row)
+  const isOver = timer >= 0 && fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, row)
   const why = !isFollower ? 'election timer' : isOver ? 'fetch timer' : 'update voter'
   return { why, stay, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
 }
@@ -41,7 +40,7 @@ function busyLoopEnd(trace: Trace, spin: number): number | undefined {
     if (subjectOf(trace, row) !== subjectOf(trace, spin)) continue
     const what = kindOf(trace, row)
     if (what === kind.WAIT) return timeOfRow(trace, row)
-    if (what === kind.HAPPENED && ['stop', 'left', 'pause'].includes(wordAt(trace, row, 0)))
+    if (what === kind.HAPPENED && ['stop', 'left', 'pause'].includes(wordAt(trace, row, 'what')))
       return timeOfRow(trace, row)
   }
   return undefined
@@ -58,7 +57,7 @@ function lastTimer(trace: Trace, row: number, began: number): number {
 function requestBefore(trace: Trace, row: number): number {
   for (let at = row - 1; at >= 0; at--) {
     const isOwn = kindOf(trace, at) === kind.SENT && subjectOf(trace, at) === subjectOf(trace, row)
-    if (isOwn && !wordAt(trace, at, 0).endsWith(' answer')) return at
+    if (isOwn && !wordAt(trace, at, 'message').endsWith(' answer')) return at
   }
   return -1
 }

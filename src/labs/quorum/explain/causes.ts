@@ -2,8 +2,16 @@
 // run. The cause of an expired timer is whatever prevented its reset.
 
 import { FAULT, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  firstRowFrom,
+  kindOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -131,13 +139,15 @@ function causeOfLoss(trace: Trace, row: number): number {
 function causeOfSend(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   const isNextFetch =
-    wordAt(trace, row, 0) === 'Fetch' && isReceivedMessage(trace, cause) && isSuccessfulFetchResponse(trace, cause)
+    wordAt(trace, row, 'message') === 'Fetch' &&
+    isReceivedMessage(trace, cause) &&
+    isSuccessfulFetchResponse(trace, cause)
   if (isNextFetch) return startOf(trace)
   return cause >= 0 && isDelayedByPause(trace, row) ? pauseBefore(trace, row) : cause
 }
 
 const isSuccessfulFetchResponse = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) === undefined
+  wordAt(trace, row, 'message') === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) === undefined
 
 const isDelayedByPause = (trace: Trace, row: number): boolean => pauseBefore(trace, row) >= 0
 
@@ -161,11 +171,11 @@ function happenedAt(trace: Trace, at: number, node: number): number {
  * The row at which a timed-out request or its response was lost, or undefined if neither was lost before the timeout.
  */
 function lossBefore(trace: Trace, timeout: number): number | undefined {
-  const [node, peer] = [nodeOf(trace, timeout), fieldOf(trace, timeout, 1)]
-  const request = wordAt(trace, timeout, 0)
+  const [node, peer] = [nodeOf(trace, timeout), fieldOf(trace, timeout, 'to')]
+  const request = wordAt(trace, timeout, 'message')
   for (let row = timeout - 1; row > armedByOf(trace, timeout); row--) {
     if (kindOf(trace, row) !== kind.MISSED) continue
-    const [from, to, what] = [nodeOf(trace, row), fieldOf(trace, row, 1), wordAt(trace, row, 0)]
+    const [from, to, what] = [nodeOf(trace, row), fieldOf(trace, row, 'to'), wordAt(trace, row, 'message')]
     if (from === node && to === peer && what === request) return row
     if (from === peer && to === node && what === `${request} answer`) return row
   }

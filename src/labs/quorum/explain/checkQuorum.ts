@@ -2,9 +2,8 @@
 // the other Fetches. Votes and BeginQuorumEpoch responses do not count
 // (LeaderState.updateCheckQuorumForFollowingVoter).
 
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -55,7 +54,7 @@ export function checkQuorumFailureOf(trace: Trace, fired: number, { voters }: Qu
 }
 
 const isOfLeader = (trace: Trace, row: number, leader: number): boolean =>
-  nodeOf(trace, row) === leader && countedRequests.includes(wordAt(trace, row, 0))
+  nodeOf(trace, row) === leader && countedRequests.includes(wordAt(trace, row, 'message'))
 
 /** A message that arrives during a pause stays in the inbox. */
 const isQueuedInInbox = (trace: Trace, row: number, leader: number): boolean =>
@@ -65,18 +64,20 @@ const isQueuedInInbox = (trace: Trace, row: number, leader: number): boolean =>
 function handledFetchSender(trace: Trace, row: number, leader: number): number | undefined {
   const what = kindOf(trace, row)
   if ((what !== kind.ARRIVED && what !== kind.HANDLED) || !isOfLeader(trace, row, leader)) return undefined
-  return isQueuedInInbox(trace, row, leader) ? undefined : fieldOf(trace, row, 1)
+  return isQueuedInInbox(trace, row, leader) ? undefined : fieldOf(trace, row, 'from')
 }
 
 /** The sender of the Fetch at this row, if it was lost or reached the leader too late. */
 function missingFetchSender(trace: Trace, row: number, leader: number, fired: number): number | undefined {
   const what = kindOf(trace, row)
   if (what === kind.ARRIVED)
-    return isOfLeader(trace, row, leader) && isQueuedInInbox(trace, row, leader) ? fieldOf(trace, row, 1) : undefined
-  const arrives = what === kind.SENT ? fieldOf(trace, row, 5) : Number.NaN
+    return isOfLeader(trace, row, leader) && isQueuedInInbox(trace, row, leader)
+      ? fieldOf(trace, row, 'from')
+      : undefined
+  const arrives = what === kind.SENT ? fieldOf(trace, row, 'arrivesAt') : Number.NaN
   const isLate = Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
   if (what !== kind.MISSED && !isLate) return undefined
-  return fieldOf(trace, row, 1) === leader && countedRequests.includes(wordAt(trace, row, 0))
+  return fieldOf(trace, row, 'to') === leader && countedRequests.includes(wordAt(trace, row, 'message'))
     ? nodeOf(trace, row)
     : undefined
 }

@@ -3,8 +3,8 @@
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { describeElectionReason, electionsOf } from '../results/elections.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
@@ -47,9 +47,11 @@ export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   const armedBy = isFetchTimeout(trace, row) ? armedByOf(trace, row) : -1
   for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
     if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue
-    if (wordAt(trace, at, 0) !== 'BeginQuorumEpoch') continue
+    if (wordAt(trace, at, 'message') !== 'BeginQuorumEpoch') continue
     const says = ['BeginQuorumEpoch does not reset the fetch timer.']
-    const details = [`${subjectAt(trace, at).name} receives it from ${raftNodeName(trace, fieldOf(trace, at, 1))}.`]
+    const details = [
+      `${subjectAt(trace, at).name} receives it from ${raftNodeName(trace, fieldOf(trace, at, 'from'))}.`,
+    ]
     const source = 'FollowerState.resetFetchTimeoutForSuccessfulFetch'
     return [linkAt(trace, at, { says, details, owner: 'client', source })]
   }
@@ -103,7 +105,7 @@ function describeMissingFetch(trace: Trace, row: number, leader: string): string
     case MISSED:
       return ` to ${leader} is lost`
     case SENT:
-      return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, row, 5))}`
+      return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, row, 'arrivesAt'))}`
     default:
       return ` waits in ${leader}’s queue during the pause`
   }

@@ -78,7 +78,7 @@ const faultDecision = (trace: Trace, row: number): TimerDecision => ({
 function directDecision(trace: Trace, row: number): TimerDecision | undefined {
   const what = kindOf(trace, row)
   const by = ruleOf(trace, row)
-  if (what === kind.MISSED || (what === kind.SENT && fieldOf(trace, row, 5) === Number.POSITIVE_INFINITY))
+  if (what === kind.MISSED || (what === kind.SENT && fieldOf(trace, row, 'arrivesAt') === Number.POSITIVE_INFINITY))
     return lossDecision(trace, row)
   return by.setting === undefined || what === kind.ROLE || what === kind.FETCH_TIMER
     ? undefined

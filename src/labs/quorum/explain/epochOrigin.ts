@@ -1,8 +1,7 @@
 // Finds the origin of an epoch that a node learned from a response. The sender either was a candidate in that epoch or
 // learned it from another node.
 
-import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { isReceivedMessage, nodeOf } from './events.ts'
@@ -12,14 +11,14 @@ export function epochRaisedBy(trace: Trace, row: number): number {
   const cause = kindOf(trace, row) === kind.ROLE ? causeOf(trace, row) : -1
   if (cause < 0 || !isReceivedMessage(trace, cause)) return -1
   const before = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  return before !== undefined && before.epoch < fieldOf(trace, row, 2) ? cause : -1
+  return before !== undefined && before.epoch < fieldOf(trace, row, 'epoch') ? cause : -1
 }
 
 /** The row at which the sender of the response entered the epoch, or -1 if no response raised the epoch. */
 export function epochOriginOf(trace: Trace, row: number): number {
   const cause = epochRaisedBy(trace, row)
-  if (cause < 0 || !wordAt(trace, cause, 0).endsWith(' answer')) return -1
-  const epoch = fieldOf(trace, row, 2)
-  const { stays } = quorumHistory(trace).of(fieldOf(trace, cause, 1))
+  if (cause < 0 || !wordAt(trace, cause, 'message').endsWith(' answer')) return -1
+  const epoch = fieldOf(trace, row, 'epoch')
+  const { stays } = quorumHistory(trace).of(fieldOf(trace, cause, 'from'))
   return stays.find((stay) => stay.epoch === epoch && stay.row < row)?.row ?? -1
 }

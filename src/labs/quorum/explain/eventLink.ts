@@ -33,7 +33,7 @@ export function eventLink(trace: Trace, row: number): CauseLink {
 }
 
 const isInjected = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === FAULT || (kindOf(trace, row) === kind.HAPPENED && fieldOf(trace, row, 1) !== NONE)
+  kindOf(trace, row) === FAULT || (kindOf(trace, row) === kind.HAPPENED && fieldOf(trace, row, 'fault') !== NONE)
 
 export const joinSentences = (sentences: readonly RichTextParts[]): RichTextParts =>
   joinRichText(

@@ -11,8 +11,9 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -52,7 +53,7 @@ export function expiredTimerOf(trace: Trace, role: number): StateTimer | undefin
 }
 
 const isEndQuorumEpoch = (trace: Trace, row: number): boolean =>
-  isReceivedMessage(trace, row) && wordAt(trace, row, 0) === 'EndQuorumEpoch'
+  isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === 'EndQuorumEpoch'
 
 /** Whether EndQuorumEpoch set this fetch timer. */
 export const isShortened = (trace: Trace, timer: number): boolean => isEndQuorumEpoch(trace, causeOf(trace, timer))
@@ -66,7 +67,7 @@ export function shortenedBy(trace: Trace, fired: number): number {
   if (isEndQuorumEpoch(trace, timer)) return timer
   if (timer < 0 || kindOf(trace, timer) !== kind.FETCH_TIMER) return -1
   if (isShortened(trace, timer)) return causeOf(trace, timer)
-  if (fieldOf(trace, timer, 0) <= timeOfRow(trace, fired)) return -1
+  if (fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, fired)) return -1
   for (let row = fired - 1; row > timer; row--)
     if (isEndQuorumEpoch(trace, row) && subjectOf(trace, row) === subjectOf(trace, fired)) return row
   return -1
@@ -83,11 +84,11 @@ export const nodeNames = (trace: Trace, nodes: readonly number[]): string =>
   formatList(nodes.map((node) => raftNodeName(trace, node)))
 
 /** The type of an event's message: `Fetch`, `Vote response`. */
-export const messageName = (trace: Trace, row: number): string => messageLabel(wordAt(trace, row, 0))
+export const messageName = (trace: Trace, row: number): string => messageLabel(wordAt(trace, row, 'message'))
 
 /** The type and the sequence number on its link: `Fetch response 3`. */
 export const numberedMessage = (trace: Trace, row: number): string =>
-  `${messageName(trace, row)} ${fieldOf(trace, row, 2)}`
+  `${messageName(trace, row)} ${fieldOf(trace, row, 'nth')}`
 
 /** The text of an event. A chain of causes shows `brief`. The event list adds `more`. `details` is shown on demand. */
 export type EventText = readonly [brief: string, more?: string, details?: string]

@@ -1,8 +1,7 @@
 // Which fault dropped a message, and whether a fault changed anything in a quorum.
 
 import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { words } from '../../../core/trace/words.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { MISSED } from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from './events.ts'
@@ -14,7 +13,7 @@ import { isLostOnCutLink, nodeOf } from './events.ts'
 export function faultOfLoss(trace: Trace, row: number): number {
   const named = kindOf(trace, row) === MISSED ? armedByOf(trace, row) : -1
   if (named < 0 || kindOf(trace, named) !== FAULT) return -1
-  if (!isLostOnCutLink(trace, row) || timeOfRow(trace, row) < fieldOf(trace, named, 2)) return named
+  if (!isLostOnCutLink(trace, row) || timeOfRow(trace, row) < fieldOf(trace, named, 'until')) return named
   return cutRows(trace).findLast((cut) => cut < row && dropsMessage(trace, cut, row)) ?? named
 }
 
@@ -25,15 +24,15 @@ function cutRows(trace: Trace): readonly number[] {
   if (known) return known
   const rows: number[] = []
   for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === FAULT && words[fieldOf(trace, row, 1)] === 'cut link') rows.push(row)
+    if (kindOf(trace, row) === FAULT && wordAt(trace, row, 'what') === 'cut link') rows.push(row)
   cutRowCache.set(trace, rows)
   return rows
 }
 
 function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
-  if (fieldOf(trace, cut, 2) <= timeOfRow(trace, lost)) return false
+  if (fieldOf(trace, cut, 'until') <= timeOfRow(trace, lost)) return false
   const { peer, way } = faultTargetOf(trace, cut) ?? {}
-  const [from, to] = [nodeOf(trace, lost), fieldOf(trace, lost, 1)]
+  const [from, to] = [nodeOf(trace, lost), fieldOf(trace, lost, 'to')]
   const connects = (own: number, other: number): boolean =>
     own === nodeOf(trace, cut) && (peer === NONE || peer === other)
   return (way !== 'in' && connects(from, to)) || (way !== 'out' && connects(to, from))
@@ -44,7 +43,7 @@ function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
  * assumed to have an effect.
  */
 export function faultHadEffect(trace: Trace, began: number): boolean {
-  if (words[fieldOf(trace, began, 1)] === 'slow link') return true
+  if (wordAt(trace, began, 'what') === 'slow link') return true
   for (let row = began + 1; row < trace.rows; row++)
     if (
       (causeOf(trace, row) === began ||

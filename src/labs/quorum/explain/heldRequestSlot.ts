@@ -1,7 +1,6 @@
 // A Raft node has at most one in-flight request per destination. While a Fetch holds that slot, no other Fetch is sent.
 
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
 import { isLostOnCutLink } from './events.ts'
@@ -28,4 +27,6 @@ export function heldSlot(
 }
 
 const isFetchOf = (trace: Trace, row: number, fired: number): boolean =>
-  kindOf(trace, row) === SENT && subjectOf(trace, row) === subjectOf(trace, fired) && wordAt(trace, row, 0) === 'Fetch'
+  kindOf(trace, row) === SENT &&
+  subjectOf(trace, row) === subjectOf(trace, fired) &&
+  wordAt(trace, row, 'message') === 'Fetch'

@@ -8,15 +8,17 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasFieldNamed,
   kindOf,
   restFieldsOf,
   ruleOf,
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../core/trace/trace.ts'
 import { type Word, words } from '../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
@@ -37,18 +39,19 @@ export function sentRowOf(trace: Trace, row: number): number {
 
 /** The error of the response at a SENT row, or undefined on success. */
 export function errorOf(trace: Trace, sent: number): Word | undefined {
-  const error = sent < 0 ? NONE : fieldOf(trace, sent, 4)
+  const error = sent < 0 ? NONE : fieldOf(trace, sent, 'error')
   const word = error === NONE ? undefined : words[error]
   return word === 'NONE' ? undefined : word
 }
 
 /** The node at the other end of an event's message. */
-const peerName = (trace: Trace, row: number): string => raftNodeName(trace, fieldOf(trace, row, 1))
+const peerName = (trace: Trace, row: number): string =>
+  raftNodeName(trace, fieldOf(trace, row, hasFieldNamed(trace, row, 'to') ? 'to' : 'from'))
 
 export function describeSent(trace: Trace, row: number): EventText {
-  const message = wordAt(trace, row, 0)
+  const message = wordAt(trace, row, 'message')
   const [from, to] = [subjectAt(trace, row).name, peerName(trace, row)]
-  const arrives = fieldOf(trace, row, 5)
+  const arrives = fieldOf(trace, row, 'arrivesAt')
   const arrival =
     Number.isFinite(arrives) && arrives > timeOfRow(trace, row) ? ` (arrives at ${formatMillis(arrives)})` : ''
   if (!isResponse(message))
@@ -67,7 +70,7 @@ const isVoteResponse = (message: Word): boolean => message === 'Vote answer' || 
 const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
 
 function requestDetails(trace: Trace, row: number, message: Word): string {
-  const epoch = fieldOf(trace, row, 3)
+  const epoch = fieldOf(trace, row, 'epoch')
   const fields = restFieldsOf(trace, row)
   switch (message) {
     case 'Fetch':
@@ -86,7 +89,7 @@ function requestDetails(trace: Trace, row: number, message: Word): string {
 
 function leaderDetails(trace: Trace, row: number): string {
   const [leader = NONE] = restFieldsOf(trace, row)
-  const epoch = fieldOf(trace, row, 3)
+  const epoch = fieldOf(trace, row, 'epoch')
   return epoch === NONE
     ? ''
     : `The leader of epoch ${epoch} is ${leader === NONE ? 'unknown' : raftNodeName(trace, leader)}.`
@@ -111,7 +114,7 @@ export function describeArrived(trace: Trace, row: number): EventText {
 
 /** A note on the effect of a message, if it is not obvious. */
 function effectNote(trace: Trace, row: number): string {
-  const message = wordAt(trace, row, 0)
+  const message = wordAt(trace, row, 'message')
   const sent = sentRowOf(trace, row)
   const error = errorOf(trace, sent)
   if (error !== undefined) return `The error is ${error}.`
@@ -169,10 +172,10 @@ export function describeRequestTimeout(trace: Trace, row: number): EventText {
 }
 
 const waitingFetch = (trace: Trace, row: number): string =>
-  `${raftNodeName(trace, fieldOf(trace, row, 0))}’s Fetch ${fieldOf(trace, row, 1)}`
+  `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch ${fieldOf(trace, row, 'nth')}`
 
 export function describeWaitingFetch(trace: Trace, row: number): EventText {
-  const until = fieldOf(trace, row, 2)
+  const until = fieldOf(trace, row, 'until')
   return [
     `${waitingFetch(trace, row)} waits at ${subjectAt(trace, row).name} for new records (long poll).`,
     `The wait ends by ${formatMillis(until)}.`,
@@ -183,9 +186,9 @@ export function describeWaitingFetch(trace: Trace, row: number): EventText {
 export function describeCompletedFetch(trace: Trace, row: number): EventText {
   const completes = `${subjectAt(trace, row).name} completes ${waitingFetch(trace, row)}`
   const began = armedByOf(trace, row)
-  if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 2) <= timeOfRow(trace, row))
+  if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 'until') <= timeOfRow(trace, row))
     return [
-      `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 2) - timeOfRow(trace, began))}.`,
+      `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 'until') - timeOfRow(trace, began))}.`,
     ]
   return [`${completes}.`, textOf(ruleOf(trace, row)).says]
 }
@@ -193,7 +196,7 @@ export function describeCompletedFetch(trace: Trace, row: number): EventText {
 /** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */
 export function describeTick(trace: Trace, row: number): EventText {
   const leader = subjectAt(trace, row).name
-  const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 0))}.`
+  const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 'deadline'))}.`
   const targets = restFieldsOf(trace, row)
   if (targets.length === 0)
     return [
@@ -215,7 +218,7 @@ function tickRecipients(trace: Trace, row: number): number[] {
   const found: number[] = []
   for (let r = row - 1; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r--) {
     const isSent = kindOf(trace, r) === kind.SENT && subjectOf(trace, r) === subjectOf(trace, row)
-    if (isSent && wordAt(trace, r, 0) === 'BeginQuorumEpoch') found.push(fieldOf(trace, r, 1))
+    if (isSent && wordAt(trace, r, 'message') === 'BeginQuorumEpoch') found.push(fieldOf(trace, r, 'to'))
   }
   return found
 }

@@ -2,8 +2,8 @@
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { isLostOnCutLink, messageName, nodeOf, raftNodeName } from './events.ts'
@@ -62,26 +62,30 @@ function blocksReset(trace: Trace, row: number, node: number, leader: number, fi
       )
     case kind.ARRIVED:
     case kind.HANDLED:
-      return isOwn && wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) !== undefined
+      return (
+        isOwn && wordAt(trace, row, 'message') === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) !== undefined
+      )
     case kind.PARKED:
-      return isLeaders && fieldOf(trace, row, 0) === node && fieldOf(trace, row, 2) >= timeOfRow(trace, fired)
+      return (
+        isLeaders && fieldOf(trace, row, 'from') === node && fieldOf(trace, row, 'until') >= timeOfRow(trace, fired)
+      )
     case kind.HAPPENED:
-      return isLeaders && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 0))
+      return isLeaders && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))
     default:
       return false
   }
 }
 
 const isFetch = (trace: Trace, row: number, to: number): boolean =>
-  wordAt(trace, row, 0) === 'Fetch' && fieldOf(trace, row, 1) === to
+  wordAt(trace, row, 'message') === 'Fetch' && fieldOf(trace, row, 'to') === to
 const isFetchResponse = (trace: Trace, row: number, to: number): boolean =>
-  wordAt(trace, row, 0) === 'Fetch answer' && fieldOf(trace, row, 1) === to
+  wordAt(trace, row, 'message') === 'Fetch answer' && fieldOf(trace, row, 'to') === to
 
 /**
  * Whether a message is still in transit when the timer expires. A lost message has its own event and does not count.
  */
 const isLate = (trace: Trace, sent: number, fired: number): boolean => {
-  const arrives = fieldOf(trace, sent, 5)
+  const arrives = fieldOf(trace, sent, 'arrivesAt')
   return Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
 }
 
@@ -95,8 +99,8 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   const from = timeOfRow(trace, armedBy)
   for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--) {
     const what = kindOf(trace, row)
-    if (what === kind.MISSED && (subjectOf(trace, row) === own || fieldOf(trace, row, 1) === number)) return row
-    if (what === kind.HAPPENED && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 0))) return row
+    if (what === kind.MISSED && (subjectOf(trace, row) === own || fieldOf(trace, row, 'to') === number)) return row
+    if (what === kind.HAPPENED && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))) return row
   }
   return -1
 }
@@ -112,12 +116,12 @@ export function describeResetBlocker(trace: Trace, row: number): string {
     case kind.DISCONNECTED:
       return 'The Fetch failed with BROKER_NOT_AVAILABLE'
     case kind.SENT:
-      return `The ${messageName(trace, row)} was in transit until ${formatMillis(fieldOf(trace, row, 5))}`
+      return `The ${messageName(trace, row)} was in transit until ${formatMillis(fieldOf(trace, row, 'arrivesAt'))}`
     case kind.PARKED:
-      return `The Fetch was waiting at ${name} until ${formatMillis(fieldOf(trace, row, 2))}`
+      return `The Fetch was waiting at ${name} until ${formatMillis(fieldOf(trace, row, 'until'))}`
     case kind.HAPPENED:
-      return `${name} ${wordAt(trace, row, 0) === 'pause' ? 'was paused' : 'was not running'}`
+      return `${name} ${wordAt(trace, row, 'what') === 'pause' ? 'was paused' : 'was not running'}`
     default:
-      return `${raftNodeName(trace, fieldOf(trace, row, 1))} responded with ${errorOf(trace, sentRowOf(trace, row))}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 'from'))} responded with ${errorOf(trace, sentRowOf(trace, row))}`
   }
 }

@@ -13,9 +13,10 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { describeLimitReached, subjectAt, wordAt } from '../../../results/names.ts'
+import { describeLimitReached, subjectAt } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
@@ -43,7 +44,7 @@ const subjectName = (trace: Trace, row: number): string => subjectAt(trace, row)
 const isKind = (trace: Trace, row: number, what: number): boolean => row >= 0 && kindOf(trace, row) === what
 
 function wait(trace: Trace, row: number): EventText {
-  const until = fieldOf(trace, row, 0)
+  const until = fieldOf(trace, row, 'wakesAt')
   const waits = `${subjectName(trace, row)}’s Raft thread waits for a message`
   if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
   return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).says]
@@ -51,18 +52,18 @@ function wait(trace: Trace, row: number): EventText {
 
 /** `the leader in epoch 2`, `a follower of n1 in epoch 1`, `Unattached in epoch 2`. */
 function newStateText(trace: Trace, row: number): string {
-  const [role, leader] = [wordAt(trace, row, 1), fieldOf(trace, row, 3)]
+  const [role, leader] = [wordAt(trace, row, 'to'), fieldOf(trace, row, 'leader')]
   const names: { readonly [role in Word]?: string } = {
     Leader: 'the leader',
     Candidate: 'a candidate',
     Follower: leader === NONE ? 'a follower' : `a follower of ${raftNodeName(trace, leader)}`,
   }
-  return `${names[role] ?? role} in epoch ${fieldOf(trace, row, 2)}`
+  return `${names[role] ?? role} in epoch ${fieldOf(trace, row, 'epoch')}`
 }
 
 /** Describes a state transition caused by a timer, a message or an injected action. */
 function describeTransition(trace: Trace, row: number): EventText {
-  const from = wordAt(trace, row, 0)
+  const from = wordAt(trace, row, 'from')
   if (from === 'ABSENT') return [`${subjectName(trace, row)} starts as ${newStateText(trace, row)}.`]
   return describeExpiredTimer(trace, row) ?? describeMessageTransition(trace, row, from)
 }
@@ -104,15 +105,15 @@ function describeExpiredTimer(trace: Trace, row: number): EventText | undefined 
 function describeMessageTransition(trace: Trace, row: number, from: Word): EventText {
   const name = subjectName(trace, row)
   const cause = transitionCause(trace, row)
-  const to = wordAt(trace, row, 1)
-  const epoch = fieldOf(trace, row, 2)
+  const to = wordAt(trace, row, 'to')
+  const epoch = fieldOf(trace, row, 'epoch')
   const becomes = `becomes ${newStateText(trace, row)}`
   if (to === 'Resigned' && isKind(trace, cause, kind.HAPPENED)) return [`${name} resigns on request.`, `It ${becomes}.`]
   if (to === 'Leader') return [`${name} wins a majority of votes and ${becomes}.`]
   if (from === 'Prospective' && to === 'Candidate') return [`${name} wins the pre-vote and ${becomes}.`]
   if (!isReceivedMessage(trace, cause)) return [`${name} leaves the ${from} state and ${becomes}.`]
-  const received = wordAt(trace, cause, 0)
-  const sender = raftNodeName(trace, fieldOf(trace, cause, 1))
+  const received = wordAt(trace, cause, 'message')
+  const sender = raftNodeName(trace, fieldOf(trace, cause, 'from'))
   const source = `${sender}’s ${messageName(trace, cause)}`
   if (from === 'Prospective' && received === 'PreVote answer')
     return [
@@ -140,34 +141,35 @@ function transitionCause(trace: Trace, row: number): number {
 
 /** Storing a vote re-enters the same state in the same epoch. Up to 3.8, it enters Voted. */
 function storesVote(trace: Trace, row: number, from: Word): boolean {
-  const to = wordAt(trace, row, 1)
-  return to === 'Voted' || (to === from && fieldOf(trace, row, 2) === epochBefore(trace, row))
+  const to = wordAt(trace, row, 'to')
+  return to === 'Voted' || (to === from && fieldOf(trace, row, 'epoch') === epochBefore(trace, row))
 }
 
 /** The node's epoch before a transition, or undefined if this is its first state. */
 function epochBefore(trace: Trace, row: number): number | undefined {
   for (let r = row - 1; r >= 0; r--)
-    if (kindOf(trace, r) === kind.ROLE && subjectOf(trace, r) === subjectOf(trace, row)) return fieldOf(trace, r, 2)
+    if (kindOf(trace, r) === kind.ROLE && subjectOf(trace, r) === subjectOf(trace, row))
+      return fieldOf(trace, r, 'epoch')
   return undefined
 }
 
 const log: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)}’s log end offset is ${fieldOf(trace, row, 0)}.`,
-  `The last record has epoch ${fieldOf(trace, row, 1)}.`,
+  `${subjectName(trace, row)}’s log end offset is ${fieldOf(trace, row, 'end')}.`,
+  `The last record has epoch ${fieldOf(trace, row, 'epoch')}.`,
 ]
 
 function highWatermark(trace: Trace, row: number): EventText {
-  const mark = fieldOf(trace, row, 0)
+  const mark = fieldOf(trace, row, 'mark')
   return [`${subjectName(trace, row)}’s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
 }
 
 const votes: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)} has ${formatCount(fieldOf(trace, row, 0), 'vote')} and ${formatCount(fieldOf(trace, row, 1), 'rejection')}.`,
+  `${subjectName(trace, row)} has ${formatCount(fieldOf(trace, row, 'granted'), 'vote')} and ${formatCount(fieldOf(trace, row, 'rejected'), 'rejection')}.`,
 ]
 
 function fetchTimer(trace: Trace, row: number): EventText {
   const timer = `${subjectName(trace, row)}’s fetch timer`
-  const [deadline, left] = [fieldOf(trace, row, 0), fieldOf(trace, row, 1)]
+  const [deadline, left] = [fieldOf(trace, row, 'deadline'), fieldOf(trace, row, 'left')]
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const until = `It runs until ${formatMillis(deadline)}.`
   if (isShortened(trace, row)) return [`EndQuorumEpoch sets ${timer}.`, until]
@@ -176,21 +178,21 @@ function fetchTimer(trace: Trace, row: number): EventText {
 }
 
 function electionTimer(trace: Trace, row: number): EventText {
-  const deadline = fieldOf(trace, row, 0)
+  const deadline = fieldOf(trace, row, 'deadline')
   if (!Number.isFinite(deadline)) return [`${subjectName(trace, row)} has no election timer.`]
   return [`${subjectName(trace, row)}’s election timer runs until ${formatMillis(deadline)}.`]
 }
 
 const backoff: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)} loses the election and backs off until ${formatMillis(fieldOf(trace, row, 0))}.`,
+  `${subjectName(trace, row)} loses the election and backs off until ${formatMillis(fieldOf(trace, row, 'deadline'))}.`,
 ]
 
 function quorumTimer(trace: Trace, row: number): EventText {
   const timer = `${subjectName(trace, row)}’s check-quorum timer`
-  const deadline = fieldOf(trace, row, 0)
+  const deadline = fieldOf(trace, row, 'deadline')
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const cause = causeOf(trace, row)
-  const isReset = isReceivedMessage(trace, cause) && wordAt(trace, cause, 0) !== 'Vote answer'
+  const isReset = isReceivedMessage(trace, cause) && wordAt(trace, cause, 'message') !== 'Vote answer'
   return [
     `${timer} ${isReset ? 'is reset because a majority has fetched' : 'starts'}.`,
     `It runs until ${formatMillis(deadline)}.`,
@@ -206,7 +208,7 @@ function describeBusyLoop(trace: Trace, row: number): EventText {
   const request =
     inFlight < 0
       ? 'A request'
-      : `${numberedMessage(trace, inFlight)} to ${raftNodeName(trace, fieldOf(trace, inFlight, 1))}`
+      : `${numberedMessage(trace, inFlight)} to ${raftNodeName(trace, fieldOf(trace, inFlight, 'to'))}`
   return [
     `${loops} until ${until === undefined ? 'the run ends' : formatMillis(until)}.`,
     busyLoopTexts[why],
@@ -232,7 +234,7 @@ const nodeEventTexts: { readonly [what in Word]?: EventText } = {
 }
 
 function describeNodeEvent(trace: Trace, row: number): EventText {
-  const [action, more = ''] = nodeEventTexts[wordAt(trace, row, 0)] ?? [wordAt(trace, row, 0)]
+  const [action, more = ''] = nodeEventTexts[wordAt(trace, row, 'what')] ?? [wordAt(trace, row, 'what')]
   return [`${subjectName(trace, row)} ${action}.`, more]
 }
 
@@ -246,7 +248,7 @@ const faultTexts: { readonly [what in Word]?: EventText } = {
 
 /** Describes the start or end of a fault. */
 function describeNodeFault(trace: Trace, row: number): EventText {
-  const what = wordAt(trace, row, 1)
+  const what = wordAt(trace, row, 'what')
   const ends = formatFaultEnd(trace, row)
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
   if (hit) return describeLinkFault(trace, row, hit, ends)
@@ -258,7 +260,7 @@ function describeNodeFault(trace: Trace, row: number): EventText {
 
 /** ` until 5000 ms`. */
 function formatFaultEnd(trace: Trace, row: number): string {
-  const until = kindOf(trace, row) === HEALED ? NONE : fieldOf(trace, row, 2)
+  const until = kindOf(trace, row) === HEALED ? NONE : fieldOf(trace, row, 'until')
   return Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatMillis(until)}` : ''
 }
 
@@ -295,7 +297,7 @@ function describeLinkFault(
   }
   const [links, several] = describeLinks(name, other, which)
   const are = several ? 'are' : 'is'
-  const isCut = wordAt(trace, row, 1) === 'cut link'
+  const isCut = wordAt(trace, row, 'what') === 'cut link'
   if (isOver) return [`The ${isCut ? 'cut' : 'slowdown'} of ${links.charAt(0).toLowerCase()}${links.slice(1)} ends.`]
   return isCut
     ? [`${links} ${are} cut${ends}.`, 'Messages are lost without an error.']

@@ -1,7 +1,7 @@
 // Short labels for the events that the start or end of a fault can snap to.
 
-import { kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { messageName } from './events.ts'
 
@@ -13,7 +13,7 @@ const withNodeName =
     `${subjectAt(trace, row).name}: ${typeof what === 'string' ? what : what(trace, row)}`
 
 const texts = new Map<number, EventLabeler>([
-  [kind.ROLE, withNodeName((trace, row) => wordAt(trace, row, 1))],
+  [kind.ROLE, withNodeName((trace, row) => wordAt(trace, row, 'to'))],
   [kind.SENT, withNodeName(messageName)],
   [kind.ARRIVED, withNodeName((trace, row) => `${messageName(trace, row)} arrives`)],
   [kind.TICK, withNodeName('BeginQuorumEpoch timer')],

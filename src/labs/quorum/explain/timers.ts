@@ -2,9 +2,9 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
@@ -90,45 +90,45 @@ class TimerIndex {
     const node = subjectOf(trace, row)
     switch (kindOf(trace, row)) {
       case kind.FETCH_TIMER:
-        this.arm(keyOf(FETCH, node), row, fieldOf(trace, row, 0))
+        this.arm(keyOf(FETCH, node), row, fieldOf(trace, row, 'deadline'))
         break
       case kind.ELECTION_TIMER:
-        this.arm(keyOf(ELECTION, node), row, fieldOf(trace, row, 0))
+        this.arm(keyOf(ELECTION, node), row, fieldOf(trace, row, 'deadline'))
         break
       case kind.BACKOFF:
-        this.arm(keyOf(BACKOFF, node), row, fieldOf(trace, row, 0))
+        this.arm(keyOf(BACKOFF, node), row, fieldOf(trace, row, 'deadline'))
         break
       case kind.QUORUM_TIMER:
-        this.arm(keyOf(QUORUM, node), row, fieldOf(trace, row, 0))
+        this.arm(keyOf(QUORUM, node), row, fieldOf(trace, row, 'deadline'))
         break
       case kind.TICK:
-        this.arm(keyOf(TICK, node), row, fieldOf(trace, row, 0))
+        this.arm(keyOf(TICK, node), row, fieldOf(trace, row, 'deadline'))
         break
       case kind.PARKED:
-        this.arm(keyOf(PARKED, node, fieldOf(trace, row, 0)), row, fieldOf(trace, row, 2))
+        this.arm(keyOf(PARKED, node, fieldOf(trace, row, 'from')), row, fieldOf(trace, row, 'until'))
         break
       case kind.UNPARKED:
-        this.end(keyOf(PARKED, node, fieldOf(trace, row, 0)), row)
+        this.end(keyOf(PARKED, node, fieldOf(trace, row, 'from')), row)
         break
       case kind.SENT:
         if (!isResponse(trace, row))
-          this.arm(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row, timeOfRow(trace, row) + this.requestTimeout)
+          this.arm(keyOf(REQUEST, node, fieldOf(trace, row, 'to')), row, timeOfRow(trace, row) + this.requestTimeout)
         break
       case kind.ARRIVED:
       case kind.HANDLED:
-        if (isResponse(trace, row)) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row)
+        if (isResponse(trace, row)) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 'from')), row)
         break
       case kind.REQUEST_TIMEOUT:
       case kind.DISCONNECTED:
-        this.end(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row)
+        this.end(keyOf(REQUEST, node, fieldOf(trace, row, 'to')), row)
         break
       case kind.ROLE:
         // The timers of the new state follow in later rows. Re-entering the same state to store a vote keeps requests
         // in flight. Waiting Fetches do not depend on the state.
-        this.endUpTo(fieldOf(trace, row, 0) === fieldOf(trace, row, 1) ? TICK : REQUEST, row, node)
+        this.endUpTo(fieldOf(trace, row, 'from') === fieldOf(trace, row, 'to') ? TICK : REQUEST, row, node)
         break
       case kind.HAPPENED:
-        if (['stop', 'left'].includes(wordAt(trace, row, 0))) this.endUpTo(PARKED, row, node)
+        if (['stop', 'left'].includes(wordAt(trace, row, 'what'))) this.endUpTo(PARKED, row, node)
         break
     }
   }
@@ -168,7 +168,7 @@ class TimerIndex {
   }
 }
 
-const isResponse = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith(' answer')
+const isResponse = (trace: Trace, row: number): boolean => wordAt(trace, row, 'message').endsWith(' answer')
 
 /** The display name of the timer set at a row. */
 function nameOf(trace: Trace, row: number): string {
@@ -185,9 +185,9 @@ function nameOf(trace: Trace, row: number): string {
     case kind.TICK:
       return `${name}’s BeginQuorumEpoch timer`
     case kind.PARKED:
-      return `${raftNodeName(trace, fieldOf(trace, row, 0))}’s Fetch waiting at ${name}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch waiting at ${name}`
     default:
-      return `Request timeout of ${name}’s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
+      return `Request timeout of ${name}’s ${wordAt(trace, row, 'message')} to ${raftNodeName(trace, fieldOf(trace, row, 'to'))}`
   }
 }
 
@@ -236,15 +236,19 @@ export function nodeStatesAt(trace: Trace, at: number): NodeState[] {
 
 const columns = new WeakMap<Trace, ReadonlyMap<number, readonly number[]>>()
 
-/** The first field of a subject's last event of a kind, at or before `at`. Undefined if there is none. */
+/** The indexed field of a subject's last event of a kind, at or before `at`. Undefined if there is none. */
 function lastField(trace: Trace, subject: number, what: number, at: number): number | undefined {
   const rows = columnsOf(trace).get(columnOf(what, subject)) ?? []
   const row = rows[countUpTo(rows, at, (each) => timeOfRow(trace, each)) - 1]
-  const value = row === undefined ? undefined : fieldOf(trace, row, 0)
+  const value = row === undefined ? undefined : fieldOf(trace, row, indexedFields[what])
   return value === NONE ? undefined : value
 }
 
-const indexedKinds = new Set([kind.FETCH_TIMER, kind.LOG, kind.HIGH_WATERMARK])
+const indexedFields: { readonly [kind: number]: string } = {
+  [kind.FETCH_TIMER]: 'deadline',
+  [kind.LOG]: 'end',
+  [kind.HIGH_WATERMARK]: 'mark',
+}
 
 const columnOf = (what: number, subject: number): number => subject * 0x100 + what
 
@@ -254,7 +258,7 @@ function columnsOf(trace: Trace): ReadonlyMap<number, readonly number[]> {
   const all = new Map<number, number[]>()
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (!indexedKinds.has(what)) continue
+    if (!(what in indexedFields)) continue
     const column = columnOf(what, subjectOf(trace, row))
     const rows = all.get(column)
     if (rows) rows.push(row)

@@ -2,8 +2,17 @@
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import {
+  causeOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf, raftNodeName } from './events.ts'
@@ -12,7 +21,7 @@ import { nodeOf, raftNodeName } from './events.ts'
 const isRejection = (trace: Trace, sent: number): boolean =>
   sent >= 0 &&
   kindOf(trace, sent) === kind.SENT &&
-  (wordAt(trace, sent, 0) === 'Vote answer' || wordAt(trace, sent, 0) === 'PreVote answer') &&
+  (wordAt(trace, sent, 'message') === 'Vote answer' || wordAt(trace, sent, 'message') === 'PreVote answer') &&
   restFieldsOf(trace, sent)[1] !== 1
 
 /** The reason, to follow the voter's name. It is derived from the voter's state when it responded. */
@@ -21,8 +30,8 @@ export function rejectionReason(trace: Trace, sent: number): string {
   const node = nodeOf(trace, sent)
   const stay = stateBefore(run, node, sent)
   if (!stay) return 'cannot vote in its state'
-  const isPre = wordAt(trace, sent, 0) === 'PreVote answer'
-  const asker = fieldOf(trace, sent, 1)
+  const isPre = wordAt(trace, sent, 'message') === 'PreVote answer'
+  const asker = fieldOf(trace, sent, 'to')
   const leader = stay.leader === NONE ? '' : raftNodeName(trace, stay.leader)
   switch (stay.role) {
     case 'Leader':
@@ -56,8 +65,8 @@ const hasFetched = (trace: Trace, sent: number, began: number): boolean =>
 function votedFor(trace: Trace, sent: number): number | undefined {
   for (let row = sent - 1; row >= 0; row--) {
     if (kindOf(trace, row) !== kind.SENT || subjectOf(trace, row) !== subjectOf(trace, sent)) continue
-    if (wordAt(trace, row, 0) !== 'Vote answer' || restFieldsOf(trace, row)[1] !== 1) continue
-    return fieldOf(trace, row, 3) === fieldOf(trace, sent, 3) ? fieldOf(trace, row, 1) : undefined
+    if (wordAt(trace, row, 'message') !== 'Vote answer' || restFieldsOf(trace, row)[1] !== 1) continue
+    return fieldOf(trace, row, 'epoch') === fieldOf(trace, sent, 'epoch') ? fieldOf(trace, row, 'to') : undefined
   }
   return undefined
 }

@@ -5,8 +5,8 @@ import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core
 import { formatNumber } from '../../../core/text/number.ts'
 import * as kind from '../../../core/trace/eventKinds.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
-import { words } from '../../../core/trace/words.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import type { Word } from '../../../core/trace/words.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
@@ -45,9 +45,6 @@ const completionByRule = new Map<number, FetchCompletion>([
   [rule.FETCH_WAIT_HIGH_WATERMARK_MOVED, 'mark'],
   [rule.FETCH_WAIT_FAILED, 'failed'],
 ])
-
-/** The index of the second extra field of a SENT row. */
-const RESULT_FIELD = 7
 
 /** Packs a sender, a receiver and a message kind (0 for any) into one key. */
 const messageKey = (from: number, to: number, message: number): number => (from * 0x10000 + to) * 0x100 + message
@@ -93,7 +90,7 @@ class QuorumLanePass implements RowPass {
         this.sent(lane, number, row, at)
         break
       case quorumKind.ARRIVED:
-        this.linkArrival(this.field(row, 1), number, row)
+        this.linkArrival(this.field(row, 'from'), number, row)
         this.arrived(lane, number, row)
         break
       case quorumKind.HANDLED:
@@ -109,20 +106,20 @@ class QuorumLanePass implements RowPass {
         this.role(lane, number, row, at)
         break
       case quorumKind.FETCH_TIMER:
-        lane.fetchTimer(at, row, this.field(row, 0), this.field(row, 1))
+        lane.fetchTimer(at, row, this.field(row, 'deadline'), this.field(row, 'left'))
         break
       case quorumKind.PARKED:
         lane.startFetchWait(
           at,
           row,
-          this.field(row, 0),
-          this.nameOf(this.field(row, 0)),
-          this.field(row, 1),
-          this.field(row, 2),
+          this.field(row, 'from'),
+          this.nameOf(this.field(row, 'from')),
+          this.field(row, 'nth'),
+          this.field(row, 'until'),
         )
         break
       case quorumKind.UNPARKED:
-        lane.endFetchWait(at, row, this.field(row, 0), this.field(row, 1), completionByRule.get(why) ?? 'time')
+        lane.endFetchWait(at, row, this.field(row, 'from'), this.field(row, 'nth'), completionByRule.get(why) ?? 'time')
         break
       default:
         this.otherEvent(lane, number, row, at, what)
@@ -149,7 +146,7 @@ class QuorumLanePass implements RowPass {
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
     return {
       to: this.world.until,
-      limit: `${formatNumber(this.field(row, 1))} ${this.word(row, 0).replace('rows', 'events')}`,
+      limit: `${formatNumber(this.field(row, 'limit'))} ${this.word(row, 'what').replace('rows', 'events')}`,
       row,
     }
   }
@@ -157,7 +154,7 @@ class QuorumLanePass implements RowPass {
   private otherEvent(lane: NodeLane, number: number, row: number, at: number, what: number): void {
     const timer = timers.get(what)
     if (timer) {
-      lane.timer(at, row, timer, this.field(row, 0))
+      lane.timer(at, row, timer, this.field(row, 'deadline'))
       return
     }
     switch (what) {
@@ -169,7 +166,7 @@ class QuorumLanePass implements RowPass {
           at,
           at,
           'failed',
-          `request timeout · ${this.word(row, 0)} to ${this.nameOf(this.field(row, 1))}`,
+          `request timeout · ${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`,
           row,
         )
         break
@@ -178,7 +175,7 @@ class QuorumLanePass implements RowPass {
           at,
           at,
           'failed',
-          `BROKER_NOT_AVAILABLE · ${this.word(row, 0)} to ${this.nameOf(this.field(row, 1))}`,
+          `BROKER_NOT_AVAILABLE · ${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`,
           row,
         )
         break
@@ -198,11 +195,11 @@ class QuorumLanePass implements RowPass {
   }
 
   private sent(lane: NodeLane, from: number, row: number, at: number): void {
-    const message = this.word(row, 0)
-    const to = this.field(row, 1)
+    const message = this.word(row, 'message')
+    const to = this.field(row, 'to')
     const receiver = this.byNumber.get(to)
     if (!receiver) return
-    const arrivesAt = this.field(row, 5)
+    const arrivesAt = this.field(row, 'arrivesAt')
     const isLost = !Number.isFinite(arrivesAt)
     const number = lane.arrows.add(
       at,
@@ -210,17 +207,17 @@ class QuorumLanePass implements RowPass {
       receiver.index,
       {
         message,
-        epoch: this.field(row, 3),
-        error: this.word(row, 4),
-        says: hasResultField(message) ? this.field(row, RESULT_FIELD) : NONE,
+        epoch: this.field(row, 'epoch'),
+        error: this.word(row, 'error'),
+        says: hasResultField(message) ? restFieldsOf(this.trace, row)[1] : NONE,
       },
       isLost ? at + this.latency(from, to, at) : arrivesAt,
       isLost,
     )
-    const way = messageKey(from, to, this.field(row, 0))
+    const way = messageKey(from, to, this.field(row, 'message'))
     const known = this.arrows.get(way) ?? []
     this.arrows.set(way, known)
-    known[this.field(row, 2)] = number
+    known[this.field(row, 'nth')] = number
   }
 
   /** Links the head of an arrow to its ARRIVED row. */
@@ -230,34 +227,34 @@ class QuorumLanePass implements RowPass {
   }
 
   private arrived(lane: NodeLane, to: number, row: number): void {
-    const message = this.word(row, 0)
+    const message = this.word(row, 'message')
     if (!isBeginQuorumEpoch(message)) return
-    const arrow = this.arrowOf(this.field(row, 1), to, row)
+    const arrow = this.arrowOf(this.field(row, 'from'), to, row)
     if (!arrow) return
-    const epoch = this.field(arrow.track.rowOf(arrow.mark), 3)
+    const epoch = this.field(arrow.track.rowOf(arrow.mark), 'epoch')
     markNoEffect(arrow)
-    lane.begun = { row, arrow, epoch, sender: this.byNumber.get(this.field(row, 1)) }
+    lane.begun = { row, arrow, epoch, sender: this.byNumber.get(this.field(row, 'from')) }
   }
 
   /** The subject is the sender. A message lost in transit was already drawn as lost. */
   private missed(from: number, row: number, at: number): void {
     const fault = armedByOf(this.trace, row)
     if (fault >= 0) for (const lane of this.nodes) lane.endLossFault(fault, at)
-    const message = this.word(row, 0)
-    const arrow = this.arrowOf(from, this.field(row, 1), row)
+    const message = this.word(row, 'message')
+    const arrow = this.arrowOf(from, this.field(row, 'to'), row)
     if (!arrow) return
     if (!arrow.track.isLost(arrow.mark)) markUndelivered(arrow, message)
     arrow.track.setArrivalRow(arrow.mark, row)
   }
 
   private ignored(to: number, row: number): void {
-    const message = this.word(row, 0)
-    const arrow = this.arrowOf(this.field(row, 1), to, row)
+    const message = this.word(row, 'message')
+    const arrow = this.arrowOf(this.field(row, 'from'), to, row)
     if (arrow) markIgnored(arrow, message)
   }
 
   private role(lane: NodeLane, number: number, row: number, at: number): void {
-    const [role, epoch, leader] = [this.word(row, 1), this.field(row, 2), this.field(row, 3)]
+    const [role, epoch, leader] = [this.word(row, 'to'), this.field(row, 'epoch'), this.field(row, 'leader')]
     lane.changeRole(at, row, role, epoch, this.nameOf(leader), this.firedBy(row))
     if (role === 'Leader') this.leader.startLeadership(at, row, number, lane.name, epoch)
     else this.leader.endLeadership(at, row, number)
@@ -274,13 +271,13 @@ class QuorumLanePass implements RowPass {
   }
 
   private happened(lane: NodeLane, number: number, row: number, at: number): void {
-    const what = this.word(row, 0)
+    const what = this.word(row, 'what')
     lane.addNodeEvent(at, row, what)
     if (what === 'stop' || what === 'left') this.leader.endLeadership(at, row, number)
   }
 
   private fault(lane: NodeLane, row: number, at: number): void {
-    const [index, what, until] = [this.field(row, 0), this.word(row, 1), this.field(row, 2)]
+    const [index, what, until] = [this.field(row, 'fault'), this.word(row, 'what'), this.field(row, 'until')]
     const hits = this.describeFaultTarget(lane, row)
     lane.fault(at, row, what, hits, until)
     this.peers.get(index)?.fault(at, row, what, hits, until, true)
@@ -303,7 +300,7 @@ class QuorumLanePass implements RowPass {
 
   /** The arrow of an event's message. */
   private arrowOf(from: number, to: number, row: number): Arrow | undefined {
-    const number = this.arrows.get(messageKey(from, to, this.field(row, 0)))?.[this.field(row, 2)]
+    const number = this.arrows.get(messageKey(from, to, this.field(row, 'message')))?.[this.field(row, 'nth')]
     const receiver = this.byNumber.get(to)
     return number === undefined || !receiver ? undefined : this.byNumber.get(from)?.arrows.arrow(receiver.index, number)
   }
@@ -318,12 +315,12 @@ class QuorumLanePass implements RowPass {
     return this.byNumber.get(node)?.name ?? ''
   }
 
-  private field(row: number, n: number): number {
-    return fieldOf(this.trace, row, n)
+  private field(row: number, name: string): number {
+    return fieldOf(this.trace, row, name)
   }
 
-  private word(row: number, n: number): string {
-    return words[fieldOf(this.trace, row, n)] ?? ''
+  private word(row: number, name: string): Word {
+    return wordAt(this.trace, row, name)
   }
 }
 

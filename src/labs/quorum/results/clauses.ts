@@ -4,9 +4,17 @@
 import { formatMillis } from '../../../core/text/duration.ts'
 import { code, joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -25,7 +33,7 @@ export function firstRow(trace: Trace, isSuch: (row: number) => boolean, from = 
 }
 
 const isSent = (trace: Trace, row: number, message: Word): boolean =>
-  kindOf(trace, row) === kind.SENT && wordAt(trace, row, 0) === message
+  kindOf(trace, row) === kind.SENT && wordAt(trace, row, 'message') === message
 
 /** The smallest fetch timer margin, or else the first fetch timeout and the number of elections. */
 export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextParts {
@@ -75,7 +83,7 @@ export function describePreventedElection(variant: QuorumVariantRun): RichTextPa
     ]
   const again = firstRow(
     trace,
-    (row) => kindOf(trace, row) === kind.REQUEST_TIMEOUT && wordAt(trace, row, 0) === 'Fetch',
+    (row) => kindOf(trace, row) === kind.REQUEST_TIMEOUT && wordAt(trace, row, 'message') === 'Fetch',
   )
   if (again < 0) return describeOutcome(variant)
   return [
@@ -97,7 +105,7 @@ export function ineffectiveBeginEpoch(
       if (
         isReceivedMessage(trace, row) &&
         nodeOf(trace, row) === timeout.node &&
-        wordAt(trace, row, 0) === 'BeginQuorumEpoch'
+        wordAt(trace, row, 'message') === 'BeginQuorumEpoch'
       )
         return { received: row, timeout }
   return undefined
@@ -105,7 +113,7 @@ export function ineffectiveBeginEpoch(
 
 /** The row of the first lost BeginQuorumEpoch, or -1. */
 export const firstLostBeginEpoch = (trace: Trace): number =>
-  firstRow(trace, (row) => kindOf(trace, row) === kind.MISSED && wordAt(trace, row, 0) === 'BeginQuorumEpoch')
+  firstRow(trace, (row) => kindOf(trace, row) === kind.MISSED && wordAt(trace, row, 'message') === 'BeginQuorumEpoch')
 
 /** Describes the effect of a received or lost BeginQuorumEpoch. */
 export function describeBeginEpoch(variant: QuorumVariantRun): RichTextParts {
@@ -148,7 +156,7 @@ export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): Ric
 function describeCauseMessage(trace: Trace, { row }: StateInterval): string {
   const cause = causeOf(trace, row)
   if (!isReceivedMessage(trace, cause)) return ''
-  return ` through ${raftNodeName(trace, fieldOf(trace, cause, 1))}’s ${messageName(trace, cause)}`
+  return ` through ${raftNodeName(trace, fieldOf(trace, cause, 'from'))}’s ${messageName(trace, cause)}`
 }
 
 /**
@@ -231,7 +239,7 @@ function discoveryFetches(
   const asks: { readonly to: number; readonly row: number }[] = []
   for (let row = old?.row ?? 0; row < (found?.row ?? trace.rows); row++) {
     if (!isSent(trace, row, 'Fetch') || nodeOf(trace, row) !== node) continue
-    const to = fieldOf(trace, row, 1)
+    const to = fieldOf(trace, row, 'to')
     const leader = stateBefore(quorumHistory(trace), node, row)?.leader
     if (to !== leader && asks.at(-1)?.to !== to && asks.length < 6) asks.push({ to, row })
   }
@@ -276,7 +284,7 @@ export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTex
     : says
 }
 
-const arrivalOf = (trace: Trace, sent: number): number => fieldOf(trace, sent, 5)
+const arrivalOf = (trace: Trace, sent: number): number => fieldOf(trace, sent, 'arrivesAt')
 
 /** Describes the duration of the first busy loop. */
 export function describeBusyLoop({ trace }: QuorumVariantRun): RichTextParts {
@@ -290,5 +298,7 @@ export function describeBusyLoop({ trace }: QuorumVariantRun): RichTextParts {
     linkedNumber(formatMillis(until - timeOfRow(trace, spin)), spin),
     `, starting at ${formatMillis(timeOfRow(trace, spin))}`,
   ]
-  return found.inFlight < 0 ? long : [...long, `. It is waiting for the ${wordAt(trace, found.inFlight, 0)} response`]
+  return found.inFlight < 0
+    ? long
+    : [...long, `. It is waiting for the ${wordAt(trace, found.inFlight, 'message')} response`]
 }

@@ -2,8 +2,7 @@
 
 import { lowerBound } from '../../../core/binarySearch.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
-import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -110,7 +109,7 @@ function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInt
   if (by === undefined) return undefined
   const end = by === 'fetch timer' ? shortenedBy(trace, row) : -1
   if (end >= 0) {
-    const sender = fieldOf(trace, end, 1)
+    const sender = fieldOf(trace, end, 'from')
     let resigned = stateBefore(run, sender, row)
     while (resigned && resigned.role !== 'Resigned') resigned = resigned.before
     if (resigned) return { by: 'resignation', node: sender, row: resigned.row, at: resigned.at }
@@ -128,7 +127,7 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
 }
 
 const isResignation = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 1) === 'Resigned'
+  kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 'to') === 'Resigned'
 
 /**
  * An election is unnecessary if, when the timer expired, a leader was running, not paused, and connected in both

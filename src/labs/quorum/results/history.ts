@@ -2,9 +2,8 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import { isReceivedMessage, isShortened, nodeOf } from '../explain/events.ts'
 import * as kind from '../trace/events.ts'
 
@@ -103,20 +102,20 @@ class HistoryBuilder implements QuorumHistory {
 
   /** A message sent before the run has no SENT row, so its epoch is unknown. */
   private arrived(row: number, sent: number): void {
-    if (sent >= 0 && wordAt(this.trace, row, 0) === 'Vote') this.voted.add(fieldOf(this.trace, sent, 3))
+    if (sent >= 0 && wordAt(this.trace, row, 'message') === 'Vote') this.voted.add(fieldOf(this.trace, sent, 'epoch'))
   }
 
   private role(row: number, node: number): void {
     const { trace } = this
     this.leave(row, node)
-    const [epoch, leader] = [fieldOf(trace, row, 2), fieldOf(trace, row, 3)]
+    const [epoch, leader] = [fieldOf(trace, row, 'epoch'), fieldOf(trace, row, 'leader')]
     const { stays } = this.of(node)
     const before = stays.at(-1)
     const stay = {
       node,
       row,
       at: timeOfRow(trace, row),
-      role: wordAt(trace, row, 1),
+      role: wordAt(trace, row, 'to'),
       epoch,
       leader,
       to: trace.until,
@@ -138,7 +137,7 @@ class HistoryBuilder implements QuorumHistory {
   /** Records only resets by a response, not timers set by a new state or by EndQuorumEpoch. */
   private fetchTimer(row: number, node: number): void {
     const { trace } = this
-    const left = fieldOf(trace, row, 1)
+    const left = fieldOf(trace, row, 'left')
     const began = this.of(node).stays.at(-1)?.row ?? -1
     const isAnswered = isReceivedMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
     // In the step that enters a state, the time left belongs to the previous state's timer.
@@ -148,7 +147,7 @@ class HistoryBuilder implements QuorumHistory {
   }
 
   private happened(row: number, node: number): void {
-    switch (wordAt(this.trace, row, 0)) {
+    switch (wordAt(this.trace, row, 'what')) {
       case 'pause':
         this.startOutage(row, node, 'paused')
         break

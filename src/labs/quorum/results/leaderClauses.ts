@@ -4,8 +4,7 @@ import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { checkQuorumFailureOf } from '../explain/checkQuorum.ts'
 import { expiredTimerOf, isReceivedMessage, nodeNames, nodeOf, raftNodeName } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -29,7 +28,7 @@ export function describeFirstLeader(variant: QuorumVariantRun): RichTextParts {
   if (!first) return describeOutcome(variant)
   const name = raftNodeName(trace, first.node)
   if (first.endRow >= 0) {
-    const epoch = kindOf(trace, first.endRow) === kind.ROLE ? fieldOf(trace, first.endRow, 2) : NONE
+    const epoch = kindOf(trace, first.endRow) === kind.ROLE ? fieldOf(trace, first.endRow, 'epoch') : NONE
     const cause = causeOf(trace, first.endRow)
     if (epoch <= first.epoch || !isReceivedMessage(trace, cause))
       return [`${name} is the leader until `, timeFigure(trace, first.endRow)]
@@ -139,8 +138,8 @@ const hasReceivedFetch = (trace: Trace, leader: number, voter: number): boolean 
     (row) =>
       isReceivedMessage(trace, row) &&
       nodeOf(trace, row) === leader &&
-      fieldOf(trace, row, 1) === voter &&
-      wordAt(trace, row, 0) === 'Fetch',
+      fieldOf(trace, row, 'from') === voter &&
+      wordAt(trace, row, 'message') === 'Fetch',
   ) >= 0
 
 export function describeLeaderChanges(variant: QuorumVariantRun): RichTextParts {

@@ -12,9 +12,8 @@ import {
   strong,
 } from '../../../core/text/richText.ts'
 import { LIMIT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../../results/result.ts'
 import { epochRaisedBy } from '../explain/epochOrigin.ts'
 import { messageName, nodeOf, raftNodeName } from '../explain/events.ts'
@@ -67,7 +66,7 @@ function describeLimitStop(trace: Trace): RichTextParts {
   return [
     'The run stops at its event limit at ',
     linkedNumber(formatMillis(trace.until), row),
-    ` (${formatNumber(fieldOf(trace, row, 1))} events). The result covers only the time until then. `,
+    ` (${formatNumber(fieldOf(trace, row, 'limit'))} events). The result covers only the time until then. `,
   ]
 }
 
@@ -121,13 +120,14 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   const gone = leaderlessRow(trace, world)
   const raised = gone === undefined ? -1 : epochRaisedBy(trace, gone)
   // A Vote comes from the candidate itself. A response only shows that some node was a candidate.
-  const asked = raised >= 0 && electionsOf(trace, world).find(({ epoch }) => epoch === fieldOf(trace, gone ?? 0, 2))
-  if (asked && wordAt(trace, raised, 0) === 'Vote') return describeTrigger(trace, world, asked.trigger)
+  const asked =
+    raised >= 0 && electionsOf(trace, world).find(({ epoch }) => epoch === fieldOf(trace, gone ?? 0, 'epoch'))
+  if (asked && wordAt(trace, raised, 'message') === 'Vote') return describeTrigger(trace, world, asked.trigger)
   if (raised >= 0 && gone !== undefined) return describeStepDown(trace, gone, raised)
   const notice = firstTrigger(trace, world)
   if (notice) return describeTrigger(trace, world, notice)
   if (gone !== undefined && kindOf(trace, gone) === HAPPENED) {
-    const how = outageVerbs[wordAt(trace, gone, 0)] ?? 'stops'
+    const how = outageVerbs[wordAt(trace, gone, 'what')] ?? 'stops'
     return [
       `${raftNodeName(trace, nodeOf(trace, gone))} ${how} at `,
       linkedNumber(formatMillis(timeOfRow(trace, gone)), gone),
@@ -145,7 +145,7 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
 export const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
   `${raftNodeName(trace, nodeOf(trace, row))} steps down at `,
   linkedNumber(formatMillis(timeOfRow(trace, row)), row),
-  ` because ${raftNodeName(trace, fieldOf(trace, by, 1))}’s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 2)}`,
+  ` because ${raftNodeName(trace, fieldOf(trace, by, 'from'))}’s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 'epoch')}`,
 ]
 
 const outageVerbs: { readonly [what in Word]?: string } = { left: 'shuts down', pause: 'pauses' }

@@ -61,7 +61,7 @@ export const UNPARKED = kind('UNPARKED', { from: 'count', nth: 'count' })
  * A BeginQuorumEpoch tick. The extra fields are the ids of the target voters. Only those with a free slot get a
  * request.
  */
-export const TICK = kind('TICK', { next: 'instant' }, 'count')
+export const TICK = kind('TICK', { deadline: 'instant' }, 'count')
 
 // Timers. A deadline of NEVER means that the timer is stopped. An event triggered by a timer has the timer's row in
 // `armedBy`.
@@ -69,7 +69,7 @@ export const TICK = kind('TICK', { next: 'instant' }, 'count')
 export const FETCH_TIMER = kind('FETCH_TIMER', { deadline: 'instant', left: 'ms' })
 export const ELECTION_TIMER = kind('ELECTION_TIMER', { deadline: 'instant' })
 /** A candidate lost and backs off. */
-export const BACKOFF = kind('BACKOFF', { until: 'instant' })
+export const BACKOFF = kind('BACKOFF', { deadline: 'instant' })
 export const QUORUM_TIMER = kind('QUORUM_TIMER', { deadline: 'instant' })
 /** A request got no response within controller.quorum.request.timeout.ms, which frees its slot. */
 export const REQUEST_TIMEOUT = kind('REQUEST_TIMEOUT', { message: 'word', to: 'count', nth: 'count' })

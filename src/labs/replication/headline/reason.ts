@@ -84,7 +84,7 @@ function* lossReasons(own: ComparedRun, other?: ComparedRun): Reasons {
   const { trace, factors } = own
   const alsoLost = other ? idsOf(lostRecords(other.trace)) : []
   const [{ id, acked, lost }] = lostRecords(trace).filter((record) => !alsoLost.includes(record.id))
-  const leader = letterOf(fieldOf(trace, lost, 0))
+  const leader = letterOf(fieldOf(trace, lost, 'leader'))
   const removal = removalOf(trace, lost, [id])
   const isUnclean = isUncleanElection(trace, causeOf(trace, lost))
   const isAckedInOther = other !== undefined && idsOf(ackedRecords(other.trace)).includes(id)
@@ -152,9 +152,9 @@ function* eligibleLeaderReasons({ trace, setting }: ComparedRun): Reasons {
 function* blockedReasons(own: ComparedRun, row: number, other?: ComparedRun): Reasons {
   const { trace, factors } = own
   const when = stepName(stepAt(trace, row))
-  if (fieldOf(trace, row, 0) === 1) {
+  if (fieldOf(trace, row, 'led') === 1) {
     const remaining = `Only ${formatCount(restFieldsOf(trace, row).length, 'is', 'are')} available at ${when}.`
-    const needs = `a write needs ${fieldOf(trace, row, factors.acks < 0 ? 2 : 1)} in-sync replicas. ${remaining}`
+    const needs = `a write needs ${fieldOf(trace, row, factors.acks < 0 ? 'minIsr' : 'acks')} in-sync replicas. ${remaining}`
     if (factors.acks < 0) yield withSetting(own, MIN_ISR, needs)
     yield withSetting(own, 'acks', needs)
     return

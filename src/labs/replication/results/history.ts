@@ -28,7 +28,7 @@ export const isRemoval = (trace: Trace, row: number): boolean =>
  * The trace links an election to the leader's latest truncation, which may have removed other records.
  */
 export function removalOf(trace: Trace, loss: number, ids: readonly number[] = restFieldsOf(trace, loss)): number {
-  const leader = fieldOf(trace, loss, 0)
+  const leader = fieldOf(trace, loss, 'leader')
   return lastRow(
     trace,
     (row) =>

@@ -107,7 +107,7 @@ function describeOutcomeWithUnacked(trace: Trace): Sentence[] {
 const lastJoin = (trace: Trace): number =>
   lastRow(trace, (row) => {
     const what = kindOf(trace, row)
-    return what === kind.STAYS_OUT || (what === kind.IN_SYNC && fieldOf(trace, row, 0) !== NONE)
+    return what === kind.STAYS_OUT || (what === kind.IN_SYNC && fieldOf(trace, row, 'joined') !== NONE)
   })
 
 /** Describes whether a follower joined the ISR, and any loss that followed. */
@@ -127,7 +127,7 @@ function describeLeader(trace: Trace): Sentence[] {
   if (offline > elected) return [atStep('The partition goes offline', trace, offline)]
   const leader = elected < 0 ? letterOf(0) : subjectAt(trace, elected).name
   const crash = lastRow(trace, (row) => kindOf(trace, row) === kind.CRASHED && subjectAt(trace, row).name === leader)
-  if (crash > elected || (elected >= 0 && fieldOf(trace, elected, 1) === 0))
+  if (crash > elected || (elected >= 0 && fieldOf(trace, elected, 'up') === 0))
     return [[`The leader ${leader} is down and is not replaced.`]]
   if (elected < 0) return [[`${leader} remains the leader.`]]
   return [atStep(`${leader} becomes the leader`, trace, elected), ...describeMissingRecords(trace, elected)]
@@ -183,7 +183,7 @@ function describeResponses(trace: Trace): Sentence[] {
   const log: number[] = []
   for (let row = 0; row < trace.rows; row++) {
     if (kindOf(trace, row) === kind.ELECTED) log.splice(0, log.length, ...restFieldsOf(trace, row))
-    if (kindOf(trace, row) === kind.RECORD_APPENDED) log.push(fieldOf(trace, row, 0))
+    if (kindOf(trace, row) === kind.RECORD_APPENDED) log.push(fieldOf(trace, row, 'record'))
   }
   return [...responses, [log.length === 0 ? 'The log is empty.' : `The log contains ${formatRecordIds(log)}.`]]
 }

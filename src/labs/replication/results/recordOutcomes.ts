@@ -68,7 +68,7 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
     const mark = fieldByKind.get(what)
     if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) (records[id] as MutableOutcome)[mark] ??= row
     if (what === kind.SENT_TO_NOBODY || what === kind.RECORD_APPENDED) {
-      const id = fieldOf(trace, row, 0)
+      const id = fieldOf(trace, row, 'record')
       records[id] = { id, sent: row }
     }
     if (what === kind.SKIPPED) (ruleOf(trace, row).id === 'no-leader-found' ? leaderless : skipped).push(row)

@@ -2,7 +2,7 @@
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldAt, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { describeLimitReached, subjectAt } from '../../../results/names.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { type EventText, eventText } from '../trace/sentences.ts'
@@ -19,7 +19,7 @@ export function describeRow(trace: Trace, row: number): EventText {
     kind: what,
     rule: ruleOf(trace, row).id as PartitionRuleId,
     broker: host === undefined ? undefined : letterOf(host),
-    facts: [...declared.map((_, n) => fieldOf(trace, row, n)), ...restFieldsOf(trace, row)],
+    facts: [...declared.map((_, n) => fieldAt(trace, row, n)), ...restFieldsOf(trace, row)],
   })
 }
 

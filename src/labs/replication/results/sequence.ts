@@ -39,7 +39,7 @@ function messagesAt(trace: Trace, row: number, leader: number): SequenceMessage[
     .join(' ')
   switch (what) {
     case kind.RECORD_APPENDED:
-      return [{ ...request, text: `Produce m${fieldOf(trace, row, 0)}` }]
+      return [{ ...request, text: `Produce m${fieldOf(trace, row, 'record')}` }]
     case kind.ACKNOWLEDGED:
       // With acks=0, the leader does not respond.
       return ruleOf(trace, row).id === 'sent-blindly' ? [] : [{ ...response, text: `Produce response, ${records}` }]
@@ -52,8 +52,8 @@ function messagesAt(trace: Trace, row: number, leader: number): SequenceMessage[
       ]
     case kind.REPLICA_FETCH:
       return [
-        { ...request, text: `Fetch, offset ${fieldOf(trace, row, 0)}` },
-        { ...response, text: `Fetch response${records && `, ${records}`}`, isLost: fieldOf(trace, row, 1) === 1 },
+        { ...request, text: `Fetch, offset ${fieldOf(trace, row, 'offset')}` },
+        { ...response, text: `Fetch response${records && `, ${records}`}`, isLost: fieldOf(trace, row, 'lost') === 1 },
       ]
     default:
       return []

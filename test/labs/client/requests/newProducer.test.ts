@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
-import { causeOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { lab } from '../../../../src/labs/client/requests/lab.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
@@ -15,7 +15,6 @@ import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import { APPENDED, BATCH } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { detailsOf } from '../../../../src/labs/lab.ts'
 import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
-import { wordAt } from '../../../../src/results/names.ts'
 import { runInputOf } from '../../../../src/scenario/compile.ts'
 import { setSetting, setWorld, updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
@@ -203,7 +202,7 @@ test('no batch of any new producer is sent or expires before the ID, and the who
       const { received } = producerIdRowsOf(trace)
       const rows = Array.from({ length: trace.rows }, (_, row) => row)
       const early = rows.filter((row) => kindOf(trace, row) === BATCH && (received < 0 || row < received))
-      for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 2))
+      for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 'to'))
       expect(rows.filter((row) => causeOf(trace, row) >= row)).toEqual([])
       const texts = [answer(scenario), ...rows.map((row) => sentence(trace, row))]
       expect(texts.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])

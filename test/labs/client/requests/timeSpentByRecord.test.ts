@@ -231,7 +231,7 @@ describe('with any faults', () => {
       for (let record = 0; record < count; record++) {
         expect(ended[record] === -1).toBe(recordOutcomeOf(trace, record) === undefined)
         expect(batch[record] === -1).toBe(appended[record] === -1)
-        if ((ended[record] ?? -1) >= 0) expect(fieldOf(trace, ended[record] as number, 0)).toBe(record)
+        if ((ended[record] ?? -1) >= 0) expect(fieldOf(trace, ended[record] as number, 'record')).toBe(record)
       }
     })
   })

@@ -2,8 +2,7 @@
 // each release's client settings. The one-way latency is 1 ms, and a select returns 1 ms late.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
-import { words } from '../../../../src/core/trace/words.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import type { ApiWorkload } from '../../../../src/labs/client/scenario/types.ts'
@@ -39,8 +38,8 @@ const rowsOf = (trace: Trace, kind: number): number[] =>
 /** The outcome, such as `60001 TimeoutException api-timed-out`, and the start time of each attempt. */
 function ended(trace: Trace): [string, number[]] {
   const row = rowsOf(trace, UNBLOCKED)[0] ?? -1
-  const attempts = rowsOf(trace, ATTEMPT).filter((each) => words[fieldOf(trace, each, 0)] !== 'metadata')
-  const how = row < 0 ? 'blocks' : `${timeOfRow(trace, row)} ${words[fieldOf(trace, row, 1)]} ${ruleOf(trace, row)?.id}`
+  const attempts = rowsOf(trace, ATTEMPT).filter((each) => wordAt(trace, each, 'what') !== 'metadata')
+  const how = row < 0 ? 'blocks' : `${timeOfRow(trace, row)} ${wordAt(trace, row, 'outcome')} ${ruleOf(trace, row)?.id}`
   return [how, attempts.map((each) => timeOfRow(trace, each))]
 }
 
@@ -67,8 +66,8 @@ describe('partitionsFor() of a consumer', () => {
 
   test('a request that waits for a dark node is never sent, and the next attempt asks another', () => {
     const trace = run('2.0', { ...consumer }, [darkBroker, { ...darkBroker, node: 1, on: false }], {}, 2)
-    const unsent = rowsOf(trace, ATTEMPTED).filter((row) => words[fieldOf(trace, row, 2)] === 'unsent')
-    const nodes = rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 2))
+    const unsent = rowsOf(trace, ATTEMPTED).filter((row) => wordAt(trace, row, 'outcome') === 'unsent')
+    const nodes = rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 'node'))
     expect(nodes.length).toBe(unsent.length + 1)
     expect(ended(trace)[0]).toMatch(/ response api-returns$/)
   })

@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { FAULT } from '../../../../src/core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { words } from '../../../../src/core/trace/words.ts'
+import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
 import {
   CLOSE,
   CONNECTED,
@@ -209,7 +208,7 @@ function blamed(faults: readonly Partial<Fault>[], what: number, { until = 1000,
   const trace = traceOf(scenario)
   const row = Array.from({ length: trace.rows }, (_, r) => r).find((r) => kindOf(trace, r) === what) ?? -1
   const cause = causesOf(trace, row).find((each) => kindOf(trace, each) === FAULT)
-  return cause === undefined ? undefined : words[fieldOf(trace, cause, 1)]
+  return cause === undefined ? undefined : wordAt(trace, cause, 'what')
 }
 
 function causesOf(trace: Trace, row: number): number[] {

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
@@ -15,7 +15,6 @@ import {
   FREED,
   THREW,
 } from '../../../../src/labs/client/trace/producerEvents.ts'
-import { wordAt } from '../../../../src/results/names.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { sentence } from '../../../support/results.ts'
@@ -240,8 +239,8 @@ function mostTaken(trace: Trace, recordSize: number): number {
   let most = 0
   for (let row = 0; row < trace.rows; row++) {
     if (kindOf(trace, row) !== BATCH) continue
-    if (wordAt(trace, row, 1) === 'ABSENT') most = Math.max(most, ++open)
-    if (['SUCCEEDED', 'FAILED', 'ABORTED'].includes(wordAt(trace, row, 2))) open--
+    if (wordAt(trace, row, 'from') === 'ABSENT') most = Math.max(most, ++open)
+    if (['SUCCEEDED', 'FAILED', 'ABORTED'].includes(wordAt(trace, row, 'to'))) open--
   }
   return most * Math.max(SMALL['batch.size'], recordSize)
 }

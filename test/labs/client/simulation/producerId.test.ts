@@ -23,7 +23,9 @@ const outcomes = (trace: Trace) => rowTexts(trace, [CALLBACK], 2).map((line) => 
 
 /** The batches in a partition's log. */
 const logOf = (trace: Trace, partition = 0): number[] =>
-  rowsOf(trace, APPENDED).flatMap((row) => (fieldOf(trace, row, 1) === partition ? fieldOf(trace, row, 0) : []))
+  rowsOf(trace, APPENDED).flatMap((row) =>
+    fieldOf(trace, row, 'partition') === partition ? fieldOf(trace, row, 'batch') : [],
+  )
 
 describe('the producer ID', () => {
   const deliveryTimeout = ms(3_000)

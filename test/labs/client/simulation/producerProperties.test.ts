@@ -3,8 +3,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ms } from '../../../../src/core/time.ts'
-import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
-import { words } from '../../../../src/core/trace/words.ts'
+import {
+  causeOf,
+  fieldAt,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../src/core/trace/trace.ts'
 import { POLL } from '../../../../src/labs/client/trace/events.ts'
 import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, leadersFrom, type ProducerOptions, send } from '../../../support/client/producer.ts'
@@ -62,8 +71,8 @@ describe('laws', () => {
 
   test('a record has one end, and none before it was sent', () =>
     always((trace) => {
-      const asked = rowsOf(trace, ASKED).map((row) => fieldOf(trace, row, 1))
-      const ends = [...rowsOf(trace, CALLBACK), ...rowsOf(trace, THREW)].map((row) => fieldOf(trace, row, 0))
+      const asked = rowsOf(trace, ASKED).map((row) => fieldOf(trace, row, 'record'))
+      const ends = [...rowsOf(trace, CALLBACK), ...rowsOf(trace, THREW)].map((row) => fieldOf(trace, row, 'record'))
       expect(new Set(ends).size).toBe(ends.length)
       for (const record of ends) expect(asked).toContain(record)
     }))
@@ -72,9 +81,9 @@ describe('laws', () => {
     always((trace) => {
       const states = new Map<number, string>()
       for (const row of rowsOf(trace, BATCH)) {
-        const batch = fieldOf(trace, row, 0)
-        expect(words[fieldOf(trace, row, 1)]).toBe(states.get(batch) ?? 'ABSENT')
-        states.set(batch, words[fieldOf(trace, row, 2)] as string)
+        const batch = fieldOf(trace, row, 'batch')
+        expect(wordAt(trace, row, 'from')).toBe(states.get(batch) ?? 'ABSENT')
+        states.set(batch, wordAt(trace, row, 'to'))
         expect(causeOf(trace, row)).toBeLessThan(row)
       }
     }))
@@ -85,11 +94,11 @@ describe('laws', () => {
       const said = new Set<number>()
       for (let row = 0; row < trace.rows; row++) {
         const kind = kindOf(trace, row)
-        const batch = fieldOf(trace, row, 0)
+        const batch = fieldAt(trace, row, 0)
         if (kind === HELD) said.add(batch)
         if (kind === HELD) expect(ruleOf(trace, row).id).toMatch(/^held-/)
         if (kind === BATCH) {
-          const to = words[fieldOf(trace, row, 2)]
+          const to = wordAt(trace, row, 'to')
           const others = (queues.get(subjectOf(trace, row)) ?? []).filter((other) => other !== batch)
           queues.set(
             subjectOf(trace, row),
@@ -97,13 +106,14 @@ describe('laws', () => {
           )
           said.delete(batch)
         }
-        if (kind === POLL && fieldOf(trace, row, 0) > 0)
+        if (kind === POLL && fieldOf(trace, row, 'callerWait') > 0)
           for (const [first] of queues.values()) if (first !== undefined) expect(said.has(first)).toBe(true)
       }
     }))
 
   test('a send() that waits for metadata is told of, with its deadline', () =>
     always((trace) => {
-      for (const row of rowsOf(trace, AWAITS)) expect(fieldOf(trace, row, 1)).toBe(timeOfRow(trace, row) + 2_000)
+      for (const row of rowsOf(trace, AWAITS))
+        expect(fieldOf(trace, row, 'deadline')).toBe(timeOfRow(trace, row) + 2_000)
     }))
 })

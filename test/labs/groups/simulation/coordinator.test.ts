@@ -1,7 +1,7 @@
 // The coordinator's rules and the assignors.
 
 import { expect, test } from 'vitest'
-import { declarationOf, namedWord, ruleOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { declarationOf, kindOf, ruleOf, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
 import {
   assignCooperatively,
   assignRanges,
@@ -16,7 +16,8 @@ function eventsOf(setup: Setup, ...kinds: number[]): string[] {
   return rowsOf(trace, ...kinds)
     .filter((row) => timeOfRow(trace, row) > 0)
     .map((row) => {
-      const name = namedWord(trace, row, 'state') ?? declarationOf(trace, row).name
+      const name =
+        (kindOf(trace, row) === STATE ? wordAt(trace, row, 'state') : undefined) ?? declarationOf(trace, row).name
       return `${Math.round(timeOfRow(trace, row) / 1000)} ${name} ${ruleOf(trace, row).id}`
     })
 }

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../../src/core/engine/simulation.ts'
-import { causeOf, fieldOf, kindOf, namedWord, restFieldsOf, subjectOf } from '../../../../src/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, wordAt } from '../../../../src/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
 import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../../src/labs/groups/trace/events.ts'
 import { type FaultRow, groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
@@ -79,12 +79,13 @@ test('a partition has at most one owner in a generation', () =>
     for (const row of rowsOf(trace, ASSIGNED, REVOKED, LOST, ACTIVITY)) {
       const consumer = subjectOf(trace, row)
       const changed = restFieldsOf(trace, row)
-      const before = namedWord(trace, row, 'activity') === 'down' ? [] : (held.get(consumer) ?? [])
+      const before =
+        kindOf(trace, row) === ACTIVITY && wordAt(trace, row, 'activity') === 'down' ? [] : (held.get(consumer) ?? [])
       const isAssigned = kindOf(trace, row) === ASSIGNED
       const after = isAssigned ? [...before, ...changed] : before.filter((partition) => !changed.includes(partition))
       held.set(consumer, after)
       for (const partition of isAssigned ? after : []) {
-        const key = `partition ${partition} in generation ${fieldOf(trace, row, 0)}`
+        const key = `partition ${partition} in generation ${fieldOf(trace, row, 'generation')}`
         expect(owners.get(key) ?? consumer, key).toBe(consumer)
         owners.set(key, consumer)
       }
@@ -108,7 +109,7 @@ test('every record is processed while a consumer lives, and each partition ends 
     expect(Math.min(...offsets.processed)).toBeGreaterThanOrEqual(Math.floor(UNTIL / world.recordEvery) - 1)
     const reading = new Map(rowsOf(trace, READING).map((row) => [subjectOf(trace, row), restFieldsOf(trace, row)]))
     expect([...reading.values()].flat().sort((a, b) => a - b)).toEqual([...offsets.processed.keys()])
-    expect(namedWord(trace, rowsOf(trace, STATE).at(-1) ?? 0, 'state')).toBe('Stable')
+    expect(wordAt(trace, rowsOf(trace, STATE).at(-1) ?? 0, 'state')).toBe('Stable')
   }))
 
 test('every event has an earlier cause, and a run in small steps has the same events', () =>

@@ -45,7 +45,7 @@ test.each(protocols)('the backlog of a long outage is complete: %s', (protocol) 
     config,
     faults: [['close', 0, HOUR, 2 * HOUR]],
   })
-  expect(fieldOf(trace, rowsOf(trace, BATCH)[0] ?? 0, 0)).toBeCloseTo(36_000, -1)
+  expect(fieldOf(trace, rowsOf(trace, BATCH)[0] ?? 0, 'records')).toBeCloseTo(36_000, -1)
 })
 
 test('a run of 30 minutes is simulated in full', () => {

@@ -45,7 +45,7 @@ test('each chart links to the Fetch with the smallest margin', async () => {
   expect(chart).toBeInTheDocument()
   await userEvent.click(of(QUIET).getByRole('button', { name: '100 ms margin at 900 ms, n2' }))
   const { variant, kind, at, trace, row } = selectedRow()
-  expect([variant, kind, at, fieldOf(trace, row, 1)]).toEqual([0, FETCH_TIMER, 900, 100])
+  expect([variant, kind, at, fieldOf(trace, row, 'left')]).toEqual([0, FETCH_TIMER, 900, 100])
 })
 
 test('a fetch timer that expired is marked, and leads to the moment', async () => {

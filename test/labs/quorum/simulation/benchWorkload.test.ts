@@ -33,7 +33,7 @@ test('the dice of a workload take as many messages as it counts, of which so man
   const trace = traceOf(lossy)
   const rows = Array.from({ length: trace.rows }, (_, row) => row)
   const ofKind = (kind: number) => rows.filter((row) => kindOf(trace, row) === kind)
-  const retries = ofKind(REQUEST_TIMEOUT).filter((row) => fieldOf(trace, row, 0) === word('Fetch'))
+  const retries = ofKind(REQUEST_TIMEOUT).filter((row) => fieldOf(trace, row, 'message') === word('Fetch'))
   expect([countWorkloadEvents(trace), ofKind(MISSED).length, retries.length]).toEqual([991_371, 6_937, 5_165])
   expect(ofKind(ROLE)).toHaveLength(lossy.nodes)
 })

@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { instant, ms, NEVER } from '../../../../src/core/time.ts'
-import { fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
-import { words } from '../../../../src/core/trace/words.ts'
+import { fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../../src/labs/quorum/trace/events.ts'
 import { configOf, cut, type Era, eras, nodeEvent, pause, worldOfEra } from '../../../support/quorum/worlds.ts'
@@ -21,14 +20,14 @@ const rowsOf = (trace: Trace, what: number, node: number): number[] =>
 /** The roles that a node entered, each with its time and epoch. */
 const rolesOf = (trace: Trace, node: number): string[] =>
   rowsOf(trace, kind.ROLE, node).map(
-    (row) => `${timeOfRow(trace, row)} ${words[fieldOf(trace, row, 1)]} ${fieldOf(trace, row, 2)}`,
+    (row) => `${timeOfRow(trace, row)} ${wordAt(trace, row, 'to')} ${fieldOf(trace, row, 'epoch')}`,
   )
 
 /** The time left on a node's fetch timer at each successful Fetch. */
 const marginsOf = (trace: Trace, node: number): number[] =>
   rowsOf(trace, kind.FETCH_TIMER, node)
     .filter((row) => ruleOf(trace, row).id === 'fetch-timer-reset')
-    .map((row) => fieldOf(trace, row, 1))
+    .map((row) => fieldOf(trace, row, 'left'))
 
 describe('a follower of an idle leader', () => {
   test.each<readonly [F: number, latency: number, margin: number]>([

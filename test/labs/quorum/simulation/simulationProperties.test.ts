@@ -53,8 +53,8 @@ test('an epoch has one leader at most', () => {
       const trace = traceOf(world, seed)
       const leaders = new Map<number, number>()
       for (let row = 0; row < trace.rows; row++) {
-        if (kindOf(trace, row) !== kind.ROLE || fieldOf(trace, row, 1) !== word('Leader')) continue
-        const epoch = fieldOf(trace, row, 2)
+        if (kindOf(trace, row) !== kind.ROLE || fieldOf(trace, row, 'to') !== word('Leader')) continue
+        const epoch = fieldOf(trace, row, 'epoch')
         expect(leaders.get(epoch) ?? subjectOf(trace, row)).toBe(subjectOf(trace, row))
         leaders.set(epoch, subjectOf(trace, row))
       }
@@ -70,7 +70,7 @@ test('an epoch never falls, whatever a node lives through', () => {
       const epochs = new Map<number, number>()
       for (let row = 0; row < trace.rows; row++) {
         if (kindOf(trace, row) !== kind.ROLE) continue
-        const epoch = fieldOf(trace, row, 2)
+        const epoch = fieldOf(trace, row, 'epoch')
         expect(epoch).toBeGreaterThanOrEqual(epochs.get(subjectOf(trace, row)) ?? 0)
         epochs.set(subjectOf(trace, row), epoch)
       }
@@ -84,9 +84,9 @@ test('what arrives was sent, and arrives when it was said to', () => {
     if (kindOf(trace, row) !== kind.ARRIVED) return undefined
     const sent = causeOf(trace, row)
     if (kindOf(trace, sent) !== kind.SENT) return 'was not sent'
-    if (fieldOf(trace, sent, 0) !== fieldOf(trace, row, 0)) return 'was sent as something else'
-    if (fieldOf(trace, sent, 2) !== fieldOf(trace, row, 2)) return 'has another number'
-    return fieldOf(trace, sent, 5) === timeOfRow(trace, row) ? undefined : 'should arrive at another instant'
+    if (fieldOf(trace, sent, 'message') !== fieldOf(trace, row, 'message')) return 'was sent as something else'
+    if (fieldOf(trace, sent, 'nth') !== fieldOf(trace, row, 'nth')) return 'has another number'
+    return fieldOf(trace, sent, 'arrivesAt') === timeOfRow(trace, row) ? undefined : 'should arrive at another instant'
   })
 })
 
@@ -101,8 +101,8 @@ test('a margin is the deadline before less the instant of the good answer', () =
         if (kindOf(trace, row) !== kind.FETCH_TIMER) continue
         const before = deadlines.get(node)
         const left = before === undefined ? Number.NEGATIVE_INFINITY : Math.max(0, before - timeOfRow(trace, row))
-        expect(fieldOf(trace, row, 1)).toBe(left)
-        deadlines.set(node, fieldOf(trace, row, 0))
+        expect(fieldOf(trace, row, 'left')).toBe(left)
+        deadlines.set(node, fieldOf(trace, row, 'deadline'))
       }
     }),
     RUNS,
@@ -116,7 +116,7 @@ test('a timer that fires was armed by a row whose deadline has come', () => {
     // A WAIT event refers to a timer that has not fired yet.
     if (armedBy < 0 || !timers.includes(kindOf(trace, armedBy)) || kindOf(trace, row) === kind.WAIT) return undefined
     if (subjectOf(trace, armedBy) !== subjectOf(trace, row)) return 'was armed elsewhere'
-    return fieldOf(trace, armedBy, 0) > timeOfRow(trace, row)
+    return fieldOf(trace, armedBy, 'deadline') > timeOfRow(trace, row)
       ? `comes before the deadline of row ${armedBy}`
       : undefined
   })
@@ -127,8 +127,8 @@ test('a parked Fetch is answered as parked, and no later than it may', () => {
     if (kindOf(trace, row) !== kind.UNPARKED) return undefined
     const parked = armedByOf(trace, row)
     if (kindOf(trace, parked) !== kind.PARKED) return 'was not parked'
-    if (fieldOf(trace, parked, 0) !== fieldOf(trace, row, 0)) return 'was parked by another'
-    return fieldOf(trace, parked, 1) === fieldOf(trace, row, 1) ? undefined : 'was parked as another'
+    if (fieldOf(trace, parked, 'from') !== fieldOf(trace, row, 'from')) return 'was parked by another'
+    return fieldOf(trace, parked, 'nth') === fieldOf(trace, row, 'nth') ? undefined : 'was parked as another'
   })
 })
 

@@ -96,7 +96,7 @@ describe('for any schedule', () => {
     everywhere((trace, spec, schedule) => {
       const steps = stepsOf(schedule)
       const rows = rowsOf(trace).filter((row) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row)))
-      expect(rows.map((row) => [fieldOf(trace, row, 0), timeOfRow(trace, row)])).toEqual(
+      expect(rows.map((row) => [fieldOf(trace, row, 'nth'), timeOfRow(trace, row)])).toEqual(
         steps.map((_, i) => [i + 1, (i + 1) * STEP_MS]),
       )
       const partition = new Partition(spec, true)

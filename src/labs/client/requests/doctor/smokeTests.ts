@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import { namedWord, rowsOfKind } from '../../../../core/trace/trace.ts'
+import { rowsOfKind, wordAt } from '../../../../core/trace/trace.ts'
 import type { Configuration, SmokeTest } from '../../../../doctor/check.ts'
 import { SLOW_LATENCY } from '../../../../doctor/units.ts'
 import { world } from '../../presets/world.ts'
@@ -53,7 +53,7 @@ const steadyTrafficTest = ({ component }: Configuration): SmokeTest => ({
   settings: ({ given }) => Object.fromEntries(Object.entries(given).filter(([key]) => addsTraffic(key))),
   measure(trace) {
     const connections = connectionAttemptsIn(trace, trace.rows).length
-    const updates = rowsOfKind(trace, SEND).filter((row) => namedWord(trace, row, 'api') === 'METADATA').length
+    const updates = rowsOfKind(trace, SEND).filter((row) => wordAt(trace, row, 'api') === 'METADATA').length
     const who = component === 'producer' ? 'the producer' : 'a producer with the same value'
     return {
       works: connections === 1 && updates < RECORDS,

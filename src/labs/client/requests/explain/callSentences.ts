@@ -2,9 +2,8 @@
 
 import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { wordAt } from '../../../../results/names.ts'
 import { nodeName } from '../../explain/peers.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
@@ -12,30 +11,30 @@ import * as callRule from '../../trace/callRules.ts'
 type RowDescriber = (trace: Trace, row: number) => string
 
 /** Whether a BLOCKED or UNBLOCKED row belongs to a consumer or admin client call rather than to send(). */
-export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace, row, 0) !== 'send()'
+export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace, row, 'what') !== 'send()'
 
 export function describeCallStart(trace: Trace, row: number): string {
-  const most = fieldOf(trace, row, 1) - timeOfRow(trace, row)
+  const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   const { setting } = ruleOf(trace, row)
   const bound = setting === undefined ? `a timeout of ${formatDuration(most)}` : `${setting}=${most}`
-  return `The application calls ${wordAt(trace, row, 0)} with ${bound}.`
+  return `The application calls ${wordAt(trace, row, 'what')} with ${bound}.`
 }
 
 /** Describes how the call returns or throws. */
 export function describeCallEnd(trace: Trace, row: number): string {
-  const what = `${wordAt(trace, row, 0)}`
-  const waited = formatDuration(fieldOf(trace, row, 2))
-  if (wordAt(trace, row, 1) === 'response') return `${what} returns after ${waited}.`
+  const what = `${wordAt(trace, row, 'what')}`
+  const waited = formatDuration(fieldOf(trace, row, 'waited'))
+  if (wordAt(trace, row, 'outcome') === 'response') return `${what} returns after ${waited}.`
   return `${what} throws a TimeoutException after ${waited} and ${formatCount(attemptsBefore(trace, row), 'attempt')}.`
 }
 
 const attemptName = (trace: Trace, row: number): string => {
-  const what = wordAt(trace, row, 0)
-  return `Attempt ${fieldOf(trace, row, 1)} ${what === 'metadata' ? 'to fetch metadata' : `of ${what}`}`
+  const what = wordAt(trace, row, 'what')
+  return `Attempt ${fieldOf(trace, row, 'attempt')} ${what === 'metadata' ? 'to fetch metadata' : `of ${what}`}`
 }
 
 const describeAttemptStart: RowDescriber = (trace, row) =>
-  `${attemptName(trace, row)} goes to ${nodeName(trace, fieldOf(trace, row, 2))}, chosen by leastLoadedNode.`
+  `${attemptName(trace, row)} goes to ${nodeName(trace, fieldOf(trace, row, 'node'))}, chosen by leastLoadedNode.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
@@ -47,8 +46,8 @@ const outcomeTexts: { readonly [outcome in Word]?: string } = {
 }
 
 function describeAttemptEnd(trace: Trace, row: number): string {
-  const what = `${attemptName(trace, row)} ${outcomeTexts[wordAt(trace, row, 2)] ?? 'ends'}`
-  const retryAt = fieldOf(trace, row, 3)
+  const what = `${attemptName(trace, row)} ${outcomeTexts[wordAt(trace, row, 'outcome')] ?? 'ends'}`
+  const retryAt = fieldOf(trace, row, 'retryAt')
   if (!Number.isFinite(retryAt)) return `${what}.`
   if (retryAt <= timeOfRow(trace, row)) return `${what}. The next can start immediately.`
   return `${what}. The next can start at ${formatMillis(retryAt)} (retry.backoff.ms).`
@@ -70,6 +69,6 @@ export const callWaitTexts: readonly (readonly [rule: number, says: string])[] =
 export function attemptsBefore(trace: Trace, end: number): number {
   let attempts = 0
   for (let row = 0; row < end; row++)
-    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 0) !== 'metadata') attempts++
+    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') !== 'metadata') attempts++
   return attempts
 }

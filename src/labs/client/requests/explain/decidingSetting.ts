@@ -1,8 +1,7 @@
 // What decided a wait in the requests lab: as in the client lab, plus the waits of batches and records.
 
 import type { Rule } from '../../../../core/trace/rules.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { LabEvents } from '../../../lab.ts'
 import { decidingSettingOf } from '../../explain/decidingSetting.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
@@ -31,8 +30,8 @@ export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, va
  */
 function batchWaitRule(trace: Trace, row: number): Rule | undefined {
   if (kindOf(trace, row) !== producerKind.BATCH) return undefined
-  const to = wordAt(trace, row, 2)
+  const to = wordAt(trace, row, 'to')
   if (to !== 'IN_FLIGHT' && to !== 'RETRYING') return undefined
   const at = timeOfRow(trace, row)
-  return batchIntervalsOf(trace, fieldOf(trace, row, 0)).find((interval) => interval.to === at)?.rule
+  return batchIntervalsOf(trace, fieldOf(trace, row, 'batch')).find((interval) => interval.to === at)?.rule
 }

@@ -2,9 +2,17 @@
 // call.
 
 import { rules } from '../../../../core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  wordAt,
+} from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { wordAt } from '../../../../results/names.ts'
 import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
@@ -23,7 +31,7 @@ export function recordCause(trace: Trace, row: number, top: number): number | un
       if (hasRule(trace, row, producerRule.HELD_WITHOUT_PRODUCER_ID)) return producerIdCause(trace, top)
       return row === top ? undefined : holdCause(trace, row, top)
     case kind.COMPLETED:
-      return wordAt(trace, row, 1) === 'response' && isErrorResponse(trace, row)
+      return wordAt(trace, row, 'outcome') === 'response' && isErrorResponse(trace, row)
         ? faultBefore(trace, row, errorResponseFaults)
         : undefined
     case producerKind.CALLBACK:
@@ -41,21 +49,21 @@ export function recordCause(trace: Trace, row: number, top: number): number | un
 
 /** If `row` writes a duplicate to the log, the row at which its batch was first queued for a retry. */
 export function retryBehindDuplicate(trace: Trace, row: number): number | undefined {
-  if (kindOf(trace, row) !== producerKind.APPENDED || fieldOf(trace, row, 3) < 2) return undefined
+  if (kindOf(trace, row) !== producerKind.APPENDED || fieldOf(trace, row, 'times') < 2) return undefined
   return recordIndexOf(trace)
-    .rowsOf(fieldOf(trace, row, 0))
-    .find((each) => kindOf(trace, each) === producerKind.BATCH && wordAt(trace, each, 2) === 'RETRYING')
+    .rowsOf(fieldOf(trace, row, 'batch'))
+    .find((each) => kindOf(trace, each) === producerKind.BATCH && wordAt(trace, each, 'to') === 'RETRYING')
 }
 
 /** Whether a poll found that the batch had expired. */
 const isExpired = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 2) === 'FAILED' && armedByOf(trace, row) >= 0
+  wordAt(trace, row, 'to') === 'FAILED' && armedByOf(trace, row) >= 0
 
 /** What delayed an expired batch: the outcome of its request, or what blocked the first batch of its partition. */
 function expiryCause(trace: Trace, row: number): number | undefined {
-  const batch = fieldOf(trace, row, 0)
+  const batch = fieldOf(trace, row, 'batch')
   if (isExpiryPostponed(trace, row)) return producerIdRowsOf(trace).received
-  if (wordAt(trace, row, 1) === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
+  if (wordAt(trace, row, 'from') === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, row), row)
 }
 
@@ -76,14 +84,14 @@ const lackedMemory = (trace: Trace, row: number): boolean =>
  * partition.
  */
 function memoryShortageCause(trace: Trace, row: number): number | undefined {
-  const awaits = recordIndexOf(trace).memory[fieldOf(trace, row, 0)] ?? -1
-  const batch = awaits < 0 ? -1 : fieldOf(trace, awaits, 4)
+  const awaits = recordIndexOf(trace).memory[fieldOf(trace, row, 'record')] ?? -1
+  const batch = awaits < 0 ? -1 : fieldOf(trace, awaits, 'batch')
   if (batch < 0) return undefined
   const last = recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((each) => each < row && kindOf(trace, each) === producerKind.BATCH)
-  if (last === undefined || isDone(wordAt(trace, last, 2))) return undefined
-  if (wordAt(trace, last, 2) === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
+  if (last === undefined || isDone(wordAt(trace, last, 'to'))) return undefined
+  if (wordAt(trace, last, 'to') === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, last), row)
 }
 
@@ -121,9 +129,9 @@ function holdCause(trace: Trace, row: number, top: number): number | undefined {
   if (onConnection && cause >= 0) return lastConnectionFailure(trace, subjectOf(trace, cause), top)
   if (!heldByBatchInFlight.some((why) => hasRule(trace, row, why))) return undefined
   for (let r = top - 1; r >= 0; r--) {
-    const isInFlight = kindOf(trace, r) === producerKind.BATCH && wordAt(trace, r, 2) === 'IN_FLIGHT'
+    const isInFlight = kindOf(trace, r) === producerKind.BATCH && wordAt(trace, r, 'to') === 'IN_FLIGHT'
     if (isInFlight && subjectOf(trace, r) === subjectOf(trace, row))
-      return requestOutcomeRow(trace, lastSendRow(trace, fieldOf(trace, r, 0), top), top)
+      return requestOutcomeRow(trace, lastSendRow(trace, fieldOf(trace, r, 'batch'), top), top)
   }
   return undefined
 }
@@ -147,8 +155,8 @@ const failureKinds: readonly number[] = [
 
 function isConnectionFailure(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
-  if (what === kind.SYN) return wordAt(trace, row, 1) === 'lost' || wordAt(trace, row, 1) === 'ignored'
-  if (what === kind.REACHED) return wordAt(trace, row, 2) !== 'answers'
+  if (what === kind.SYN) return wordAt(trace, row, 'fate') === 'lost' || wordAt(trace, row, 'fate') === 'ignored'
+  if (what === kind.REACHED) return wordAt(trace, row, 'fate') !== 'answers'
   return failureKinds.includes(what)
 }
 
@@ -157,7 +165,7 @@ const errorResponseFaults: readonly Word[] = ['answer error', 'take over', 'no l
 /** The last fault of the given kinds that began before a row. */
 function faultBefore(trace: Trace, before: number, what: readonly Word[]): number | undefined {
   for (let row = before - 1; row >= 0; row--)
-    if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 1))) return row
+    if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 'what'))) return row
   return undefined
 }
 
@@ -169,7 +177,7 @@ function lastCompletionBefore(trace: Trace, row: number): number | undefined {
   const isClose = kindOf(trace, row) === producerKind.CLOSED
   for (let r = row - 1; r > causeOf(trace, row); r--) {
     const what = kindOf(trace, r)
-    if (what === producerKind.BATCH && isDone(wordAt(trace, r, 2))) return r
+    if (what === producerKind.BATCH && isDone(wordAt(trace, r, 'to'))) return r
     if (isClose && (what === kind.CLOSE || what === kind.RECEIVE || what === kind.EXPIRED)) return r
   }
   return undefined

@@ -13,9 +13,10 @@ import {
   ruleOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../../core/trace/trace.ts'
 import { type Word, words } from '../../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../../results/names.ts'
+import { subjectAt } from '../../../../results/names.ts'
 import { isProducerTrace, peerOf } from '../../explain/peers.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
@@ -28,12 +29,12 @@ type RowDescriber = (trace: Trace, row: number) => string
 const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 function describeCall(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 0)
+  const what = wordAt(trace, row, 'what')
   if (what === 'send')
-    return `The application calls send() with record ${fieldOf(trace, row, 1)} for partition ${fieldOf(trace, row, 2)}.`
+    return `The application calls send() with record ${fieldOf(trace, row, 'record')} for partition ${fieldOf(trace, row, 'partition')}.`
   if (what === 'partitionsFor') return 'The application calls partitionsFor().'
   if (what === 'flush') return 'The application calls flush(). No batch lingers until all current batches are complete.'
-  const timeout = fieldOf(trace, row, 3) - timeOfRow(trace, row)
+  const timeout = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   if (!Number.isFinite(timeout))
     return 'The application calls close() without a timeout. The producer accepts no more records.'
   return timeout > 0
@@ -42,31 +43,26 @@ function describeCall(trace: Trace, row: number): string {
 }
 
 function describeMetadataWait(trace: Trace, row: number): string {
-  const record = fieldOf(trace, row, 0)
-  const most = fieldOf(trace, row, 1) - timeOfRow(trace, row)
+  const record = fieldOf(trace, row, 'record')
+  const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   const bound = Number.isFinite(most) ? `The limit is ${ruleOf(trace, row).setting}=${most}` : 'It has no timeout'
   return `send() of record ${record} waits for topic metadata. ${bound}.`
 }
 
 function describeMemoryWait(trace: Trace, row: number): string {
-  const [needs, left, batch, ahead] = [2, 3, 4, 5].map((n) => fieldOf(trace, row, n)) as [
-    number,
-    number,
-    number,
-    number,
-  ]
-  const most = fieldOf(trace, row, 1) - timeOfRow(trace, row)
+  const [needs, left, batch, ahead] = ['needs', 'left', 'batch', 'ahead'].map((name) => fieldOf(trace, row, name))
+  const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   const bound = Number.isFinite(most) ? `for up to ${formatDuration(most)} (max.block.ms)` : 'without a timeout'
   const line = ahead > 0 ? ` ${formatCount(ahead, 'earlier call is', 'earlier calls are')} waiting.` : ''
   const holder = batch >= 0 ? ` Batch ${batch} is the oldest that holds memory.` : ''
-  return `send() of record ${fieldOf(trace, row, 0)} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, with ${formatNumber(left)} free.${line}${holder}`
+  return `send() of record ${fieldOf(trace, row, 'record')} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, with ${formatNumber(left)} free.${line}${holder}`
 }
 
 const describeMemoryFreed: RowDescriber = (trace, row) =>
-  `Batch ${fieldOf(trace, row, 0)} frees ${formatCount(fieldOf(trace, row, 1), 'byte')} of buffer.memory.`
+  `Batch ${fieldOf(trace, row, 'batch')} frees ${formatCount(fieldOf(trace, row, 'bytes'), 'byte')} of buffer.memory.`
 
 function describePartitionsFor(trace: Trace, row: number): string {
-  const outcome = wordAt(trace, row, 0)
+  const outcome = wordAt(trace, row, 'outcome')
   const waited = timeOfRow(trace, row) - timeOfRow(trace, causeOf(trace, row))
   const after = waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'
   return outcome === 'ok'
@@ -75,16 +71,16 @@ function describePartitionsFor(trace: Trace, row: number): string {
 }
 
 function describeCallback(trace: Trace, row: number): string {
-  const record = fieldOf(trace, row, 0)
-  const outcome = wordAt(trace, row, 1)
+  const record = fieldOf(trace, row, 'record')
+  const outcome = wordAt(trace, row, 'outcome')
   const after = timeSinceSendText(trace, row, record)
   if (outcome === 'ok') return `Record ${record} succeeds${after}.`
   return `Record ${record} fails with ${withArticle(outcome)}${after}.`
 }
 
 function describeThrow(trace: Trace, row: number): string {
-  const record = fieldOf(trace, row, 0)
-  const what = `send() of record ${record} throws ${withArticle(wordAt(trace, row, 1))}`
+  const record = fieldOf(trace, row, 'record')
+  const what = `send() of record ${record} throws ${withArticle(wordAt(trace, row, 'outcome'))}`
   return `${what}${timeSinceSendText(trace, row, record)}.`
 }
 
@@ -111,12 +107,12 @@ function describeCloseEnd(trace: Trace, row: number): string {
 }
 
 const describeBatchAppend: RowDescriber = (trace, row) =>
-  `Record ${fieldOf(trace, row, 0)} is added to batch ${fieldOf(trace, row, 1)} of ${subjectAt(trace, row).name}.`
+  `Record ${fieldOf(trace, row, 'record')} is added to batch ${fieldOf(trace, row, 'batch')} of ${subjectAt(trace, row).name}.`
 
 function describeBatchChange(trace: Trace, row: number): string {
-  const what = `Batch ${fieldOf(trace, row, 0)}`
-  const retries = fieldOf(trace, row, 4)
-  switch (wordAt(trace, row, 2)) {
+  const what = `Batch ${fieldOf(trace, row, 'batch')}`
+  const retries = fieldOf(trace, row, 'attempts')
+  switch (wordAt(trace, row, 'to')) {
     case 'OPEN':
       return `${what} of ${subjectAt(trace, row).name} is created.${lingerText(trace, row)} ${expiryText(trace, row)}.`
     case 'IN_FLIGHT':
@@ -136,18 +132,18 @@ const queuePositionText = (trace: Trace, row: number): string =>
   hasRule(trace, row, producerRule.BATCH_RETRIED_IN_ORDER) ? 'its place in' : 'the front of'
 
 function lingerText(trace: Trace, row: number): string {
-  const until = fieldOf(trace, row, 3)
+  const until = fieldOf(trace, row, 'until')
   return until > timeOfRow(trace, row) ? ` It lingers until ${formatMillis(until)} or until it is full.` : ''
 }
 
 function expiryText(trace: Trace, row: number): string {
-  const at = fieldOf(trace, row, 5)
+  const at = fieldOf(trace, row, 'expiresAt')
   return Number.isFinite(at) ? `Its deadline is ${formatMillis(at)}` : 'It does not expire'
 }
 
 /** `Its record fails`, `Its 2 records fail`. */
 function batchRecordsText(trace: Trace, row: number, one: string, many: string): string {
-  const size = recordIndexOf(trace).size[fieldOf(trace, row, 0)] ?? 0
+  const size = recordIndexOf(trace).size[fieldOf(trace, row, 'batch')] ?? 0
   return size === 1 ? `Its record ${one}` : `Its ${formatCount(size, 'record')} ${many}`
 }
 
@@ -160,7 +156,7 @@ function successText(trace: Trace, row: number): string {
 
 function failureText(trace: Trace, row: number): string {
   const { setting } = ruleOf(trace, row)
-  const retries = fieldOf(trace, row, 4)
+  const retries = fieldOf(trace, row, 'attempts')
   const tries = formatCount(retries + 1, 'attempt')
   if (hasRule(trace, row, producerRule.RETRIES_EXHAUSTED)) return `fails after ${tries}, with no retry left`
   if (hasRule(trace, row, producerRule.NOT_RETRIABLE))
@@ -171,7 +167,7 @@ function failureText(trace: Trace, row: number): string {
 }
 
 function expiredStateText(trace: Trace, row: number): string {
-  const from = wordAt(trace, row, 1)
+  const from = wordAt(trace, row, 'from')
   if (from === 'IN_FLIGHT') return 'Its request stays in flight, and any response is ignored'
   if (isExpiryPostponed(trace, row)) return 'It could not expire until the producer had its ID'
   return from === 'RETRYING' ? 'It was waiting for a retry' : 'It was never sent'
@@ -179,10 +175,10 @@ function expiredStateText(trace: Trace, row: number): string {
 
 /** Describes what a batch is waiting for, given its HELD row. */
 function describeBatchWait(trace: Trace, row: number): string {
-  const what = `Batch ${fieldOf(trace, row, 0)} waits`
+  const what = `Batch ${fieldOf(trace, row, 'batch')} waits`
   const cause = causeOf(trace, row)
   if (hasRule(trace, row, producerRule.HELD_BY_LINGER))
-    return `${what} for more records until ${formatMillis(fieldOf(trace, armedByOf(trace, row), 3))} (linger.ms).`
+    return `${what} for more records until ${formatMillis(fieldOf(trace, armedByOf(trace, row), 'until'))} (linger.ms).`
   if (hasRule(trace, row, producerRule.HELD_BY_BACKOFF)) return `${what} for its retry backoff (retry.backoff.ms).`
   if (hasRule(trace, row, producerRule.HELD_BY_ORDER))
     return `${what} for the previous batch of its partition (max.in.flight.requests.per.connection=1).`
@@ -199,27 +195,27 @@ function describeBatchWait(trace: Trace, row: number): string {
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
   const state =
-    cause >= 0 && kindOf(trace, cause) === kind.STATE ? `. The connection is ${wordAt(trace, cause, 1)}` : ''
+    cause >= 0 && kindOf(trace, cause) === kind.STATE ? `. The connection is ${wordAt(trace, cause, 'to')}` : ''
   return `${what} for the connection to ${peer}${state}.`
 }
 
 function describeLogAppend(trace: Trace, row: number): string {
-  const number = fieldOf(trace, row, 0)
+  const number = fieldOf(trace, row, 'batch')
   const what = `${capitalize(peerOf(trace, row))} writes batch ${number}`
-  const where = `partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}`
-  const times = fieldOf(trace, row, 3)
+  const where = `partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}`
+  const times = fieldOf(trace, row, 'times')
   const again = times > 1 ? ` for the ${formatOrdinal(times)} time. The duplicate is in ${where}` : ` to ${where}`
   return `${what}${again}${hasFailed(trace, number, row) ? '. The batch has already failed in the producer' : ''}.`
 }
 
 const describeDeduplication: RowDescriber = (trace, row) =>
-  `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 0)} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}.`
+  `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 'batch')} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}.`
 
 /** Whether a batch had failed before `row`. */
 function hasFailed(trace: Trace, number: number, row: number): boolean {
   const changes = recordIndexOf(trace).rowsOf(number)
   return changes.some(
-    (each) => each < row && kindOf(trace, each) === producerKind.BATCH && isFailure(wordAt(trace, each, 2)),
+    (each) => each < row && kindOf(trace, each) === producerKind.BATCH && isFailure(wordAt(trace, each, 'to')),
   )
 }
 
@@ -227,16 +223,17 @@ const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABO
 
 function describeProduceOutcome(trace: Trace, row: number): string {
   const api = producerIdRowsOf(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
-  const what = `${api} request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
-  if (wordAt(trace, row, 1) === 'response') return `${what} gets a response${errorsText(trace, row)}.`
+  const what = `${api} request ${fieldOf(trace, row, 'request')} to ${peerOf(trace, row)}`
+  if (wordAt(trace, row, 'outcome') === 'response') return `${what} gets a response${errorsText(trace, row)}.`
   const closing = closingRowOf(trace, row)
   if (kindOf(trace, closing) === kind.EXPIRED) return `${what} times out. Its connection stays open.`
   const expired = kindOf(trace, closing) === kind.CLOSE ? armedByOf(trace, closing) : -1
   const sent = sendRowOf(trace, row)
   if (expired < 0 || kindOf(trace, expired) !== kind.SEND) return `${what} is canceled by a disconnect.`
   if (expired === sent) return `${what} times out and is canceled.`
-  if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 3)) return `${what} also times out and is canceled.`
-  const other = `${wordAt(trace, expired, 0)} request ${fieldOf(trace, expired, 1)}`
+  if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 'expiresAt'))
+    return `${what} also times out and is canceled.`
+  const other = `${wordAt(trace, expired, 'api')} request ${fieldOf(trace, expired, 'correlation')}`
   return `${what} is canceled after ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, sent))}. ${other} timed out on the same connection.`
 }
 
@@ -263,14 +260,14 @@ function errorOf(trace: Trace, row: number): string | undefined {
   if (completed < 0 || kindOf(trace, completed) !== kind.COMPLETED) return undefined
   const errors = restFieldsOf(trace, completed)
   if (errors.length === 0) return undefined
-  return words[errors[restFieldsOf(trace, sendRowOf(trace, completed)).indexOf(fieldOf(trace, row, 0))] ?? -1]
+  return words[errors[restFieldsOf(trace, sendRowOf(trace, completed)).indexOf(fieldOf(trace, row, 'batch'))] ?? -1]
 }
 
 /** The SEND row of the request that a COMPLETED row ends, or -1. */
 function sendRowOf(trace: Trace, completed: number): number {
-  const correlation = fieldOf(trace, completed, 0)
+  const correlation = fieldOf(trace, completed, 'request')
   for (let row = completed - 1; row >= 0; row--)
-    if (kindOf(trace, row) === kind.SEND && fieldOf(trace, row, 1) === correlation) return row
+    if (kindOf(trace, row) === kind.SEND && fieldOf(trace, row, 'correlation') === correlation) return row
   return -1
 }
 

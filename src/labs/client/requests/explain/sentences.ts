@@ -1,7 +1,6 @@
 // One sentence per event in the requests lab. Events of connections and metadata are described by the client lab.
 
-import { kindOf, type Trace } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { kindOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
 import { hasRule } from '../../explain/causeSentences.ts'
 import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../../explain/sentences.ts'
 import * as kind from '../../trace/events.ts'
@@ -31,7 +30,7 @@ function ownSentence(trace: Trace, row: number): string | undefined {
         return 'The Sender polls in a busy loop. A node is ready, but its batch must wait for earlier batches.'
       return describePoll(trace, row, textByRule(waits, trace, row))
     case kind.METADATA:
-      return wordAt(trace, row, 0) === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined
+      return wordAt(trace, row, 'what') === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined
     case kind.COMPLETED:
       return describeProducerCompletion(trace, row)
     default:

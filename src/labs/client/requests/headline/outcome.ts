@@ -1,8 +1,7 @@
 // Reduces a run to the facts that its band and the headline are about.
 
 import { rules } from '../../../../core/trace/rules.ts'
-import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { ruleOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { MEMORY_EXHAUSTED } from '../../trace/producerRules.ts'
@@ -70,7 +69,7 @@ function countsOf(records: readonly Status[]): Outcome['counts'] {
 }
 
 function callOutcome(trace: Trace, call: CallRows): Outcome {
-  const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 1) === 'response' ? 'ok' : 'failed'
+  const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 'outcome') === 'response' ? 'ok' : 'failed'
   return {
     status,
     records: [],

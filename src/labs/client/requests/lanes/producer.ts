@@ -13,6 +13,7 @@ import {
   ruleOf,
   subjectOf,
   type Trace,
+  wordAt,
 } from '../../../../core/trace/trace.ts'
 import { type Word, words } from '../../../../core/trace/words.ts'
 import type { ProducerWorld } from '../../compile/world.ts'
@@ -91,10 +92,11 @@ class ProducerLanePass implements ProducerLanes {
         this.onBatchChange(at, row)
         break
       case producerKind.HELD:
-        this.batches[this.field(row, 0)]?.onHeld(at, row, why)
+        this.batches[this.field(row, 'batch')]?.onHeld(at, row, why)
         break
       case kind.SEND:
-        for (const batch of restFieldsOf(this.trace, row)) this.batches[batch]?.onSend(at, row, this.field(row, 3))
+        for (const batch of restFieldsOf(this.trace, row))
+          this.batches[batch]?.onSend(at, row, this.field(row, 'expiresAt'))
         break
       case producerKind.CALLBACK:
       case producerKind.THREW:
@@ -108,7 +110,7 @@ class ProducerLanePass implements ProducerLanes {
         this.onCallReturned(at, row, 'ok')
         break
       case producerKind.PARTITIONS:
-        this.onCallReturned(at, row, this.word(row, 0))
+        this.onCallReturned(at, row, this.word(row, 'outcome'))
         break
     }
   }
@@ -141,15 +143,15 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private onCall(at: number, row: number): void {
-    const what = this.word(row, 0)
+    const what = this.word(row, 'what')
     if (what !== 'send') {
       this.calls.set(row, { what: what as CallGroup['what'], at, to: FOREVER, endRow: row, outcome: undefined })
       return
     }
-    this.records[this.field(row, 1)] = {
+    this.records[this.field(row, 'record')] = {
       at,
       row,
-      partition: this.field(row, 2),
+      partition: this.field(row, 'partition'),
       waits: noWaits,
       appendedAt: FOREVER,
       batch: -1,
@@ -160,14 +162,14 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private onSendWait(what: StartedWait['what'], at: number, row: number): void {
-    const record = this.records[this.field(row, 0)]
+    const record = this.records[this.field(row, 'record')]
     if (!record) return
-    record.waits = [...record.waits, { what, from: at, deadline: this.field(row, 1), began: row }]
+    record.waits = [...record.waits, { what, from: at, deadline: this.field(row, 'deadline'), began: row }]
   }
 
   private onAppend(at: number, row: number): void {
-    const record = this.records[this.field(row, 0)]
-    const batch = this.field(row, 1)
+    const record = this.records[this.field(row, 'record')]
+    const batch = this.field(row, 'batch')
     const life = this.batches[batch]
     if (!record || !life) return
     record.appendedAt = at
@@ -188,19 +190,19 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private onRecordCompleted(at: number, row: number): void {
-    const record = this.records[this.field(row, 0)]
+    const record = this.records[this.field(row, 'record')]
     if (!record) return
     record.endedAt = at
-    record.outcome = this.word(row, 1)
+    record.outcome = this.word(row, 'outcome')
     record.endRow = row
     const life = this.batches[record.batch]
     if (life && life.ends.length === 0) life.addOutcome(at, life.endedBy, record.outcome, this.rule(life.endedBy))
   }
 
   private onBatchChange(at: number, row: number): void {
-    const number = this.field(row, 0)
-    const [from, to] = [this.word(row, 1), this.word(row, 2)]
-    const expiresAt = this.field(row, 5)
+    const number = this.field(row, 'batch')
+    const [from, to] = [this.word(row, 'from'), this.word(row, 'to')]
+    const expiresAt = this.field(row, 'expiresAt')
     if (from === 'ABSENT') this.batches[number] = new BatchTimeline(number, this.partitionOf(row), true)
     const life = this.batches[number]
     if (!life) return
@@ -233,7 +235,7 @@ class ProducerLanePass implements ProducerLanes {
     if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
     const completed = causeOf(this.trace, row)
     if (completed < 0 || kindOf(this.trace, completed) !== kind.COMPLETED) return ['failed', '']
-    if (this.word(completed, 1) === 'response') return ['failed', this.errorOf(life, completed)]
+    if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(life, completed)]
     const expired = causeOf(this.trace, completed)
     if (expired >= 0 && kindOf(this.trace, expired) === kind.EXPIRED) {
       life.addRequestTimeout(at, expired)
@@ -270,7 +272,7 @@ class ProducerLanePass implements ProducerLanes {
   private requestOf(send: number): string {
     if (send < 0 || kindOf(this.trace, send) !== kind.SEND) return 'another request'
     const [batch] = restFieldsOf(this.trace, send)
-    return batch === undefined ? apiLabel(this.word(send, 0)) : `batch ${batch}`
+    return batch === undefined ? apiLabel(this.word(send, 'api')) : `batch ${batch}`
   }
 
   private onCallReturned(at: number, row: number, outcome: Word): void {
@@ -330,12 +332,12 @@ class ProducerLanePass implements ProducerLanes {
     return this.trace.subjects[subjectOf(this.trace, row)]?.partition ?? 0
   }
 
-  private field(row: number, n: number): number {
-    return fieldOf(this.trace, row, n)
+  private field(row: number, name: string): number {
+    return fieldOf(this.trace, row, name)
   }
 
-  private word(row: number, n: number): Word {
-    return words[fieldOf(this.trace, row, n)] as Word
+  private word(row: number, name: string): Word {
+    return wordAt(this.trace, row, name)
   }
 
   private rule(row: number): number {

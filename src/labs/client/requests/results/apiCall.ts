@@ -5,8 +5,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
@@ -28,15 +27,15 @@ export function apiCallResult(trace: Trace): VariantResult {
     ])
     return { headline: undefined, row, sentence, caller: [], tone: 'bad' }
   }
-  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 2)), row)
-  const returned = wordAt(trace, row, 1) === 'response'
+  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
+  const returned = wordAt(trace, row, 'outcome') === 'response'
   const sentence = joinSentences([describeAttempts(trace, row), returned ? [] : describeEndReason(trace, row)])
   const caller = returned ? [what, ' returns after ', waited] : [what, ' throws a TimeoutException after ', waited]
   return { headline: timeOfRow(trace, row), row, sentence, caller, tone: returned ? 'good' : 'bad' }
 }
 
 const callNameOf = (trace: Trace): string => {
-  for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === kind.BLOCKED) return wordAt(trace, row, 0)
+  for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === kind.BLOCKED) return wordAt(trace, row, 'what')
   return 'the call'
 }
 
@@ -47,9 +46,9 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
   let lost = 0
   let internal = 0
   for (let row = 0; row < end; row++) {
-    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 0) === 'metadata') internal++
-    if (kindOf(trace, row) !== callKind.ATTEMPTED || wordAt(trace, row, 0) === 'metadata') continue
-    const outcome = wordAt(trace, row, 2)
+    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') === 'metadata') internal++
+    if (kindOf(trace, row) !== callKind.ATTEMPTED || wordAt(trace, row, 'what') === 'metadata') continue
+    const outcome = wordAt(trace, row, 'outcome')
     if (outcome === 'unsent') unsent++
     else if (outcome !== 'response' && outcome !== 'metadata') lost++
   }
@@ -88,8 +87,8 @@ export function apiCallDifference(
 function describeVariantCall(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
   const row = callEndRow(trace)
   if (row < 0) return [`the call does not return within ${formatDuration(scenario.until)}`]
-  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 2)), row)
-  if (wordAt(trace, row, 1) === 'response') return ['the call returns after ', waited]
+  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
+  if (wordAt(trace, row, 'outcome') === 'response') return ['the call returns after ', waited]
   const origin = settingInForce(scenario, variant, ruleOf(trace, row).setting ?? '')?.origin
   const [limit, verb] = describeCallLimit(scenario, trace, variant)
   return [limit, ...(origin ? [` (${origin})`] : []), verb, ' after ', waited]

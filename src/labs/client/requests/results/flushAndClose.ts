@@ -3,8 +3,7 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextParts } from '../../../../core/text/richText.ts'
-import { causeOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { causeOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { joinSentences } from './phrases.ts'
 
@@ -27,19 +26,19 @@ export function blockingCallsOf(trace: Trace): BlockingCall[] {
   let forced = -1
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (what === producerKind.ASKED && wordAt(trace, row, 0) !== 'send') calls.push(row)
+    if (what === producerKind.ASKED && wordAt(trace, row, 'what') !== 'send') calls.push(row)
     if (what === producerKind.FLUSHED || what === producerKind.PARTITIONS) ends.set(causeOf(trace, row), row)
     if (what === producerKind.FORCE) forced = row
     if (what === producerKind.CLOSED)
-      for (const call of calls) if (wordAt(trace, call, 0) === 'close' && !ends.has(call)) ends.set(call, row)
+      for (const call of calls) if (wordAt(trace, call, 'what') === 'close' && !ends.has(call)) ends.set(call, row)
   }
   return calls.map((row) => {
-    const what = wordAt(trace, row, 0)
+    const what = wordAt(trace, row, 'what')
     const at = timeOfRow(trace, row)
     const end = ends.get(row) ?? -1
     const call = { name: `${what}()`, row, at, end }
     if (end < 0) return { ...call, ms: trace.until - at, outcome: 'blocks', isForced: false }
-    const outcome = what === 'partitionsFor' && wordAt(trace, end, 0) !== 'ok' ? 'throws' : 'returns'
+    const outcome = what === 'partitionsFor' && wordAt(trace, end, 'outcome') !== 'ok' ? 'throws' : 'returns'
     return { ...call, ms: timeOfRow(trace, end) - at, outcome, isForced: forced > row && what === 'close' }
   })
 }
@@ -59,7 +58,7 @@ export function describeOtherCalls(trace: Trace): RichTextParts {
 
 function describeCall(trace: Trace, { name, outcome, end, ms, isForced }: BlockingCall): RichTextParts {
   if (outcome === 'blocks') return [code(name), ' has not returned by the end of the run']
-  const verb = outcome === 'throws' ? `throws ${withArticle(wordAt(trace, end, 0))}` : 'returns'
+  const verb = outcome === 'throws' ? `throws ${withArticle(wordAt(trace, end, 'outcome'))}` : 'returns'
   return [
     code(name),
     ` ${verb} after `,

@@ -3,8 +3,16 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
@@ -76,7 +84,7 @@ export function describeException(trace: Trace, record: number): RichTextPart[] 
 export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
   const row = recordIndexOf(trace).ended[record] ?? -1
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
-  if (wordAt(trace, row, 1) === 'ok') return ['the record succeeds']
+  if (wordAt(trace, row, 'outcome') === 'ok') return ['the record succeeds']
   const by = endRule(trace, row)
   const value = (key: string | undefined) => settingCode(scenario, variant, key ?? '')
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
@@ -112,7 +120,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
 function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number, ended: number): RichTextPart[] {
   const opened = armedByOf(trace, causeOf(trace, ended))
   const linger = settingInForce(scenario, variant, 'linger.ms')?.value ?? '0'
-  if (linger === '0' || opened < 0 || timeOfRow(trace, ended) <= fieldOf(trace, opened, 5)) return []
+  if (linger === '0' || opened < 0 || timeOfRow(trace, ended) <= fieldOf(trace, opened, 'expiresAt')) return []
   return [', counted after ', settingCode(scenario, variant, 'linger.ms'), ',']
 }
 
@@ -131,7 +139,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
     const awaits = Math.max(metadata[record] ?? -1, memory[record] ?? -1)
     if (awaits >= 0 && ruleOf(trace, awaits) === rules[producerRule.MEMORY_BLOCKS_FOREVER])
       return [settingCode(scenario, variant, 'block.on.buffer.full'), ' blocks without a timeout']
-    if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 1))) return ['no setting limits the wait']
+    if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline'))) return ['no setting limits the wait']
     return awaits < 0
       ? ['the run ends just after send()']
       : [settingCode(scenario, variant, ruleOf(trace, awaits).setting ?? ''), ' would end the wait']
@@ -141,7 +149,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
     return [settingCode(scenario, variant, expiry), ' does not apply without a producer ID']
   const begun = opened[batch[record] ?? 0] ?? 0
   if (expiry === 'delivery.timeout.ms') {
-    const at = linkedNumber(formatDuration(fieldOf(trace, begun, 5)), begun)
+    const at = linkedNumber(formatDuration(fieldOf(trace, begun, 'expiresAt')), begun)
     return [settingCode(scenario, variant, 'delivery.timeout.ms'), ' would end the wait at ', at]
   }
   const request = settingInForce(scenario, variant, 'request.timeout.ms')
@@ -164,6 +172,6 @@ function queueDeadlineOf(trace: Trace, batch: number): number | undefined {
   const last = recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
-  if (last === undefined || wordAt(trace, last, 2) === 'IN_FLIGHT') return undefined
-  return fieldOf(trace, last, 5)
+  if (last === undefined || wordAt(trace, last, 'to') === 'IN_FLIGHT') return undefined
+  return fieldOf(trace, last, 'expiresAt')
 }

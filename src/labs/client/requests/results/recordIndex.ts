@@ -13,8 +13,9 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../../core/trace/trace.ts'
-import { type Word, word, words } from '../../../../core/trace/words.ts'
+import { type Word, word } from '../../../../core/trace/words.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { BATCH_RETRIED_IN_ORDER } from '../../trace/producerRules.ts'
@@ -71,7 +72,7 @@ export function recordIndexOf(trace: Trace): RecordIndex {
 /** The outcome of a record, or undefined if it is unfinished at the end of the run. */
 export function recordOutcomeOf(trace: Trace, record: number): Word | undefined {
   const row = recordIndexOf(trace).ended[record] ?? -1
-  return row < 0 ? undefined : (words[fieldOf(trace, row, 1)] as Word)
+  return row < 0 ? undefined : wordAt(trace, row, 'outcome')
 }
 
 type PartitionQueue = {
@@ -164,37 +165,37 @@ class RecordIndexBuilder {
     const { trace } = this
     switch (what) {
       case producerKind.ASKED:
-        if (fieldOf(trace, row, 0) === SEND_WORD) this.addRecord(row)
+        if (fieldOf(trace, row, 'what') === SEND_WORD) this.addRecord(row)
         break
       case producerKind.AWAITS:
-        this.awaits[fieldOf(trace, row, 0)] = row
+        this.awaits[fieldOf(trace, row, 'record')] = row
         break
       case producerKind.AWAITS_MEMORY:
-        this.memory[fieldOf(trace, row, 0)] = row
+        this.memory[fieldOf(trace, row, 'record')] = row
         break
       case producerKind.APPEND:
-        this.append(row, fieldOf(trace, row, 0), fieldOf(trace, row, 1))
+        this.append(row, fieldOf(trace, row, 'record'), fieldOf(trace, row, 'batch'))
         break
       case producerKind.CALLBACK:
       case producerKind.THREW:
-        this.ended[fieldOf(trace, row, 0)] = row
+        this.ended[fieldOf(trace, row, 'record')] = row
         break
       case producerKind.BATCH:
-        this.onBatchChange(row, fieldOf(trace, row, 0))
+        this.onBatchChange(row, fieldOf(trace, row, 'batch'))
         break
       case producerKind.HELD:
-        this.waitReasonRows[fieldOf(trace, row, 0)] = row
+        this.waitReasonRows[fieldOf(trace, row, 'batch')] = row
         this.recordQueueHead(row, this.queueOf(row))
         break
       case kind.SEND:
         for (const batch of restFieldsOf(trace, row)) this.rows[batch]?.push(row)
         break
       case producerKind.APPENDED:
-        this.written[fieldOf(trace, row, 0)] = row
-        this.copies[fieldOf(trace, row, 0)] = fieldOf(trace, row, 3)
+        this.written[fieldOf(trace, row, 'batch')] = row
+        this.copies[fieldOf(trace, row, 'batch')] = fieldOf(trace, row, 'times')
         break
       case producerKind.KNOWN_AGAIN:
-        this.knownAgain[fieldOf(trace, row, 0)] = row
+        this.knownAgain[fieldOf(trace, row, 'batch')] = row
         break
     }
   }
@@ -212,7 +213,7 @@ class RecordIndexBuilder {
 
   /** A batch enters or leaves the queue of its partition. */
   private onBatchChange(row: number, batch: number): void {
-    const to = fieldOf(this.trace, row, 2)
+    const to = fieldOf(this.trace, row, 'to')
     const line = this.queueOf(row)
     const { queue } = line
     if (this.opened[batch] === undefined) {

@@ -39,7 +39,7 @@ function describeFirstTimeout(trace: Trace): RichTextPart[] {
   const row = requestTimeoutRows(trace)[0]
   if (row === undefined) return ['no request times out']
   const sent = armedByOf(trace, row)
-  const late = timeOfRow(trace, row) - fieldOf(trace, sent, 3)
+  const late = timeOfRow(trace, row) - fieldOf(trace, sent, 'expiresAt')
   const { setting } = ruleOf(trace, previousPoll(trace, row))
   const after: RichTextPart[] = setting === undefined ? [] : ['. The time of that poll depends on ', code(setting)]
   return [

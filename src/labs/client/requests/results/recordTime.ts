@@ -106,7 +106,7 @@ export function describeRecordLifetime(
 ): RichTextParts | undefined {
   const what = kindOf(trace, row)
   if (what !== producerKind.CALLBACK && what !== producerKind.THREW) return undefined
-  const shares = sharesOf(trace, fieldOf(trace, row, 0))
+  const shares = sharesOf(trace, fieldOf(trace, row, 'record'))
   if (shares.length === 0) return undefined
   return [
     'The record waited ',

@@ -9,9 +9,8 @@ import {
   type RichTextPart,
   type RichTextParts,
 } from '../../../../core/text/richText.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { wordAt } from '../../../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { headlineDifference } from '../../results/compareConnections.ts'
@@ -78,7 +77,7 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichT
   const counts = new Map<Word, { count: number; row: number }>()
   for (const record of failed) {
     const row = ended[record] ?? -1
-    const name = wordAt(trace, row, 1)
+    const name = wordAt(trace, row, 'outcome')
     counts.set(name, { count: (counts.get(name)?.count ?? 0) + 1, row: counts.get(name)?.row ?? row })
   }
   return [...counts]
@@ -120,7 +119,7 @@ function hasFailed(trace: Trace, batch: number): boolean {
   const last = recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
-  const state = last === undefined ? undefined : wordAt(trace, last, 2)
+  const state = last === undefined ? undefined : wordAt(trace, last, 'to')
   return state === 'FAILED' || state === 'ABORTED'
 }
 

@@ -4,8 +4,7 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
-import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { headlineDifference } from '../../results/compareConnections.ts'
@@ -54,12 +53,12 @@ function describeSends(trace: Trace): RichTextPart[] {
 function describeFailures(trace: Trace): RichTextPart[][] {
   const kinds = new Map<string, FailedSend[]>()
   for (const failed of failedSends(trace)) {
-    const like = `${wordAt(trace, failed.row, 1)} ${failed.waited > 0}`
+    const like = `${wordAt(trace, failed.row, 'outcome')} ${failed.waited > 0}`
     kinds.set(like, [...(kinds.get(like) ?? []), failed])
   }
   return [...kinds.values()].map((all): RichTextPart[] => {
     const [{ row, waited }] = all as [FailedSend]
-    const exception = withArticle(wordAt(trace, row, 1))
+    const exception = withArticle(wordAt(trace, row, 'outcome'))
     const same = all.every((each) => each.waited === waited)
     const after = waited === 0 ? ' immediately' : `${same ? '' : ', the first'} after ${formatDuration(waited)}`
     return [...sendCalls(all.length, 'fail'), ' with ', linkedNumber(exception, row), after]

@@ -12,9 +12,9 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { wordAt } from '../../../../results/names.ts'
 import { previousPoll } from '../../explain/previousPoll.ts'
 import { expiryRule } from '../../results/connectionAttempts.ts'
 import { callEndRow, callStartRow } from '../../results/headlineEvent.ts'
@@ -40,7 +40,7 @@ export function apiCallIn(trace: Trace): CallRows | undefined {
   if (row < 0) return undefined
   const end = callEndRow(trace)
   return {
-    name: wordAt(trace, row, 0),
+    name: wordAt(trace, row, 'what'),
     row,
     end,
     from: timeOfRow(trace, row),
@@ -68,7 +68,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     for (let row = call.row; row < last; row++) {
       const what = kindOf(trace, row)
       if (what !== ATTEMPT && what !== ATTEMPTED) continue
-      const into = wordAt(trace, row, 0) === 'metadata' ? this.metadataAttemptRows : this.callAttemptRows
+      const into = wordAt(trace, row, 'what') === 'metadata' ? this.metadataAttemptRows : this.callAttemptRows
       into.push(row)
     }
   }
@@ -103,8 +103,8 @@ class CallIntervalBuilder extends IntervalBuilder {
    */
   private addAttempt(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    const tile = { batch: -1, attempt: fieldOf(trace, row, 1), ...whatFor }
-    const node = fieldOf(trace, row, 2)
+    const tile = { batch: -1, attempt: fieldOf(trace, row, 'attempt'), ...whatFor }
+    const node = fieldOf(trace, row, 'node')
     const subject = trace.subjects.findIndex((each) => each.kind === 'connection' && each.node === node)
     const sent = this.sendRowOf(row, next, subject)
     this.addWaitUntilSent(subject, row, sent < 0 ? to : Math.min(timeOfRow(trace, sent), to), tile)
@@ -137,10 +137,10 @@ class CallIntervalBuilder extends IntervalBuilder {
 
   private addRequest(sent: number, next: number, to: number, tile: IntervalDetails): void {
     const { trace, call } = this
-    const expiresAt = fieldOf(trace, sent, 3)
+    const expiresAt = fieldOf(trace, sent, 'expiresAt')
     const completed = next < 0 ? -1 : causeOf(trace, next)
     const isCompleted = completed >= 0 && kindOf(trace, completed) === kind.COMPLETED
-    const isAnswered = isCompleted && wordAt(trace, completed, 1) === 'response'
+    const isAnswered = isCompleted && wordAt(trace, completed, 'outcome') === 'response'
     if (isAnswered || (isCompleted && expiresAt < this.deadline)) this.addCompletedRequest(sent, completed, to, tile)
     else if (next < 0 && call.end < 0) this.addPendingRequest(sent, to, tile)
     else if (expiresAt < Math.min(to, this.deadline))
@@ -157,12 +157,12 @@ class CallIntervalBuilder extends IntervalBuilder {
   /** Adds the backoff between a failed attempt and the next one. */
   private addBackoff(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    const retryAt = fieldOf(trace, row, 3)
+    const retryAt = fieldOf(trace, row, 'retryAt')
     if (!Number.isFinite(retryAt) || retryAt <= timeOfRow(trace, row)) return
     const look = previousPoll(trace, next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next)
     const tile = {
       batch: -1,
-      attempt: fieldOf(trace, row, 1) + 1,
+      attempt: fieldOf(trace, row, 'attempt') + 1,
       ...whatFor,
     }
     this.addTimeout(retryAt, to, { ...tile, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row }, look)
@@ -191,11 +191,11 @@ class CallIntervalBuilder extends IntervalBuilder {
 
   private isForMetadata(row: number): boolean {
     const what = kindOf(this.trace, row)
-    return (what === ATTEMPT || what === ATTEMPTED) && wordAt(this.trace, row, 0) === 'metadata'
+    return (what === ATTEMPT || what === ATTEMPTED) && wordAt(this.trace, row, 'what') === 'metadata'
   }
 
   private get deadline(): number {
-    return fieldOf(this.trace, this.call.row, 1)
+    return fieldOf(this.trace, this.call.row, 'deadline')
   }
 
   private get callTimeoutRule(): Rule {
@@ -209,4 +209,4 @@ class CallIntervalBuilder extends IntervalBuilder {
 
 /** Whether a row sends a request for the caller, rather than an internal request of the client. */
 const isCallerRequest = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.SEND && wordAt(trace, row, 0) === 'USER'
+  kindOf(trace, row) === kind.SEND && wordAt(trace, row, 'api') === 'USER'

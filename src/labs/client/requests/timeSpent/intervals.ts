@@ -11,8 +11,8 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
+  wordAt,
 } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
 import { previousPoll } from '../../explain/previousPoll.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../results/connectionAttempts.ts'
 import { expectedEndRule } from '../../results/waits.ts'
@@ -183,14 +183,14 @@ export class IntervalBuilder {
     if (state < 0) this.add(until, held)
     else {
       const backoff = { ...held, rule: ruleByNumber(rule.RECONNECT_BACKOFF), row: state }
-      this.addTimeout(fieldOf(trace, state, 2), until, backoff, previousPoll(trace, next?.row ?? trace.rows))
+      this.addTimeout(fieldOf(trace, state, 'until'), until, backoff, previousPoll(trace, next?.row ?? trace.rows))
     }
   }
 
   /** Adds a request that has no response yet. If the request has a timeout, the rule in `tile` would end it. */
   addPendingRequest(sent: number, to: number, tile: IntervalDetails): void {
     const { trace } = this
-    const expiresAt = fieldOf(trace, sent, 3)
+    const expiresAt = fieldOf(trace, sent, 'expiresAt')
     if (!Number.isFinite(expiresAt)) this.add(to, { ...tile, rule: ruleByNumber(rule.UNBOUNDED_WAIT) })
     else this.addTimeout(expiresAt, to, tile, previousPoll(trace, trace.rows))
   }
@@ -198,7 +198,7 @@ export class IntervalBuilder {
   /** Adds the time from a request to its response, or to whatever else ended the wait. */
   addCompletedRequest(sent: number, completed: number, to: number, tile: IntervalDetails): void {
     const { trace } = this
-    if (wordAt(trace, completed, 1) === 'response') {
+    if (wordAt(trace, completed, 'outcome') === 'response') {
       const received = causeOf(trace, completed)
       this.add(to, { ...tile, rule: responseWaitRule(trace, sent, received, to), row: received })
     } else this.addCanceledRequest(tile, sent, closingRowOf(trace, completed), to)
@@ -214,10 +214,10 @@ export class IntervalBuilder {
     const expired = armedByOf(trace, closing)
     const own: IntervalDetails = { ...tile, rule: by, row: closing }
     if (kindOf(trace, closing) === kind.EXPIRED)
-      this.addTimeout(fieldOf(trace, sent, 3), to, own, previousPoll(trace, closing))
+      this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
     else if (by !== rules[rule.REQUEST_TIMED_OUT] || expired < 0) this.add(to, own)
     else if (hadTimedOut(trace, sent, closing))
-      this.addTimeout(fieldOf(trace, sent, 3), to, own, previousPoll(trace, closing))
+      this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
     else this.add(to, { ...own, collateralOf: expired })
   }
 }
@@ -264,7 +264,7 @@ function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly Connectio
 
 /** The deadline of the timeout that ended an attempt, or would end it. */
 function deadlineOf(trace: Trace, { end, endRow, asking, expiresAt, at, setupTimeout }: ConnectionAttempt): number {
-  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 3)
+  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 'expiresAt')
   return end === 'open' && asking ? expiresAt : at + Math.max(setupTimeout, 0)
 }
 
@@ -286,7 +286,7 @@ function stateAfter(trace: Trace, { endRow, endAt }: ConnectionAttempt): number 
 
 /** Whether a request had exceeded its own timeout when its connection was closed. */
 const hadTimedOut = (trace: Trace, sent: number, closing: number): boolean =>
-  sent === armedByOf(trace, closing) || timeOfRow(trace, closing) > fieldOf(trace, sent, 3)
+  sent === armedByOf(trace, closing) || timeOfRow(trace, closing) > fieldOf(trace, sent, 'expiresAt')
 
 /**
  * What decided the wait for a response: TCP if it retransmitted, the broker if it needed processing time, or else the
@@ -295,6 +295,6 @@ const hadTimedOut = (trace: Trace, sent: number, closing: number): boolean =>
 function responseWaitRule(trace: Trace, sent: number, received: number, to: number): Rule {
   for (let row = received; row > sent; row = causeOf(trace, row))
     if (kindOf(trace, row) === kind.RETRANSMIT) return ruleOf(trace, row)
-  const out = Math.min(fieldOf(trace, sent, 4), to) - timeOfRow(trace, sent)
+  const out = Math.min(fieldOf(trace, sent, 'arrivesAt'), to) - timeOfRow(trace, sent)
   return ruleByNumber(to - timeOfRow(trace, sent) > 2 * out ? rule.SERVICE_TIME : rule.LATENCY)
 }

@@ -2,8 +2,8 @@
 // incrementally, so that the page stays responsive.
 
 import type { Trace } from '../../../../core/trace/trace.ts'
+import { wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { wordAt } from '../../../../results/names.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
 import { apiCallIn, type CallRows, callIntervalsOf } from './apiCall.ts'
@@ -97,7 +97,7 @@ export class RunLifetimes {
 
 function callLifetime(trace: Trace, call: CallRows): LifetimeGroup {
   const total = call.to - call.from
-  const outcome = call.end < 0 ? undefined : wordAt(trace, call.end, 1)
+  const outcome = call.end < 0 ? undefined : wordAt(trace, call.end, 'outcome')
   const stretches = callIntervalsOf(trace, call)
   return { records: [0], outcome, record: 0, total, stretches, least: total, row: call.end, call: call.name }
 }

@@ -2,8 +2,16 @@
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
-import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
+import {
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../core/trace/trace.ts'
 import { expiryRule } from '../../results/connectionAttempts.ts'
 import { awaitedConnection, producerIdRowsOf } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
@@ -89,7 +97,7 @@ class BatchIntervalBuilder extends IntervalBuilder {
     changes.forEach((row, i) => {
       const next = changes[i + 1] ?? -1
       const to = next < 0 ? trace.until : timeOfRow(trace, next)
-      const state = wordAt(trace, row, 2)
+      const state = wordAt(trace, row, 'to')
       if (state === 'OPEN' || state === 'RETRYING') this.addQueued(batch, attempt, row, to)
       if (state === 'IN_FLIGHT') this.addInFlight(batch, attempt++, row, next, to)
     })
@@ -162,11 +170,14 @@ function holdingRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   if (kindOf(trace, row) === producerKind.HELD) {
     // A rebootstrap clears the known leaders.
-    const forgot = cause >= 0 && kindOf(trace, cause) === kind.METADATA && wordAt(trace, cause, 0) === 'rebootstrap'
+    const forgot =
+      cause >= 0 && kindOf(trace, cause) === kind.METADATA && wordAt(trace, cause, 'what') === 'rebootstrap'
     return ruleOf(trace, forgot ? cause : row)
   }
-  if (fieldOf(trace, row, 3) <= timeOfRow(trace, row)) return ruleByNumber(rule.WAIT_NOTHING)
-  return ruleByNumber(wordAt(trace, row, 2) === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER)
+  if (fieldOf(trace, row, 'until') <= timeOfRow(trace, row)) return ruleByNumber(rule.WAIT_NOTHING)
+  return ruleByNumber(
+    wordAt(trace, row, 'to') === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER,
+  )
 }
 
 /** The index of the last row at or before `at`, or 0 if there is none. `rows` must be ascending. */

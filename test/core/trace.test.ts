@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { defineKindsFrom, FAULT } from '../../src/core/trace/eventKinds.ts'
+import { defineRulesFrom, LIMIT_REACHED } from '../../src/core/trace/rules.ts'
+import { fieldOf, rowsOfKind, wordAt } from '../../src/core/trace/trace.ts'
+import { presetScenario, traceOf } from '../support/run.ts'
+
+test('a number cannot belong to 2 rules or 2 event kinds', () => {
+  expect(() => defineRulesFrom(LIMIT_REACHED)('other', 'world')).toThrow('the rules limit and other have the number 74')
+  expect(() => defineKindsFrom(FAULT)('OTHER', {})).toThrow('the events FAULT and OTHER have the number 1')
+})
+
+test('fields are read by name, and a name that the event lacks is an error', () => {
+  const trace = traceOf(presetScenario('consumer-crash'))
+  const [row] = rowsOfKind(trace, FAULT)
+  expect([fieldOf(trace, row, 'fault'), wordAt(trace, row, 'what')]).toEqual([0, 'crash'])
+  expect(() => fieldOf(trace, row, 'deadline')).toThrow('the event FAULT has no field deadline')
+})
