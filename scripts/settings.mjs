@@ -3,85 +3,37 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-
-/** The client settings that the lab uses. */
-const keys = [
-  'socket.connection.setup.timeout.ms',
-  'socket.connection.setup.timeout.max.ms',
-  'reconnect.backoff.ms',
-  'reconnect.backoff.max.ms',
-  'request.timeout.ms',
-  'max.block.ms',
-  'metadata.fetch.timeout.ms',
-  'timeout.ms',
-  'metadata.max.age.ms',
-  'retry.backoff.ms',
-  'retry.backoff.max.ms',
-  'connections.max.idle.ms',
-  'metadata.recovery.strategy',
-  'metadata.recovery.rebootstrap.trigger.ms',
-  'client.dns.lookup',
-  'max.in.flight.requests.per.connection',
-  'acks',
-  'retries',
-  'linger.ms',
-  'delivery.timeout.ms',
-  'enable.idempotence',
-  'buffer.memory',
-  'batch.size',
-  'block.on.buffer.full',
-]
-
-/** The controller settings. Kafka lists them with the broker settings. */
-const controllerKeys = [
-  'controller.quorum.fetch.timeout.ms',
-  'controller.quorum.election.timeout.ms',
-  'controller.quorum.election.backoff.max.ms',
-  'controller.quorum.request.timeout.ms',
-  'controller.quorum.retry.backoff.ms',
-  'controller.quorum.append.linger.ms',
-]
-
-/**
- * The settings of a replicated partition: broker settings, and the producer's acks under its old name (up to 0.8.1) and
- * its new name.
- */
-const partitionKeys = [
-  ['acks', 'producer'],
-  ['request.required.acks', 'old-producer'],
-  ['min.insync.replicas', 'broker'],
-  ['unclean.leader.election.enable', 'broker'],
-  ['replica.lag.max.messages', 'broker'],
-  ['replica.lag.time.max.ms', 'broker'],
-]
-
-/** The settings of a consumer group. */
-const groupKeys = [
-  ['session.timeout.ms', 'consumer'],
-  ['heartbeat.interval.ms', 'consumer'],
-  ['max.poll.interval.ms', 'consumer'],
-  ['max.poll.records', 'consumer'],
-  ['enable.auto.commit', 'consumer'],
-  ['auto.commit.interval.ms', 'consumer'],
-  ['retry.backoff.ms', 'consumer'],
-  ['group.initial.rebalance.delay.ms', 'broker'],
-  ['group.min.session.timeout.ms', 'broker'],
-  ['group.max.session.timeout.ms', 'broker'],
-]
-
-/** The settings of the consumer protocol (KIP-848). Its previews before 4.0 are not simulated. */
-const consumerProtocolKeys = [
-  ['group.protocol', 'consumer'],
-  ['group.consumer.session.timeout.ms', 'broker'],
-  ['group.consumer.heartbeat.interval.ms', 'broker'],
-]
-
-/** Settings that only consumers and admin clients have. */
-const keysOfCallers = ['default.api.timeout.ms', 'session.timeout.ms', 'heartbeat.interval.ms', 'fetch.max.wait.ms']
+import { runnerImport } from 'vite'
+import { root } from './sources.mjs'
 
 const golden = JSON.parse(
   gunzipSync(readFileSync(new URL('../test/golden/settings.json.gz', import.meta.url))).toString(),
 )
+
+const { declaredSetting, settingKeys, settingKeysIn } = (await runnerImport('/src/kafka/settings/form.ts', { root })).module
+
+/** Each key with the first of these components that has it. Drafts and features have no recording. */
+const recorded = (keys, ...components) =>
+  keys.flatMap((key) => {
+    const component = components.find((each) => golden.components[each][key])
+    return component ? [[key, component]] : []
+  })
+const keysOf = (pairs) => pairs.map(([key]) => key)
+
+const clientKeys = settingKeys.filter((key) => 'requests' in declaredSetting(key).labs)
+const keys = keysOf(recorded(clientKeys, 'producer'))
+/** Settings that only consumers and admin clients have. */
+const keysOfCallers = keysOf(recorded(clientKeys, 'consumer', 'admin')).filter((key) => !keys.includes(key))
+const controllerKeys = settingKeysIn({ lab: 'quorum' })
+const partitionKeys = recorded(settingKeysIn({ lab: 'replication' }), 'producer', 'old-producer', 'broker')
+
+/** The simulator has its own values for the assignor and the instance ID (settings.ts). */
+const ofGroups = recorded(settingKeysIn({ lab: 'groups' }), 'consumer', 'broker').filter(
+  ([key]) => !['partition.assignment.strategy', 'group.instance.id'].includes(key),
+)
+/** The previews of the consumer protocol (KIP-848) before 4.0 are not simulated. */
+const consumerProtocolKeys = ofGroups.filter(([key]) => /^group\.(protocol|consumer\.)/.test(key))
+const groupKeys = ofGroups.filter((pair) => !consumerProtocolKeys.includes(pair))
 
 const literal = (value) => (typeof value === 'string' ? `'${value}'` : String(value))
 

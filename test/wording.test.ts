@@ -4,9 +4,7 @@ import { expect, test } from 'vitest'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { type RichTextParts, toPlainText } from '../src/core/text/richText.ts'
 import { kindOf, ruleOf, type Trace } from '../src/core/trace/trace.ts'
-import { settingKeys } from '../src/kafka/settings/form.ts'
-import { modeledSettings } from '../src/kafka/settings/modeled.ts'
-import { settingText } from '../src/kafka/settings/texts.ts'
+import { declaredSetting, settingKeys, settingText } from '../src/kafka/settings/form.ts'
 import { detailsOf, type Lab, labOf, loadedLabs } from '../src/labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../src/labs/modeled.ts'
 import { chooseCompared, headlineOf, headlineText } from '../src/results/answer.ts'
@@ -154,10 +152,14 @@ test('the check finds whole words in any case', () =>
 
 test('the texts of settings and limitations use no replaced phrase', () => {
   const help = settingKeys
-    .flatMap((key) => [settingText(key), settingText(key, 'topic')])
+    .flatMap((key) => [declaredSetting(key), settingText(key, 'topic')])
     .flatMap((text) => [text?.help, text?.leavesOut])
   expect(
-    findReplacedPhrases([...help, ...Object.values(modeledSettings), ...modeledByLabs.flatMap(({ gaps }) => gaps)]),
+    findReplacedPhrases([
+      ...help,
+      ...settingKeys.map((key) => declaredSetting(key).modeled),
+      ...modeledByLabs.flatMap(({ gaps }) => gaps),
+    ]),
   ).toEqual([])
 })
 

@@ -3,11 +3,11 @@
 import { formatList } from '../core/text/grammar.ts'
 import { matchWord, similarWord } from '../core/text/spelling.ts'
 import { parseTypedNumber, unitOfSetting } from '../core/text/typedNumber.ts'
-import { settingInAnyRelease, settingKeys } from '../kafka/settings/form.ts'
+import { settingInAnyRelease, settingKeys, settingKeysIn } from '../kafka/settings/form.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
 import { formerNames, type SettingRow, settingOf } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
-import { componentOf, labOf } from '../labs/lab.ts'
+import { componentOf } from '../labs/lab.ts'
 import { setSetting } from '../scenario/edit/edit.ts'
 import { asSimulatedChoice } from '../scenario/file/groupSettings.ts'
 import { notInRelease, type Parsed, settingProblem } from '../scenario/parse/fields.ts'
@@ -46,7 +46,7 @@ function withSetting(scenario: Scenario, [key, text]: Assignment, reader: Reader
     if (rows.some(Boolean)) warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
     else reader.problems.push(problem)
   }
-  if (!labOf(scenario).form.settings.includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
+  if (!settingKeysIn(scenario).includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   for (const used of new Set(scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group))))
     if (used !== key) warn(`${OPTION}: In variants with group.protocol=consumer, ${key} sets the broker's ${used}.`)
   return rows.reduce((after, row, index) => {
@@ -65,7 +65,7 @@ function parseAssignment(assignment: string, scenario: Scenario): Parsed<Assignm
   const key = matchWord(written, known)
   if (key !== undefined) return { value: [key, asSimulatedChoice(key, rest.join('='))] }
   const similar = similarWord(written, known)
-  const simulated = labOf(scenario).form.settings.filter((each) => known.includes(each))
+  const simulated = settingKeysIn(scenario).filter((each) => known.includes(each))
   const hint = similar ? `Did you mean ${similar}?` : `Use ${formatList(simulated, 'or')}.`
   return refuse(`'${written}' is not a supported ${component} setting.`, hint)
 }

@@ -1,10 +1,11 @@
 // Runs a configuration under a fault, and finds the first change that helps.
 
 import type { Trace } from '../core/trace/trace.ts'
+import { settingKeysIn } from '../kafka/settings/form.ts'
 import { settingOf } from '../kafka/settings/settings.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import { componentOf, labOf } from '../labs/lab.ts'
+import { componentOf } from '../labs/lab.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
@@ -57,7 +58,7 @@ export function withChanges(config: Configuration, changes: readonly Change[]): 
 }
 
 export const simulates = (setup: Setup, key: string): boolean =>
-  labOf(setup).form.settings.includes(key) && setup.uses?.(key) !== false
+  settingKeysIn(setup).includes(key) && setup.uses?.(key) !== false
 
 function variantOf(setup: Setup, name: string, config: Configuration): Variant {
   const component = componentOf(setup.world.workload)

@@ -6,6 +6,7 @@ import { kernelSummary } from '../kafka/kernel/summary.ts'
 import { formatSysctl, sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../kafka/kernel/types.ts'
 import { releaseName } from '../kafka/releases.ts'
+import { settingKeysIn } from '../kafka/settings/form.ts'
 import { PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
 import { formerNames } from '../kafka/settings/settings.ts'
 import { effectiveValueOf } from '../kafka/settings/validation.ts'
@@ -49,7 +50,7 @@ function settingRows(scenario: Scenario): Difference[] {
   const { variants, world } = scenario
   const { form } = labOf(scenario)
   const unused = variants.map((_, index) => form.settingMarks?.(scenario, index).filter(({ isUnused }) => isUnused))
-  const keys = form.settings.filter((key) => !Object.values(formerNames).includes(key))
+  const keys = settingKeysIn(scenario).filter((key) => !Object.values(formerNames).includes(key))
   return keys.flatMap((key): Difference[] => {
     const settings = variants.map((_, index) => settingValue(scenario, index, key))
     const marks = unused.map((each) => each?.find((mark) => mark.key === key))

@@ -64,12 +64,7 @@ export type LabForm = {
   readonly releases: readonly Release[]
   /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
   readonly notOffered: readonly { readonly label: string; readonly reason: string }[]
-  /**
-   * The settings that affect its runs, in form order. `mainSettings` are those that its scenarios focus on (default:
-   * those that are not rare).
-   */
-  readonly settings: readonly string[]
-  readonly mainSettings?: readonly string[]
+
   /** Extra notes on a variant's settings, each with a short label and a sentence. */
   settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
   /** The n-th node (1-based) with default values. */

@@ -8,8 +8,7 @@ import { Settings } from '../../src/app/scenario/form/Settings.tsx'
 import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modeledDialog.ts'
 import { capitalize } from '../../src/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
-import { type SettingKey, settingKeys } from '../../src/kafka/settings/form.ts'
-import { modeledSettings } from '../../src/kafka/settings/modeled.ts'
+import { declaredSetting, settingKeys } from '../../src/kafka/settings/form.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
 import { workloadTexts } from '../../src/labs/client/scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../../src/labs/client/scenario/types.ts'
@@ -48,7 +47,7 @@ describe('the dialog describes', () => {
   test('every setting and how it is verified', () => {
     const said = facts()
     for (const key of settingKeys) {
-      expect(said.get(key)).toContain(modeledSettings[key as SettingKey])
+      expect(said.get(key)).toContain(declaredSetting(key).modeled)
       expect(said.get(key)).toMatch(/Verified by: .*(recorded cases|recorded validations?|table tests)/)
     }
   })

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { searchGroups } from '../../src/app/presets/search.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
+import { settingKeys } from '../../src/kafka/settings/form.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { asked, openLab } from '../support/page.ts'
 
@@ -74,7 +74,7 @@ test('every preset is the first match for its title', () => {
 })
 
 test('every setting has a match', () => {
-  const keys = loadedLabs().flatMap(({ form }) => form.settings)
+  const keys = settingKeys
   expect(keys.filter((key) => search(`${key}=1`).length === 0)).toEqual([])
 })
 

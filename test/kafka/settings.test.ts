@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases, releaseById } from '../../src/kafka/releases.ts'
 import {
+  declaredSetting,
   describeAvailability,
-  settingFormOf,
   settingInAnyRelease,
   settingKeys,
+  settingKeysIn,
   settingsOf,
+  settingText,
 } from '../../src/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/kafka/settings/recorded.ts'
 import { defaultOf, settingOf } from '../../src/kafka/settings/settings.ts'
-import { settingText } from '../../src/kafka/settings/texts.ts'
 import { components } from '../../src/kafka/settings/types.ts'
-import { labOf } from '../../src/labs/lab.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
@@ -125,16 +125,16 @@ describe('settings by release', () => {
   })
 
   test('a lab lists the settings that affect its runs, most important first', () => {
-    expect(labOf({ lab: 'client' }).form.settings).not.toContain('delivery.timeout.ms')
-    expect(labOf({ lab: 'client' }).form.settings[0]).toBe('socket.connection.setup.timeout.ms')
-    expect(labOf({ lab: 'requests' }).form.settings.slice(0, 3)).toEqual([
+    expect(settingKeysIn({ lab: 'client' })).not.toContain('delivery.timeout.ms')
+    expect(settingKeysIn({ lab: 'client' })[0]).toBe('socket.connection.setup.timeout.ms')
+    expect(settingKeysIn({ lab: 'requests' }).slice(0, 3)).toEqual([
       'delivery.timeout.ms',
       'request.timeout.ms',
       'retries',
     ])
     const clients = ['producer', 'consumer', 'admin'] as const
     const ofClients = settingKeys.filter((key) => clients.some((client) => settingInAnyRelease(key, client)))
-    expect([...labOf({ lab: 'requests' }).form.settings].sort()).toEqual(ofClients.sort())
+    expect([...settingKeysIn({ lab: 'requests' })].sort()).toEqual(ofClients.sort())
   })
 
   // biome-ignore format: a case is one line.
@@ -145,7 +145,7 @@ describe('settings by release', () => {
   })
 
   test('the replication help for acks mentions the numbers of 0.8 and no other lab', () => {
-    expect(settingText('acks')?.leavesOut).toMatch(/Requests lab/)
+    expect(settingText('acks', 'producer').leavesOut).toMatch(/Requests lab/)
     expect(settingText('acks', 'topic')?.leavesOut).toBeUndefined()
     expect(settingText('acks', 'topic')?.help).toMatch(/a number of in-sync replicas/)
   })
@@ -153,9 +153,9 @@ describe('settings by release', () => {
   test('every setting has a help text, a source, and a slider or choices', () => {
     for (const key of settingKeys) {
       const row = components.flatMap((component) => settingInAnyRelease(key, component) ?? [])[0]
-      const text = settingText(key)
+      const text = declaredSetting(key)
       expect([key, text?.help.endsWith('.'), text?.source !== '']).toEqual([key, true, true])
-      expect([key, row?.words ? row.words.length > 1 : settingFormOf(key).slider[1] > 0]).toEqual([key, true])
+      expect([key, row?.words ? row.words.length > 1 : declaredSetting(key).slider[1] > 0]).toEqual([key, true])
     }
   })
 })

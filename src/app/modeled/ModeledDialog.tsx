@@ -1,9 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
-import { type SettingKey, settingKeys } from '../../kafka/settings/form.ts'
-import { modeledSettings } from '../../kafka/settings/modeled.ts'
-import { settingText } from '../../kafka/settings/texts.ts'
+import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
 import { type LabBehavior, loadedLabs } from '../../labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../../labs/modeled.ts'
 import { Dialog } from '../controls/Dialog.tsx'
@@ -80,16 +78,16 @@ function SettingFacts() {
   return (
     <dl>
       {settingKeys.map((key) => {
-        const text = settingText(key)
+        const text = declaredSetting(key)
         return (
           <Fact
             key={key}
             what={key}
             code
-            models={modeledSettings[key as SettingKey]}
-            leavesOut={text?.leavesOut}
+            models={text.modeled}
+            leavesOut={text.leavesOut}
             held={describeSettingEvidence(key)}
-            source={text?.source ?? ''}
+            source={text.source}
           />
         )
       })}

@@ -1,5 +1,6 @@
 // Finds presets and parts of the page by words, settings and pasted error messages.
 
+import { settingKeysIn } from '../../kafka/settings/form.ts'
 import type { LabEntry } from '../../labs/index.ts'
 import { labs } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -76,7 +77,7 @@ const sectionEntries = (ordered: readonly LabEntry[]): Entry[] =>
       keywords: [keywords],
       inputs: [],
       // A setting that no preset is about still leads to its field.
-      mentions: title === 'All settings' ? labOf({ lab: lab.name }).form.settings : [],
+      mentions: title === 'All settings' ? settingKeysIn({ lab: lab.name }) : [],
       open: () => void goToLab(lab.name).then(open),
     })),
   )

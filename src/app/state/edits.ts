@@ -1,6 +1,7 @@
 // User edits of the scenario. A valid edit runs immediately. Invalid input stays in its field.
 
 import type { Kernel } from '../../kafka/kernel/types.ts'
+import { settingKeysIn } from '../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
 import { renameOutdatedVariants } from '../../scenario/edit/variantNames.ts'
@@ -61,7 +62,7 @@ function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, afte
 /** The settings that have no field, because the variant's release lacks them. */
 function missingSettingPaths(scenario: Scenario): string[] {
   const component = componentOf(scenario.world.workload)
-  const { settings } = labOf(scenario).form
+  const settings = settingKeysIn(scenario)
   return scenario.variants.flatMap(({ kafka }, index) =>
     settings.filter((key) => !settingOf(kafka, key, component)).map((key) => settingPath(index, key, component)),
   )

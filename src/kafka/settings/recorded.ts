@@ -31,6 +31,7 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
   ],
   'reconnect.backoff.max.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'long', default: 1000, min: 0 }],
   'request.timeout.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'int', default: 30000, min: 0 }],
+  'max.in.flight.requests.per.connection': [{ from: '0.8.2.0', to: '4.4.0', type: 'int', default: 5, min: 1 }],
   'max.block.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 60000, min: 0 }],
   'metadata.fetch.timeout.ms': [
     { from: '0.8.2.0', to: '0.8.2.2', type: 'long', default: 60000, min: 0 },
@@ -40,9 +41,9 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
     { from: '0.8.2.0', to: '0.8.2.2', type: 'int', default: 30000, min: 0 },
     { from: '0.9.0.0', to: '0.10.2.2', type: 'int', default: 30000, min: 0, deprecated: true },
   ],
-  'metadata.max.age.ms': [{ from: '0.8.2.0', to: '4.4.0', type: 'long', default: 300000, min: 0 }],
   'retry.backoff.ms': [{ from: '0.8.2.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
   'retry.backoff.max.ms': [{ from: '3.7.0', to: '4.4.0', type: 'long', default: 1000, min: 0 }],
+  'metadata.max.age.ms': [{ from: '0.8.2.0', to: '4.4.0', type: 'long', default: 300000, min: 0 }],
   'connections.max.idle.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 540000 }],
   'metadata.recovery.strategy': [
     { from: '3.8.0', to: '3.9.2', type: 'string', default: 'none', words: ['none', 'rebootstrap'], anyCase: true },
@@ -79,11 +80,7 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
       words: ['use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
     },
   ],
-  'max.in.flight.requests.per.connection': [{ from: '0.8.2.0', to: '4.4.0', type: 'int', default: 5, min: 1 }],
-  acks: [
-    { from: '0.8.2.0', to: '2.8.2', type: 'string', default: '1', words: ['all', '-1', '0', '1'] },
-    { from: '3.0.0', to: '4.4.0', type: 'string', default: 'all', words: ['all', '-1', '0', '1'] },
-  ],
+  'delivery.timeout.ms': [{ from: '2.1.0', to: '4.4.0', type: 'int', default: 120000, min: 0 }],
   retries: [
     { from: '0.8.2.0', to: '2.0.1', type: 'int', default: 0, min: 0 },
     { from: '2.1.0', to: '4.4.0', type: 'int', default: 2147483647, min: 0 },
@@ -94,7 +91,10 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
     { from: '2.2.1', to: '3.9.2', type: 'long', default: 0, min: 0 },
     { from: '4.0.0', to: '4.4.0', type: 'long', default: 5, min: 0 },
   ],
-  'delivery.timeout.ms': [{ from: '2.1.0', to: '4.4.0', type: 'int', default: 120000, min: 0 }],
+  acks: [
+    { from: '0.8.2.0', to: '2.8.2', type: 'string', default: '1', words: ['all', '-1', '0', '1'] },
+    { from: '3.0.0', to: '4.4.0', type: 'string', default: 'all', words: ['all', '-1', '0', '1'] },
+  ],
   'enable.idempotence': [
     { from: '0.11.0.0', to: '2.8.2', type: 'boolean', default: false },
     { from: '3.0.0', to: '4.4.0', type: 'boolean', default: true },
@@ -167,6 +167,7 @@ export const topicSettings: { readonly [key: string]: readonly Range[] } = {
 
 /** The same for a consumer group. */
 export const groupSettings: { readonly [key: string]: readonly Range[] } = {
+  'retry.backoff.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
   'session.timeout.ms': [
     { from: '0.9.0.0', to: '0.10.0.1', type: 'int', default: 30000 },
     { from: '0.10.1.0', to: '2.8.2', type: 'int', default: 10000 },
@@ -186,7 +187,6 @@ export const groupSettings: { readonly [key: string]: readonly Range[] } = {
     { from: '0.9.0.0', to: '0.10.0.1', type: 'long', default: 5000, min: 0 },
     { from: '0.10.1.0', to: '4.4.0', type: 'int', default: 5000, min: 0 },
   ],
-  'retry.backoff.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
   'group.initial.rebalance.delay.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'int', default: 3000 }],
   'group.min.session.timeout.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'int', default: 6000 }],
   'group.max.session.timeout.ms': [
@@ -216,9 +216,9 @@ export const otherClients: {
       'socket.connection.setup.timeout.max.ms',
       'reconnect.backoff.ms',
       'reconnect.backoff.max.ms',
-      'metadata.max.age.ms',
       'retry.backoff.ms',
       'retry.backoff.max.ms',
+      'metadata.max.age.ms',
       'connections.max.idle.ms',
       'metadata.recovery.strategy',
       'metadata.recovery.rebootstrap.trigger.ms',
@@ -250,9 +250,9 @@ export const otherClients: {
       'socket.connection.setup.timeout.max.ms',
       'reconnect.backoff.ms',
       'reconnect.backoff.max.ms',
-      'metadata.max.age.ms',
       'retry.backoff.ms',
       'retry.backoff.max.ms',
+      'metadata.max.age.ms',
       'metadata.recovery.strategy',
       'metadata.recovery.rebootstrap.trigger.ms',
       'client.dns.lookup',

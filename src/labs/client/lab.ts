@@ -24,7 +24,6 @@ import { shortResults } from './results/shortResults.ts'
 import { convertToLab, withNodesMoved } from './scenario/convert.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload } from './scenario/read.ts'
-import { connectionSettings } from './scenario/settings.ts'
 import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
 import { clientRuleText } from './trace/ruleTexts.ts'
 
@@ -42,7 +41,6 @@ const form: LabForm = {
   componentOf: ({ kind }) => (kind === 'consumer' || kind === 'admin' ? kind : 'producer'),
   releases: clientReleases,
   notOffered: [],
-  settings: connectionSettings,
   freshNode: defaultBrokerNode,
   readNodes,
   readWorkload,

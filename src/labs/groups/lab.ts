@@ -15,7 +15,6 @@ import { groupWorldOf } from './scenario/compile.ts'
 import { decodeGroup, encodeGroup } from './scenario/link.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { readConsumers, readGroup } from './scenario/read.ts'
-import { settingKeys } from './scenario/settingKeys.ts'
 import { defaultConsumerNode, type Group } from './scenario/types.ts'
 import type { GroupWorld } from './scenario/world.ts'
 
@@ -30,14 +29,6 @@ const newScenario = (): Scenario => ({
   variants: [{ name: newestRelease.name, kafka: newestRelease.id, config: {} }],
 })
 
-const settings = Object.values(settingKeys)
-const advanced: readonly string[] = [
-  settingKeys.retryBackoff,
-  settingKeys.initialRebalanceDelay,
-  settingKeys.minSessionTimeout,
-  settingKeys.maxSessionTimeout,
-]
-
 const form: LabForm = {
   workloads: ['group'],
   world: 'nodes',
@@ -45,8 +36,6 @@ const form: LabForm = {
   componentOf: () => 'group',
   releases: groupReleases,
   notOffered: [],
-  settings,
-  mainSettings: settings.filter((key) => !advanced.includes(key)),
   settingMarks,
   freshNode: defaultConsumerNode,
   readNodes: readConsumers,

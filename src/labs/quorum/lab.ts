@@ -25,7 +25,6 @@ import { quorumInputOf } from './scenario/compile.ts'
 import { decodeQuorum, encodeQuorum } from './scenario/link.ts'
 import { worldWithQuorum } from './scenario/presetParts.ts'
 import { readQuorum, readQuorumNodes } from './scenario/read.ts'
-import { settingKeys } from './scenario/settingKeys.ts'
 import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import { HAPPENED, SENT, SPIN } from './trace/events.ts'
@@ -54,7 +53,6 @@ const form: LabForm = {
   componentOf: () => 'controller',
   releases: controllerReleases,
   notOffered,
-  settings: Object.values(settingKeys),
   settingMarks: proposedBoundMarks,
   freshNode: defaultQuorumNode,
   readNodes: readQuorumNodes,

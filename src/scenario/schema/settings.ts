@@ -1,8 +1,7 @@
 // The schema of Kafka settings. It allows what any supported release allows.
 
-import { settingKeys } from '../../kafka/settings/form.ts'
+import { settingKeys, settingText } from '../../kafka/settings/form.ts'
 import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
-import { settingText } from '../../kafka/settings/texts.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { sectionsOf } from '../file/groupSettings.ts'
 import { settingProblem } from '../parse/fields.ts'
@@ -31,7 +30,7 @@ function valuesOf(rows: readonly SettingRow[]): Schema {
 export function settingsSchema(component: Component): Schema {
   const settings = keysOf(component).map((key) => [
     key,
-    { description: settingText(key, component)?.help, ...valuesOf(rowsOf(key, component)) },
+    { description: settingText(key, component).help, ...valuesOf(rowsOf(key, component)) },
   ])
   return object(`The ${component} settings, by their names in Kafka.`, Object.fromEntries(settings))
 }

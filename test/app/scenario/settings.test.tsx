@@ -12,7 +12,7 @@ import { Settings } from '../../../src/app/scenario/form/Settings.tsx'
 import { VariantForms } from '../../../src/app/scenario/form/VariantForms.tsx'
 import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
-import { settingFormOf, settingKeys } from '../../../src/kafka/settings/form.ts'
+import { declaredSetting, settingKeys } from '../../../src/kafka/settings/form.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
 
@@ -136,7 +136,7 @@ test('slider keys form one undo step and stop at the end', async () => {
 
 const sliders = settingKeys
   .flatMap((key) => settingOf('3.9', key) ?? [])
-  .map((row) => ({ ...row, slider: settingFormOf(row.key).slider }))
+  .map((row) => ({ ...row, slider: declaredSetting(row.key).slider }))
   .filter(({ slider: [from, to] }) => to > from)
 
 test.each(sliders)('the slider of $key moves by each key, both ways', ({ slider: [from, to], default: value }) => {

@@ -3,8 +3,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../../src/core/problem.ts'
+import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { labOf } from '../../../src/labs/lab.ts'
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import {
   addNode,
@@ -120,7 +120,7 @@ describe('extreme values run to the end', () => {
     ['the longest fetch timeout', (s) => inAll(s, FETCH, 2 ** 31 - 1)],
     ['an election timeout of 0', (s) => inAll(s, ELECTION, 0)],
     ['a request timeout of 0', (s) => inAll(s, REQUEST, 0)],
-    ['nothing but zeros', (s) => labOf({ lab: 'quorum' }).form.settings.reduce((all, key) => inAll(all, key, 0), edit.setWorld(s, { latency: 0 }))],
+    ['nothing but zeros', (s) => settingKeysIn({ lab: 'quorum' }).reduce((all, key) => inAll(all, key, 0), edit.setWorld(s, { latency: 0 }))],
   ])('%s', (_, change) => {
     for (const begins of ['steady', 'elected'] as const) {
       const scenario = setQuorum(change(every), { start: begins })

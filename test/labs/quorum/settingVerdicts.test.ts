@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
+import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
@@ -23,7 +24,7 @@ const recorded = JSON.parse(readGolden('settings.json')) as {
   releases: string[]
   components: { broker: { [key: string]: Range[] } }
 }
-const keys = labOf({ lab: 'quorum' }).form.settings
+const keys = settingKeysIn({ lab: 'quorum' })
 
 /** The cases that use only settings that the lab supports. */
 const cases: Case[] = readGolden('config-verdicts.quorum.jsonl')

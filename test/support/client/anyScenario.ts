@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { kernelDefaults, kernels } from '../../../src/kafka/kernel/releases.ts'
 import { wheelHz } from '../../../src/kafka/kernel/types.ts'
 import { clientReleases } from '../../../src/kafka/releases.ts'
-import { settingFormOf, settingInAnyRelease } from '../../../src/kafka/settings/form.ts'
+import { declaredSetting, settingInAnyRelease, settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
 import { normalizeCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
@@ -145,7 +145,7 @@ const settingValue = (key: string) => {
       fc.integer({ min: 1, max: 5 }),
       fc.integer({
         min: row?.max === undefined ? 6 : 1,
-        max: settingFormOf(key).unit === 'requests' ? 5 : 2 ** 31 - 1,
+        max: declaredSetting(key).unit === 'requests' ? 5 : 2 ** 31 - 1,
       }),
     )
     .map((n) => n)
@@ -156,7 +156,7 @@ const variantOf = (kafka: string, faults: number) =>
     .record({
       name: name(limits.nameLength),
       values: fc
-        .subarray([...labOf({ lab: 'requests' }).form.settings])
+        .subarray([...settingKeysIn({ lab: 'requests' })])
         .chain((keys) => fc.tuple(...keys.map((key) => fc.tuple(fc.constant(key), settingValue(key))))),
       turned: fc
         .subarray([...labOf(LAB).behavior.switchesOf(kafka)], { maxLength: 3 })

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
-import { labOf } from '../../../src/labs/lab.ts'
+import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { switchNames } from '../../../src/labs/quorum/behavior/switches.ts'
 import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
 import { faultKindsIn, losableMessagesIn, withApplicableFields } from '../../../src/scenario/faultFields.ts'
@@ -48,7 +48,7 @@ const variant = (faults: number) =>
     .record({
       kafka: fc.constantFrom(...controllerReleases.map(({ id }) => id)),
       values: fc
-        .subarray([...labOf(LAB).form.settings])
+        .subarray([...settingKeysIn(LAB)])
         .chain((keys) => fc.tuple(...keys.map((key) => fc.tuple(fc.constant(key), length(20_000))))),
       turned: fc
         .subarray([...switchNames], { maxLength: 3 })

@@ -1,9 +1,8 @@
 import { letterOf } from '../../../core/text/letter.ts'
 import { releaseName } from '../../../kafka/releases.ts'
-import { settingFormOf } from '../../../kafka/settings/form.ts'
+import { declaredSetting, settingText } from '../../../kafka/settings/form.ts'
 import { validateWithMessages } from '../../../kafka/settings/messages.ts'
 import { type SettingRow, settingOf, settingPath } from '../../../kafka/settings/settings.ts'
-import { settingText } from '../../../kafka/settings/texts.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
 import { resetSetting, setSetting } from '../../../scenario/edit/edit.ts'
 import { rangeHint } from '../../../scenario/parse/fields.ts'
@@ -32,7 +31,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
   const bound = useSettingNote(name, index)
   if (row === undefined) return null
   const given = variant.config[component]?.[name]
-  const { unit: counted, slider } = settingFormOf(name)
+  const { unit: counted, slider } = declaredSetting(name)
   const unit = counted === 'ms' || counted === 'bytes' ? ` ${counted}` : ''
   return (
     <div className="setting-about">
@@ -40,9 +39,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
         <code>{name}</code>
         {several && ` in variant ${letterOf(index)}`}
       </h4>
-      {slider[1] > slider[0] && (
-        <SettingSlider row={row} variant={variant} index={index} value={Number(given ?? row.default)} />
-      )}
+      {slider && <SettingSlider row={row} variant={variant} index={index} value={Number(given ?? row.default)} />}
       <p>{text?.help}</p>
       <p className="quiet">
         Default of {releaseName(variant.kafka)}: {formatFieldValue(row.default)}
@@ -158,7 +155,7 @@ type SliderProps = {
 
 function SettingSlider({ row, variant, index, value }: SliderProps) {
   const path = settingPath(index, row.key, row.component)
-  const { unit, slider } = settingFormOf(row.key)
+  const { unit, slider = [0, 0] } = declaredSetting(row.key)
   const set = (next: number) => edit((scenario) => setSetting(scenario, index, row.key, unlessDefault(row, next)), path)
   return (
     <Slider

@@ -1,11 +1,12 @@
 import { useEffect } from 'react'
+import { settingKeysIn } from '../../../kafka/settings/form.ts'
 import './settings.css'
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../../core/problem.ts'
-import { settingFormOf } from '../../../kafka/settings/form.ts'
+import { declaredSetting } from '../../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Component } from '../../../kafka/settings/types.ts'
-import { componentOf, labOf } from '../../../labs/lab.ts'
+import { componentOf } from '../../../labs/lab.ts'
 import { panelsOf } from '../../../labs/loadPage.ts'
 import { resetSettings } from '../../../scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
@@ -30,7 +31,7 @@ export function Settings() {
   const [chosen, choose] = useState<Cell>()
   const component = componentOf(scenario.world.workload)
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
-  const keys = labOf(scenario).form.settings.filter(has)
+  const keys = settingKeysIn(scenario).filter(has)
   // A row must not move to the other group while it is edited.
   const [opened] = useState(scenario)
   const [common, rare] = splitAdvanced(keys, opened)
@@ -85,7 +86,7 @@ function splitAdvanced(keys: readonly string[], scenario: Scenario): [string[], 
   const { variants, world } = scenario
   const component = componentOf(world.workload)
   const isRare = (key: string) =>
-    !(labOf(scenario).form.mainSettings?.includes(key) ?? !settingFormOf(key).rare) &&
+    declaredSetting(key).labs[scenario.lab] === 'advanced' &&
     !variants.some((variant) => variant.config[component]?.[key] !== undefined)
   return [keys.filter((key) => !isRare(key)), keys.filter(isRare)]
 }

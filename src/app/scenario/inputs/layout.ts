@@ -2,6 +2,7 @@
 
 import { changedSysctls } from '../../../kafka/kernel/edit.ts'
 import { sysctlNames } from '../../../kafka/kernel/sysctls.ts'
+import { settingKeysIn } from '../../../kafka/settings/form.ts'
 import { componentOf, labOf } from '../../../labs/lab.ts'
 import { panelsOf } from '../../../labs/loadPage.ts'
 import { basePresetOf } from '../../../scenario/findPreset.ts'
@@ -55,7 +56,9 @@ function changedInputs(scenario: Scenario): string[] {
   const valuesOf = (of: Scenario, name: string): unknown[] =>
     inputOf(of, name)?.values.flatMap((each) => each?.value ?? []) ?? []
   const changed = [
-    ...form.settings.filter((key) => scenario.variants.some(({ config }) => config[component]?.[key] !== undefined)),
+    ...settingKeysIn(scenario).filter((key) =>
+      scenario.variants.some(({ config }) => config[component]?.[key] !== undefined),
+    ),
     ...scenario.variants.flatMap((_, variant) => {
       const { kernel } = worldOf(scenario, variant)
       return 'release' in kernel ? changedSysctls(kernel).map((sysctl) => sysctlNames[sysctl]) : []

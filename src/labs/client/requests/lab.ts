@@ -8,7 +8,6 @@ import { causeChainOf } from '../explain/causes.ts'
 import { faults } from '../faults.ts'
 import { lab as client } from '../lab.ts'
 import { convertToLab } from '../scenario/convert.ts'
-import { mainRequestSettings, requestSettings } from '../scenario/settings.ts'
 import { requestWorkloads } from '../scenario/types.ts'
 import { addRuleTexts } from '../trace/ruleTexts.ts'
 import { clientInputOf } from './compile/compile.ts'
@@ -41,8 +40,6 @@ export const lab: Lab = {
   form: {
     ...client.form,
     workloads: requestWorkloads,
-    settings: requestSettings,
-    mainSettings: mainRequestSettings,
     newScenario: () => convertToLab({ ...client.form.newScenario(), title: 'My records' }, 'requests'),
     readWorkload: readRequestWorkload,
     putWorkload: putRequestWorkload,

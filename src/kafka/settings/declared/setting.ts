@@ -1,0 +1,33 @@
+// The declaration of a simulated setting. Its defaults and ranges per release are recorded from Kafka (recorded.ts).
+
+import type { Component } from '../types.ts'
+
+export type SettingText = {
+  /** What it does, in one or two sentences. */
+  readonly help: string
+  /** Where Kafka defines it. */
+  readonly source: string
+  /** What the simulation leaves out. */
+  readonly leavesOut?: string
+}
+
+export type Setting = SettingText & {
+  /** Its name in the scenario panel and in the names of variants. */
+  readonly label: string
+  /** The labs that simulate it. In the settings table, an advanced setting is collapsed until it is set. */
+  readonly labs: { readonly [lab: string]: 'main' | 'advanced' }
+  /** In a consumer group, it is part of the broker's configuration, and a consumer ignores it. */
+  readonly ofBroker?: true
+  readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
+  /** The range of its slider. The text field also accepts values outside it. */
+  readonly slider?: readonly [from: number, to: number]
+  /** How it is simulated. */
+  readonly modeled: string
+  /** The texts for components in which it means something else. */
+  readonly textsIn?: { readonly [component in Component]?: SettingText }
+}
+
+/** By key. Links and files list settings in this order, so add a new one at the end. */
+export type Settings = { readonly [key: string]: Setting }
+
+export const MINUTE = 60_000
