@@ -5,7 +5,6 @@ import react from '@vitejs/plugin-react'
 import { normalizePath, type Plugin, type Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { offline } from './scripts/offline/plugin.ts'
-import { labs } from './src/labs/index.ts'
 
 /**
  * The Content Security Policy: the page loads only its own files. It applies to built pages only, because the dev
@@ -54,55 +53,16 @@ const engine = (): Plugin => ({
 
 const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
 
-/** Code that belongs neither to a lab nor to a dialog or section. */
-const isShared = (id: string): boolean =>
-  !/^labs\/\w+\/|modeled|^app\/(scenario\/form|sections)\/|settings\/texts|forms\.css/.test(inSource(id))
 
-/** The first lab that imports a module statically, directly or not. */
-function importingLab(id: string, graph: Rolldown.ChunkingContext): string | undefined {
-  const importers = new Set([id])
-  for (const each of importers)
-    for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer)
-  const files = [...importers].map(inSource)
-  return labs.find(({ folder }) => files.includes(`labs/${folder}/panels/index.tsx`))?.name
+
+
+
+
+/** `page-quorum` for a lab, so that a failed download names what is missing. */
+function chunkName({ facadeModuleId }: Rolldown.PreRenderedChunk): string {
+  const lab = /(\w+)\/panels\/page\.tsx$/.exec(inSource(facadeModuleId ?? ''))?.[1]
+  return `assets/[name]${lab ? `-${lab}` : ''}-[hash].js`
 }
-
-/** The lab whose entry file is in a chunk, by the last part of its folder. */
-const labIn = (moduleIds: readonly string[]): string | undefined =>
-  moduleIds.map((id) => /^labs\/(?:\w+\/)?(\w+)\/(?:lab|engine)\.ts$/.exec(inSource(id))?.[1]).find(Boolean)
-
-/** `lab-quorum-page`, `lab-quorum-worker`, `dialog-Help`, `shared-page`. The budgets in .size-limit.mjs go by these names. */
-const chunkName =
-  (thread: 'page' | 'worker') =>
-  ({ name, moduleIds, isDynamicEntry }: Rolldown.PreRenderedChunk): string => {
-    const lab = labIn(moduleIds) ?? labs.find((each) => each.name === name)?.name
-    return `assets/${lab ? `lab-${lab}-${thread}` : isDynamicEntry ? 'dialog-[name]' : `shared-${thread}`}-[hash].js`
-  }
-
-/**
- * Adds a small script that starts to fetch the lab of a preset's link, or the first lab, in parallel with the main script.
- * It is a file because the policy allows no inline script.
- */
-const preloadLab = (): Plugin => ({
-  name: 'preload-lab',
-  apply: 'build',
-  transformIndexHtml: () => [{ tag: 'script', attrs: { async: true, src: './preload.js' }, injectTo: 'head' }],
-  generateBundle(_, bundle) {
-    const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
-    const table = labs.map(({ name, presets }) => [
-      presets.split(' '),
-      chunks
-        .filter(({ moduleIds }) => labIn(moduleIds) === name)
-        .flatMap(({ fileName, imports }) => [fileName, ...imports]),
-    ])
-    const source = `{
-      const preset = /^#c1\\.(?:e\\.)?([^.]+)/.exec(location.hash)?.[1]
-      const [, files = []] = ${JSON.stringify(table)}.find(([presets]) => !preset || presets.includes(preset)) ?? []
-      for (const href of files) document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }))
-    }`
-    this.emitFile({ type: 'asset', fileName: 'preload.js', source })
-  },
-})
 
 /** Makes V8 compile a script in the background during its download, instead of on the main thread at each first call. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad'
@@ -140,7 +100,7 @@ const bindImportsOnce = (): Plugin => ({
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst(), offline(), bindImportsOnce()],
+  plugins: [react(), policy(), engine(),  compileHintFirst(), offline(), bindImportsOnce()],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
   worker: {
@@ -148,13 +108,10 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[hash].js',
-        chunkFileNames: chunkName('worker'),
+        
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
-          groups: [
-            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' },
-            { name: 'core', minShareCount: 2, test: isShared },
-          ],
+          groups: [{ name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' }],
         },
       },
     },
@@ -163,26 +120,18 @@ export default defineConfig({
     target: 'es2022',
     license: { fileName: 'licenses.txt' },
     modulePreload: { polyfill: false },
-    // Sizes have their own check: npm run size.
+    // The size has its own check: test/browser/loading.spec.ts.
     chunkSizeWarningLimit: 600,
     rolldownOptions: {
       // This warning appears on a busy machine and looks like a build error.
       checks: { pluginTimings: false },
       output: {
         entryFileNames: 'assets/index-[hash].js',
-        chunkFileNames: chunkName('page'),
+        chunkFileNames: chunkName,
         postBanner: COMPILE_HINT,
         // One script for all that the first screen needs of shared code: it compresses better.
         codeSplitting: {
-          groups: [
-            { name: 'page', tags: ['$initial'] },
-            { name: (id, graph) => (importingLab(id, graph) ? 'page' : null), minShareCount: 2, test: isShared },
-            // Otherwise a lab is split into a file for each combination of the scripts that import from it.
-            ...labs.map(({ name }) => ({
-              name: (id: string, graph: Rolldown.ChunkingContext) => (importingLab(id, graph) === name ? name : null),
-              minShareCount: 2,
-            })),
-          ],
+          groups: [{ name: 'page', tags: ['$initial'] }],
         },
       },
     },
@@ -201,7 +150,7 @@ export default defineConfig({
           environment: 'node',
           include: ['test/**/*.test.ts'],
           exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**'],
-          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'],
+          setupFiles: ['test/support/propertySeed.ts'],
         },
       },
       {
@@ -211,7 +160,7 @@ export default defineConfig({
           environment: 'jsdom',
           include: ['test/{app,labs/*/panels}/**/*.test.ts', 'test/**/*.test.tsx'],
           exclude: ['test/browser/**'],
-          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts', 'test/support/setupPanels.ts'],
+          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupPanels.ts'],
         },
       },
     ],

@@ -12,15 +12,12 @@ import { uniform } from '../src/core/random.ts'
 import { quickReport } from '../src/doctor/diagnose.ts'
 import { readInput } from '../src/doctor/input/read.ts'
 import { definitionsOf } from '../src/kafka/verdicts/definitions.ts'
-import { labs } from '../src/labs/index.ts'
-import type { LabEngine } from '../src/labs/lab.ts'
-import { loadEngine } from '../src/labs/loadEngine.ts'
-import { loadAllLabs } from '../src/labs/loadLabs.ts'
-import { runInputsOf } from '../src/scenario/compile.ts'
+import { headlessLabs } from '../src/labs/headless.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import { MAX_PASTED_LENGTH } from '../src/scenario/link/pasted.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
+import { endOf } from '../src/scenario/scenario.ts'
 
 const ROUNDS = 9
 
@@ -80,19 +77,18 @@ function benchQueues(): void {
   }
 }
 
-await loadAllLabs()
-const engines = new Map<string, LabEngine>()
-for (const { name } of labs) engines.set(name, await loadEngine(name))
-const presets = allPresets()
+const presets = allPresets
 const [defaultPreset] = presets
 
-const runAndBuildLanes = (scenario: Scenario): number =>
-  runInputsOf(scenario).reduce((rows, input) => {
-    const engine = engines.get(scenario.lab) as LabEngine
-    const { trace } = runToEnd(engine.begin(input))
+function runAndBuildLanes(scenario: Scenario): number {
+  const { model, engine } = headlessLabs[scenario.lab]
+  return scenario.variants.reduce((rows, _, variant) => {
+    const input = model.compile(scenario, variant)
+    const { trace } = runToEnd(engine.begin(input, endOf(scenario)))
     buildLanes(engine.lanes(trace, input).builder)
     return rows + trace.rows
   }, 0)
+}
 
 function benchRuns(): void {
   print('\na complete scenario (compile, run, record, lanes)   rows     ms     rows/ms')

@@ -4,16 +4,14 @@ import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
-import { openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
-import { firstResult, requestFirstRun, startWorker } from './app/state/run.ts'
+import { labInUrl, openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
+import { firstResult, runCurrentScenario, startWorker } from './app/state/run.ts'
 import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
 import { errorMessage } from './core/errorMessage.ts'
-import { labs } from './labs/index.ts'
-import { labsInLink } from './scenario/link/link.ts'
 import { createWorker, createWorkerClient } from './worker/client.ts'
 
 restoreEscapedHash()
-const [firstLab = labs[0].name] = labsInLink(location.hash)
+const firstLab = labInUrl()
 startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
 
 /** Startup runs in short tasks, so that a slow phone stays responsive. */
@@ -26,7 +24,7 @@ async function firstScreen(): Promise<ReactNode> {
   const isEmbedded = new URLSearchParams(location.search).has('embed')
   const [embed] = await Promise.all([isEmbedded && import('./app/embed/Embed.tsx'), openInitialUrl()])
   await nextTask()
-  requestFirstRun()
+  runCurrentScenario()
   if (!embed) startUrlSync()
   await firstResult
   return embed ? <embed.default /> : <App />

@@ -66,7 +66,7 @@ function labTexts({ name: lab, form, behavior, faults, events }: Lab): Text[] {
   const { releaseNotes, topics, notable } = detailsOf({ lab })
   return [
     ...Object.values(releaseNotes),
-    ...form.notOffered.map(({ reason }) => reason),
+    ...notOffered.map(({ reason }) => reason),
     behavior.example,
     ...Object.entries(behavior.switches).flatMap(([name, { label }]) => [
       label,
@@ -163,6 +163,6 @@ test('the texts of settings and limitations use no replaced phrase', () => {
   ).toEqual([])
 })
 
-test.each(loadedLabs())('the texts of the $name lab use no replaced phrase', (lab) =>
+test.each(labs)('the texts of the $name lab use no replaced phrase', (lab) =>
   expect(findReplacedPhrases([...labTexts(lab), ...lab.presets.flatMap(presetTexts)])).toEqual([]),
 )

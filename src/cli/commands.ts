@@ -2,10 +2,10 @@
 
 import { formatList } from '../core/text/grammar.ts'
 import { version } from '../export/version.ts'
-import { loadAllLabs } from '../labs/loadLabs.ts'
 import { formatColumns } from './arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
 import { doctor } from './commands/doctor.ts'
+import { inputs } from './commands/inputs.ts'
 import { link } from './commands/link.ts'
 import { open } from './commands/open.ts'
 import { presets } from './commands/presets.ts'
@@ -23,6 +23,7 @@ const commands: readonly Command[] = [
   doctor,
   scenario,
   link,
+  inputs,
   presets,
   ...Object.values(labCommands),
   replay,
@@ -54,7 +55,7 @@ const usageOf = ({ name, usage }: Command): string => `Usage: timeout-lab ${name
 /** Runs the command that the arguments name, or `open` if they name none. Returns the exit code. */
 export async function runCommandLine(args: readonly string[], terminal: Terminal): Promise<number> {
   if (args[0] === 'help') return runCommandLine([...args.slice(1, 2), '--help'], terminal)
-  await loadAllLabs()
+
   const named = commands.find(({ name }) => name === args[0])
   const command = named ?? open
   try {

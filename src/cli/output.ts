@@ -1,7 +1,7 @@
 // The formats of `timeout-lab run`, and their options.
 
+import { buildLanes } from '../core/lanes/laneBuilder.ts'
 import { formatList } from '../core/text/grammar.ts'
-import type { Trace } from '../core/trace/trace.ts'
 import { toCsv } from '../export/csv.ts'
 import { toJson } from '../export/json.ts'
 import { toMarkdownCard } from '../export/markdown.ts'
@@ -10,16 +10,15 @@ import { checkedLink } from '../export/resultCheck.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import { snapshotOf } from '../export/snapshotOf.ts'
 import { toSvg } from '../image/svg.ts'
-import { loadEngine } from '../labs/loadEngine.ts'
+import { headlessLabs } from '../labs/headless.ts'
+import type { Run } from '../results/run.ts'
 import { transcriptLines } from '../results/transcript.ts'
-import { runInputsOf } from '../scenario/compile.ts'
-import { limits, type Scenario } from '../scenario/scenario.ts'
+import { limits } from '../scenario/scenario.ts'
 import { choiceOf, type OptionValues } from './arguments.ts'
 import { InputError, UsageError } from './command.ts'
 import { baseOption, urlOf } from './pageAddress.ts'
 
 const WIDTH = { least: 600, usual: 1000, most: 4000 }
-const ROWS_PER_SLICE = 20_000
 
 type Settings = {
   readonly events: boolean
@@ -34,7 +33,7 @@ type Format = {
   /** The most events that a variant may have. */
   readonly rowLimit: number
   /** Returns the text in parts, because the events of a long run do not fit in one string. */
-  write(scenario: Scenario, traces: readonly Trace[], settings: Settings): Iterable<string> | Promise<Iterable<string>>
+  write(run: Run, settings: Settings): Iterable<string>
 }
 
 const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
@@ -43,9 +42,7 @@ const ofTraces = (write: Format['write']): Format => ({ options: ['events'], row
 const ofSnapshot = (write: (snapshot: Snapshot, settings: Settings) => string, options: Format['options']): Format => ({
   options,
   rowLimit: limits.rows,
-  async write(scenario, traces, settings) {
-    return [write(await takeSnapshot(scenario, traces, settings.base), settings).trimEnd(), '\n']
-  },
+  write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
 
 const formats: ReadonlyMap<string, Format> = new Map([
@@ -90,15 +87,13 @@ function parseWidth(text: string | undefined): number {
   throw new UsageError(`--width must be a whole number from ${WIDTH.least} to ${WIDTH.most}, not '${text}'.`)
 }
 
-async function takeSnapshot(scenario: Scenario, traces: readonly Trace[], base: string | undefined): Promise<Snapshot> {
-  const engine = await loadEngine(scenario.lab)
-  const answers = runInputsOf(scenario).map((input, variant) => {
-    const trace = traces[variant]
-    const { builder, opens } = engine.lanes(trace, input)
-    while (!builder.advance(ROWS_PER_SLICE));
-    return { trace, group: builder.finish(), ...(opens && { opens }) }
+function takeSnapshot(run: Run, base: string | undefined): Snapshot {
+  const { scenario, model, traces } = run
+  const variants = traces.map((trace, variant) => {
+    const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, model.compile(scenario, variant))
+    return { group: buildLanes(builder), opens }
   })
-  const link = checkedLink(scenario, traces)
+  const link = checkedLink(run)
   const url = link.length <= limits.linkLength ? urlOf(link, base) : undefined
-  return snapshotOf(scenario, answers, { url, date: new Date().toISOString().slice(0, 10) })
+  return snapshotOf({ ...run, variants }, { url, date: new Date().toISOString().slice(0, 10) })
 }

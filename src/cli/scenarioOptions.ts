@@ -1,9 +1,11 @@
 // The options that change a scenario before a command uses it.
 
-import { labOf } from '../labs/lab.ts'
+import { matchWord } from '../core/text/spelling.ts'
+import { labOf } from '../labs/index.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
-import { setSeed, setUntil, setVariantWorld } from '../scenario/edit/edit.ts'
+import { setMeasure, setSeed, setUntil, setVariantWorld } from '../scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
+import { withSourcePreset } from '../scenario/findPreset.ts'
 import { parseField } from '../scenario/parse/fields.ts'
 import type { parse } from '../scenario/parse/parse.ts'
 import { describeProblem, Reader } from '../scenario/parse/reader.ts'
@@ -11,18 +13,22 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { OptionValues } from './arguments.ts'
 import { InputError, type Terminal } from './command.ts'
 import type { Opened } from './readScenario.ts'
-import { withSettings } from './setOption.ts'
+import { withInputs } from './setOption.ts'
 import { withKernel, withReleases } from './versionOptions.ts'
 
 export const scenarioOptions = {
   kafka: { value: 'VERSION', multiple: true, help: 'replaces the variants. Repeat it to compare versions.' },
   kernel: { value: 'VERSION', help: 'the Linux version of all variants, such as 5.15' },
   seed: { value: 'N', help: 'the random seed of all variants' },
-  until: { value: 'TIME', help: 'the end of the run, such as 30000, 30s or 2min' },
+  until: {
+    value: 'TIME',
+    help: 'the end of the run, such as 30000, 30s or 2min. With auto, it lasts until the outcome is known.',
+  },
+  measure: { value: 'ID', help: 'the measure to compare (default: the most serious one that occurs)' },
   set: {
-    value: 'KEY=VALUE',
+    value: 'ID=VALUE',
     multiple: true,
-    help: 'a setting of all variants, such as request.timeout.ms=5s (repeatable)',
+    help: "an input of all variants, such as request.timeout.ms=5s (repeatable). 'timeout-lab inputs' lists them.",
   },
 } as const
 
@@ -38,7 +44,7 @@ export function applyOptions(opened: Opened, values: Values, terminal: Terminal)
 /** Returns the changed scenario or all problems. `warn` gets a message for each setting that has no effect. */
 export function withOptions(
   original: Scenario,
-  { kafka, kernel, seed, until, set }: Values,
+  { kafka, kernel, seed, until, measure, set }: Values,
   warn: Terminal['warn'] = () => undefined,
 ): ReturnType<typeof parse> {
   const reader = new Reader()
@@ -47,12 +53,14 @@ export function withOptions(
   if (kernel !== undefined) scenario = withKernel(scenario, kernel, reader)
   if (seed !== undefined) scenario = withSeed(scenario, seed, reader)
   if (until !== undefined) scenario = withUntil(scenario, until, reader)
-  if (set) scenario = withSettings(scenario, set, reader, warn)
+  if (measure !== undefined) scenario = withMeasure(scenario, measure, reader)
+  if (set) scenario = withInputs(scenario, set, reader, warn)
   // Settings depend on each other, so only the end result is validated.
   if (kafka || set)
     for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)
   if (reader.problems.length > 0) return { problems: reader.problems }
-  return { scenario: scenario === compared ? scenario : renameOutdatedVariants(compared, scenario) }
+  const renamed = scenario === compared ? scenario : renameOutdatedVariants(compared, scenario)
+  return { scenario: withSourcePreset(original, renamed) }
 }
 
 function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
@@ -64,11 +72,17 @@ function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
 }
 
 function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
-  if (labOf(scenario).form.untilOf)
+  if (labOf(scenario).steps)
     reader.add(
       '--until',
       `In the ${scenario.lab} lab, the workload determines the end of the run.`,
       'Remove this option.',
     )
+  if (text.trim().toLowerCase() === 'auto') return setUntil(scenario, 'auto')
   return setUntil(scenario, reader.take(parseField('until', text, '--until')) ?? scenario.until)
+}
+
+function withMeasure(scenario: Scenario, text: string, reader: Reader): Scenario {
+  const ids = Object.keys(labOf(scenario).measures)
+  return setMeasure(scenario, reader.oneOf(matchWord(text, ids) ?? text, '--measure', ids))
 }

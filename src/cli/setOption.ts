@@ -1,81 +1,94 @@
 // Applies the option --set to a scenario.
 
-import { formatList } from '../core/text/grammar.ts'
 import { matchWord, similarWord } from '../core/text/spelling.ts'
-import { parseTypedNumber, unitOfSetting } from '../core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys, settingKeysIn } from '../kafka/settings/form.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
-import { formerNames, type SettingRow, settingOf } from '../kafka/settings/settings.ts'
-import type { Value } from '../kafka/settings/types.ts'
-import { componentOf } from '../labs/lab.ts'
-import { setSetting } from '../scenario/edit/edit.ts'
-import { asSimulatedChoice } from '../scenario/file/groupSettings.ts'
-import { notInRelease, type Parsed, settingProblem } from '../scenario/parse/fields.ts'
-import type { Reader } from '../scenario/parse/reader.ts'
+import { componentOf } from '../labs/index.ts'
+import type { Input } from '../scenario/inputs/input.ts'
+import { parseInput } from '../scenario/inputs/input.ts'
+import { inputsOf } from '../scenario/inputs/inputs.ts'
+import { settingInput } from '../scenario/inputs/settings.ts'
+import { notInRelease } from '../scenario/parse/fields.ts'
+import { Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
 
 const OPTION = '--set'
 
-type Assignment = readonly [key: string, text: string]
+type Assignment = readonly [id: string, text: string]
 
-/** Applies each `key=value`. The group protocol comes first, because it decides which setting holds a timeout. */
-export function withSettings(
+/** These decide which other inputs exist, so they come first. */
+const FIRST = [PROTOCOL_KEY, 'nodes', 'kernel']
+
+/** Applies each `id=value`. */
+export function withInputs(
   scenario: Scenario,
   texts: readonly string[],
   reader: Reader,
   warn: Terminal['warn'],
 ): Scenario {
+  // A fault's end is checked against its start.
+  const rankOf = ([id]: Assignment): number => (matchWord(id, FIRST) ? 0 : /\.end$/i.test(id) ? 2 : 1)
   return texts
-    .map((text) => reader.take(parseAssignment(text, scenario)))
-    .filter((assignment) => assignment !== undefined)
-    .sort(([a], [b]) => Number(b === PROTOCOL_KEY) - Number(a === PROTOCOL_KEY))
-    .reduce((after, assignment) => withSetting(after, assignment, reader, warn), scenario)
+    .flatMap((text): Assignment[] => {
+      const [id, ...rest] = text.split('=').map((part) => part.trim())
+      if (rest.length === 0) reader.add(OPTION, `'${id}' has no value.`, 'Use ID=VALUE, such as request.timeout.ms=5s.')
+      return rest.length > 0 ? [[id, rest.join('=')]] : []
+    })
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .reduce((before, [id, text]) => {
+      const input = findInput(before, id, reader, warn)
+      return input ? withValue(before, input, text, reader) : before
+    }, scenario)
 }
 
-/** Changes each variant whose release has the setting. It is a problem if none has it. */
-function withSetting(scenario: Scenario, [key, text]: Assignment, reader: Reader, warn: Terminal['warn']): Scenario {
-  const component = componentOf(scenario.world.workload)
-  const rows = scenario.variants.map(
-    ({ kafka, config }) =>
-      settingOf(kafka, keyUnderProtocol(key, config.group), component) ??
-      settingOf(kafka, formerNames[key] ?? key, component),
+/** Changes each variant that has the input. */
+function withValue(scenario: Scenario, input: Input, text: string, reader: Reader): Scenario {
+  const having = [...scenario.variants.keys()].filter(
+    (variant) => input.isShared || input.get(scenario, variant) !== undefined,
   )
-  for (const kafka of new Set(scenario.variants.flatMap(({ kafka }, index) => (rows[index] ? [] : kafka)))) {
-    const problem = notInRelease(kafka, key, OPTION, component)
-    if (rows.some(Boolean)) warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
+  // Each release has its own values for a setting, but the other inputs have one value for all variants.
+  const groups = settingKeys.includes(input.id) ? having.map((variant) => [variant]) : [having]
+  return groups.reduce((before, variants) => {
+    const parsed = parseInput(
+      input,
+      before,
+      variants[0],
+      text,
+      `${OPTION} ${input.keyIn?.(before, variants[0]) ?? input.id}`,
+    )
+    if ('value' in parsed) return input.set(before, variants, parsed.value)
+    reader.problems.push(parsed.problem)
+    return before
+  }, scenario)
+}
+
+function findInput(scenario: Scenario, written: string, reader: Reader, warn: Terminal['warn']): Input | undefined {
+  const component = componentOf(scenario.world.workload)
+  const keys = settingKeys.filter((key) => settingInAnyRelease(key, component))
+  const key = matchWord(written, keys)
+  if (key !== undefined) return findSetting(scenario, key, reader, warn)
+  const inputs = inputsOf(scenario)
+  const ids = inputs.map(({ id }) => id)
+  const found = inputs.find(({ id }) => id === matchWord(written, ids))
+  const similar = found ? undefined : similarWord(written, [...ids, ...keys])
+  const hint = `${similar ? `Did you mean ${similar}? ` : ''}'timeout-lab inputs SCENARIO' lists the inputs.`
+  if (!found) reader.add(OPTION, `'${written}' is not an input of this scenario.`, hint)
+  return found
+}
+
+/** It is a problem if no variant's release has the setting. */
+function findSetting(scenario: Scenario, key: string, reader: Reader, warn: Terminal['warn']): Input {
+  const input = settingInput(scenario, key, { isLiteral: true })
+  const lacking = scenario.variants.filter((_, variant) => input.get(scenario, variant) === undefined)
+  for (const kafka of new Set(lacking.map((variant) => variant.kafka))) {
+    const problem = notInRelease(kafka, key, OPTION, componentOf(scenario.world.workload))
+    if (lacking.length < scenario.variants.length)
+      warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
     else reader.problems.push(problem)
   }
   if (!settingKeysIn(scenario).includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   for (const used of new Set(scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group))))
     if (used !== key) warn(`${OPTION}: In variants with group.protocol=consumer, ${key} sets the broker's ${used}.`)
-  return rows.reduce((after, row, index) => {
-    const value =
-      row && reader.take(parseValue(row, row.key === formerNames.acks ? text.replace(/^all$/i, '-1') : text))
-    return row && value !== undefined ? setSetting(after, index, row.key, value) : after
-  }, scenario)
-}
-
-function parseAssignment(assignment: string, scenario: Scenario): Parsed<Assignment> {
-  const refuse = (what: string, hint: string) => ({ problem: { path: OPTION, what, hint } })
-  const [written, ...rest] = assignment.split('=').map((part) => part.trim())
-  if (rest.length === 0) return refuse(`'${written}' has no value.`, 'Use KEY=VALUE, such as request.timeout.ms=5s.')
-  const component = componentOf(scenario.world.workload)
-  const known = settingKeys.filter((key) => settingInAnyRelease(key, component))
-  const key = matchWord(written, known)
-  if (key !== undefined) return { value: [key, asSimulatedChoice(key, rest.join('='))] }
-  const similar = similarWord(written, known)
-  const simulated = settingKeysIn(scenario).filter((each) => known.includes(each))
-  const hint = similar ? `Did you mean ${similar}?` : `Use ${formatList(simulated, 'or')}.`
-  return refuse(`'${written}' is not a supported ${component} setting.`, hint)
-}
-
-/** Unlike `parseSetting`, this ignores the other settings, which a later option may still change. */
-function parseValue(row: SettingRow, text: string): Parsed<Value> {
-  const path = `${OPTION} ${row.key}`
-  const parsed = row.words
-    ? { value: row.words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text }
-    : parseTypedNumber(text, { name: 'The value', unit: unitOfSetting(row.key) }, path)
-  const problem = 'value' in parsed && settingProblem(row, parsed.value, path)
-  return problem ? { problem } : parsed
+  return input
 }

@@ -1,7 +1,7 @@
 // Applies the options --kafka and --kernel to a scenario.
 
 import { withKernelRelease } from '../kafka/kernel/edit.ts'
-import { labOf } from '../labs/lab.ts'
+import { labOf } from '../labs/index.ts'
 import { comparedVariant } from '../scenario/edit/compareRelease.ts'
 import { setVariantWorld, setWorld } from '../scenario/edit/edit.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
@@ -13,14 +13,14 @@ export function withReleases({ view: _, ...scenario }: Scenario, texts: readonly
   if (texts.length > limits.variants)
     reader.add('--kafka', `There are ${texts.length} versions.`, `Use at most ${limits.variants}.`)
   const variants = texts
-    .flatMap((text) => reader.take(parseKafkaVersion(text, '--kafka', labOf(scenario).form)) ?? [])
+    .flatMap((text) => reader.take(parseKafkaVersion(text, '--kafka', labOf(scenario))) ?? [])
     .map((kafka) => comparedVariant(scenario, kafka))
   return { ...scenario, variants }
 }
 
 /** Runs all variants on a Linux version. */
 export function withKernel(scenario: Scenario, text: string, reader: Reader): Scenario {
-  if (labOf(scenario).form.world !== 'all')
+  if (labOf(scenario).world !== 'all')
     reader.add('--kernel', `The ${scenario.lab} lab does not simulate a kernel.`, 'Remove this option.')
   const release = reader.take(parseKernelVersion(text, '--kernel'))
   if (release === undefined) return scenario

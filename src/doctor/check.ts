@@ -3,6 +3,7 @@
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../kafka/verdicts/types.ts'
+import type { Run } from '../results/run.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
 
 /** What a file does not tell. A sentence that depends on one of these names it. */
@@ -30,7 +31,7 @@ export type Configuration = GivenConfig & {
 }
 
 /** Returns a trace per variant. Rejects if the simulation fails. */
-export type Runner = (scenario: Scenario) => Promise<readonly Trace[]>
+export type Runner = (scenario: Scenario) => Promise<Run>
 
 export const severities = ['broken', 'risky', 'notable', 'fine'] as const
 export type Severity = (typeof severities)[number]

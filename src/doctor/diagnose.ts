@@ -3,9 +3,7 @@
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import { labs } from '../labs/index.ts'
-import { loadDetails } from '../labs/loadDetails.ts'
-import { loadDoctors } from '../labs/loadDoctors.ts'
+import { doctors } from '../labs/doctors.ts'
 import { barsOf } from './bars.ts'
 import type { Fix } from './check.ts'
 import { type Configuration, defaultAssumptions, type Finding, type Runner } from './check.ts'
@@ -120,10 +118,11 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
 const completeRuns =
   (run: Runner): Runner =>
   async (scenario) => {
-    const traces = await run(scenario)
+    const result = await run(scenario)
+    const { traces } = result
     if (traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
       throw new Error('the run reached an event limit')
-    return traces
+    return result
   }
 
 /**
@@ -132,7 +131,7 @@ const completeRuns =
  */
 export async function fullReport(input: Input, options: Options, run: Runner): Promise<Report> {
   const { subjects, frame } = prepare(input, options)
-  const [doctors] = await Promise.all([loadDoctors(), ...(frame.to ? labs.map(({ name }) => loadDetails(name)) : [])])
+
   const failures = [...frame.failures]
   const sections: SectionReport[] = []
   for (const subject of subjects) {

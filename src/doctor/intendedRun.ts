@@ -1,14 +1,15 @@
 // Runs a configuration next to the one that its author probably meant, with another name or unit.
 
-import { labOf } from '../labs/lab.ts'
+import { shortResultsOf } from '../results/measures.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { endOf } from '../scenario/scenario.ts'
 import type { Configuration, Finding, Runner, Setup } from './check.ts'
 import { baselinesOf, type RunContext, smokeTestsOf } from './findings.ts'
 import { FIXED, GIVEN, runSmokeTest, scenarioOf, simulates, withChanges } from './trial.ts'
 
 /** The result of each variant in a few words. */
 async function describeRuns(scenario: Scenario, run: Runner): Promise<readonly string[]> {
-  const results = labOf(scenario).results.shortResults(scenario, await run(scenario))
+  const results = shortResultsOf(await run(scenario))
   return results.map(({ outcome, figure }) => (outcome ? `${figure} (${outcome})` : figure))
 }
 
@@ -32,7 +33,7 @@ export async function withIntendedRun(finding: Finding, config: Configuration, c
       return { ...finding, scenario, fix: undefined, noFix: `The value does harm once it takes effect. ${result.says}` }
     }
   }
-  const baselines = [config, fixed].flatMap((each) => baselinesOf(each, context)).sort((a, b) => b.until - a.until)
+  const baselines = [config, fixed].flatMap((each) => baselinesOf(each, context)).sort((a, b) => endOf(b) - endOf(a))
   const scenarios = [...baselines.filter(isAffected), ...tests].flatMap((setup) => scenarioOf(setup, variants) ?? [])
   for (const scenario of scenarios) {
     const [before, after] = await describeRuns(scenario, run)

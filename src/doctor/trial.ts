@@ -5,7 +5,7 @@ import { settingKeysIn } from '../kafka/settings/form.ts'
 import { settingOf } from '../kafka/settings/settings.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import { componentOf } from '../labs/lab.ts'
+import { componentOf } from '../labs/index.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
@@ -86,7 +86,7 @@ export async function runSmokeTest(
   run: Runner,
 ): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
   const scenario = scenarioOf(test, { 'your corrected configuration': config })
-  return scenario && { ...test.measure((await run(scenario))[0], scenario), scenario }
+  return scenario && { ...test.measure((await run(scenario)).traces[0], scenario), scenario }
 }
 
 /** Resolves to undefined if the lab cannot simulate the configuration. */
@@ -95,7 +95,8 @@ export async function runTrial<Measure>(
   run: Runner,
   trial: Trial<Measure>,
 ): Promise<TrialResult<Measure> | undefined> {
-  const measure = async (scenario: Scenario): Promise<Measure> => trial.measure((await run(scenario))[0], scenario)
+  const measure = async (scenario: Scenario): Promise<Measure> =>
+    trial.measure((await run(scenario)).traces[0], scenario)
   const alone = scenarioOf(trial, { [GIVEN]: config })
   if (!alone) return undefined
   const before = await measure(alone)

@@ -1,8 +1,8 @@
 // Compares a run with the result check of its link or file, and says what can explain a difference.
 
 import { formatCount, formatList } from '../core/text/grammar.ts'
-import type { Trace } from '../core/trace/trace.ts'
-import { variantName } from '../results/names.ts'
+import type { Run } from '../results/run.ts'
+import { variantName } from '../results/variantNames.ts'
 import { parseCheck } from '../scenario/link/check.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { corrections, correctionsSince } from './corrections.ts'
@@ -14,17 +14,13 @@ export type CheckSource = 'link' | 'file'
 /** Unless the results differ, `text` fits on one line of a phone. */
 type Comparison = { readonly kind: 'same' | 'different' | 'unchecked'; readonly text: string }
 
-/** `check` may be any text: a damaged check gives `unchecked`. `traces` has one trace per variant. */
-export function compareCheck(
-  check: string,
-  scenario: Scenario,
-  traces: readonly Trace[],
-  source: CheckSource = 'link',
-): Comparison {
+/** `check` may be any text: a damaged check gives `unchecked`. */
+export function compareCheck(check: string, run: Run, source: CheckSource = 'link'): Comparison {
+  const { scenario, traces } = run
   const sent = parseCheck(check)
   if (sent?.variants.length !== traces.length)
     return { kind: 'unchecked', text: `Results not checked: the ${source} was cut or edited.` }
-  const comparable = variantDigestsOf(scenario, traces)
+  const comparable = variantDigestsOf(run)
     .map((now, index) => ({ now, before: sent.variants[index], name: `“${variantName(scenario, index)}”` }))
     .filter(({ now, before }) => now !== TOO_LONG && before !== TOO_LONG)
   const changed = comparable.filter(({ now, before }) => now !== before)

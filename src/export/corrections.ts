@@ -36,6 +36,11 @@ export const corrections: readonly Correction[] = [
     labs: ['requests'],
     workloads: ['admin', 'consumer'],
   },
+  {
+    id: 'no-margin-without-leader',
+    text: 'A quorum that ends without a working leader has no margin. Its result is the time without a leader.',
+    labs: ['quorum'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change a scenario's results. */

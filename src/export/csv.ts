@@ -1,6 +1,7 @@
 // A run as CSV (RFC 4180): a row per variant, or a row per event.
 
-import type { Trace } from '../core/trace/trace.ts'
+import { labOf } from '../labs/index.ts'
+import type { Run } from '../results/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import { checkedLink } from './resultCheck.ts'
@@ -11,11 +12,11 @@ type Cell = string | number
 type Table = { readonly header: readonly string[]; readonly rows: Iterable<readonly Cell[]> }
 
 /** The header and the rows, each with its CRLF. Only the first row has the version and the scenario's link. */
-export function* toCsv(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
-  const report = reportOf(scenario, traces)
-  const { header, rows } = events ? eventTable(report, traces) : resultTable(report)
+export function* toCsv(run: Run, { events }: ReportOptions): Iterable<string> {
+  const report = reportOf(run)
+  const { header, rows } = events ? eventTable(report, run) : resultTable(report)
   yield formatRow([...header, 'version', 'scenario'])
-  let origin: readonly Cell[] | undefined = [report.version, checkedLink(scenario, traces)]
+  let origin: readonly Cell[] | undefined = [report.version, checkedLink(run)]
   for (const row of rows) {
     yield formatRow([...row, ...(origin ?? ['', ''])])
     origin = undefined
@@ -23,22 +24,48 @@ export function* toCsv(scenario: Scenario, traces: readonly Trace[], { events }:
   if (origin) yield formatRow([...header.map(() => ''), ...origin])
 }
 
-const resultTable = ({ variants }: RunReport): Table => ({
-  header: ['variant', 'kafka', 'result_ms', 'result_count', 'figure', 'outcome', 'details', 'digest'],
-  rows: variants.map(({ name, kafka, result, digest }) => {
-    const { value = '', unit, figure, outcome, details } = result
-    return [name, kafka, ...(unit === 'ms' ? [value, ''] : ['', value]), figure, outcome, details, digest]
-  }),
-})
+/** A measure has a column such as `leaderless_ms` or `elections_count`. */
+function resultTable({ scenario, variants }: RunReport<Scenario>): Table {
+  const measures = Object.entries(labOf(scenario).measures)
+  return {
+    header: [
+      'variant',
+      'kafka',
+      'result_ms',
+      'result_count',
+      'figure',
+      'outcome',
+      'details',
+      'digest',
+      ...measures.map(([id, { unit }]) => `${id}_${unit}`),
+      'settled',
+    ],
+    rows: variants.map(({ name, kafka, result, digest, settled, ...variant }) => {
+      const { value = '', unit, figure, outcome, details } = result
+      const values = measures.map(([id]) => variant.measures[id]?.value ?? '')
+      return [
+        name,
+        kafka,
+        ...(unit === 'ms' ? [value, ''] : ['', value]),
+        figure,
+        outcome,
+        details,
+        digest,
+        ...values,
+        String(settled),
+      ]
+    }),
+  }
+}
 
-const eventTable = (report: RunReport, traces: readonly Trace[]): Table => ({
+const eventTable = (report: RunReport, run: Run): Table => ({
   header: ['variant', 'index', report.timeUnit === 'ms' ? 'time_ms' : 'step', 'component', 'kind', 'text'],
-  rows: eventRows(report, traces),
+  rows: eventRows(report, run),
 })
 
-function* eventRows({ variants }: RunReport, traces: readonly Trace[]): Table['rows'] {
+function* eventRows({ variants }: RunReport, run: Run): Table['rows'] {
   for (const [variant, { name }] of variants.entries())
-    for (const { index, at, component, kind, text } of eventReportsOf(traces[variant]))
+    for (const { index, at, component, kind, text } of eventReportsOf(run, variant))
       yield [name, index, at, component, kind, text]
 }
 

@@ -6,13 +6,17 @@ import { kernelSummary } from '../kafka/kernel/summary.ts'
 import { formatSysctl, sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../kafka/kernel/types.ts'
 import { releaseName } from '../kafka/releases.ts'
-import { settingKeysIn } from '../kafka/settings/form.ts'
+import { settingKeys, settingKeysIn } from '../kafka/settings/form.ts'
 import { PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
 import { formerNames } from '../kafka/settings/settings.ts'
 import { effectiveValueOf } from '../kafka/settings/validation.ts'
-import { componentOf, labOf } from '../labs/lab.ts'
+import { componentOf } from '../labs/index.ts'
+import type { LabModel } from '../labs/model.ts'
+import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 import { describeFault } from '../scenario/faultTexts.ts'
+import { formatInputValue } from '../scenario/inputs/input.ts'
+import { changedInputsOf } from '../scenario/inputs/inputs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { changedSwitches, switchNamed, switchValue } from '../scenario/switches.ts'
 import { formatSwitchValue } from '../scenario/switchLabels.ts'
@@ -32,10 +36,10 @@ const MISSING = 'not available'
  * Compares effective values, because defaults differ between releases. A single variant has its release, and the
  * settings and switches that it sets.
  */
-export function differencesOf(scenario: Scenario): Difference[] {
+export function differencesOf({ scenario, model }: Pick<Run, 'scenario' | 'model'>): Difference[] {
   const { variants } = scenario
   const release = { label: 'Release', values: variants.map(({ kafka }) => releaseName(kafka)) }
-  const rows = [release, ...settingRows(scenario), ...switchRows(scenario)]
+  const rows = [release, ...settingRows(scenario, model), ...switchRows(scenario)]
   if (variants.length === 1) return rows
   return [...rows, ...worldRows(scenario)].filter(({ values }) => new Set(values).size > 1)
 }
@@ -46,16 +50,16 @@ const impliedValue = (key: string): string => (key === PROTOCOL_KEY ? 'classic' 
 /** acks=-1 and acks=all mean the same. */
 const canonicalValue = (key: string, value: string): string => (key === 'acks' && value === '-1' ? 'all' : value)
 
-function settingRows(scenario: Scenario): Difference[] {
+function settingRows(scenario: Scenario, model: LabModel): Difference[] {
   const { variants, world } = scenario
-  const { form } = labOf(scenario)
-  const unused = variants.map((_, index) => form.settingMarks?.(scenario, index).filter(({ isUnused }) => isUnused))
+
+  const unused = variants.map((_, index) => model.settingMarks?.(scenario, index).filter(({ isUnused }) => isUnused))
   const keys = settingKeysIn(scenario).filter((key) => !Object.values(formerNames).includes(key))
   return keys.flatMap((key): Difference[] => {
     const settings = variants.map((_, index) => settingValue(scenario, index, key))
     const marks = unused.map((each) => each?.find((mark) => mark.key === key))
     const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
-    const values = settings.map((setting, index) => marks[index]?.text ?? setting?.value ?? impliedValue(key))
+    const values = settings.map((setting, index) => marks[index]?.label ?? setting?.value ?? impliedValue(key))
     const isListed =
       variants.length === 1
         ? effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed
@@ -106,4 +110,37 @@ function kernelRows(kernels: readonly Kernel[]): Difference[] {
       values: linux.map((kernel) => (kernel?.wheel ? `late, HZ=${kernel.wheel.hz}` : 'on time')),
     },
   ]
+}
+
+/** These are part of the sentences that describe a scenario. */
+const describedInputs = [
+  'nodes',
+  'latency',
+  'seed',
+  'until',
+  'order',
+  'start',
+  'jitter',
+  'kernel',
+  'service',
+  'partitions',
+  'recordEvery',
+  'timePerRecord',
+]
+
+/** The changed values that no row of `differencesOf` has, as `id=value`: those in which all variants agree. */
+export function sharedValuesOf(scenario: Scenario): string[] {
+  const { variants } = scenario
+  const isAlone = variants.length === 1
+  const inputs = changedInputsOf(scenario).flatMap((input) => {
+    const values = new Set(variants.map((_, variant) => input.get(scenario, variant)))
+    const isListed = describedInputs.includes(input.id) || (isAlone && settingKeys.includes(input.id))
+    const [value = ''] = values
+    const isKey = input.keyIn !== undefined
+    return isListed || values.size > 1 ? [] : `${input.id}=${isKey ? value : formatInputValue(input, value)}`
+  })
+  const switches = (isAlone ? [] : changedSwitches(variants[0]))
+    .filter((name) => variants.every((variant) => switchValue(variant, name) === switchValue(variants[0], name)))
+    .map((name) => `${switchNamed(name).label}: ${formatSwitchValue(switchValue(variants[0], name))}`)
+  return [...inputs, ...switches]
 }

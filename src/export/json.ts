@@ -1,8 +1,7 @@
 // A run as JSON: its report, indented, with each event on one line.
 
-import type { Trace } from '../core/trace/trace.ts'
+import type { Run } from '../results/run.ts'
 import { toStored } from '../scenario/currentWording.ts'
-import type { Scenario } from '../scenario/scenario.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import type { ReportOptions } from './types.ts'
 
@@ -10,15 +9,15 @@ import type { ReportOptions } from './types.ts'
 const INSIDE_EVENT_LIST = /(?<=\n {6}"events": \[)(?=\]\n {4}\})/
 
 /** The JSON text of `reportOf`, in parts. */
-export function* toJson(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
-  const report = reportOf(scenario, traces)
+export function* toJson(run: Run, { events }: ReportOptions): Iterable<string> {
+  const report = reportOf(run)
   const variants = report.variants.map((variant) => ({ ...variant, ...(events && { events: [] }) }))
-  const stored = { ...report, scenario: toStored(scenario), variants }
+  const stored = { ...report, scenario: toStored(run.scenario), variants }
   const [head, ...tails] = `${JSON.stringify(stored, null, 2)}\n`.split(INSIDE_EVENT_LIST)
   yield head
   for (const [variant, tail] of tails.entries()) {
     let separator = ''
-    for (const event of eventReportsOf(traces[variant])) {
+    for (const event of eventReportsOf(run, variant)) {
       yield `${separator}\n        ${JSON.stringify(event)}`
       separator = ','
     }

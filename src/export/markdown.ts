@@ -2,20 +2,22 @@
 
 import { markdownLine, markdownLink, markdownTable } from '../core/text/markdown.ts'
 import { code, type RichTextPart, type RichTextParts, strong, toPlainText } from '../core/text/richText.ts'
-import { headlineOf } from '../results/answer.ts'
+import { headlineOf } from '../results/headline.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type Summary, summaryOf } from './summary.ts'
 import { version } from './version.ts'
 
 /** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
 export function toMarkdownCard(snapshot: Snapshot): string {
-  const { scenario, traces, compared, url, date } = snapshot
+  const { compared, url, date } = snapshot
   const summary = summaryOf(snapshot)
   const link = url === undefined ? 'The scenario is too long for a link' : markdownLink('Open this run', url)
   const blocks = [
     `### ${line([summary.headline])}`,
-    line(headlineOf(scenario, traces, compared).reason),
+    line(headlineOf(snapshot, compared).reason),
+    line([summary.note]),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
+    line([summary.setup.join(' ')]),
     markdownTable(rowsOf(summary).map((row) => row.map((cell) => withoutAutolinks([cell])))),
     `${link} · Simulated with Timeout Lab ${version} on ${date}`,
   ]

@@ -4,8 +4,8 @@ import { formatCount, formatList } from '../core/text/grammar.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { RUN_SUBJECT, ruleOf, timeOfRow } from '../core/trace/trace.ts'
-import { detailsOf, labOf } from '../labs/lab.ts'
-import { formatTraceInstant } from '../results/names.ts'
+import { labOf } from '../labs/index.ts'
+import { formatInstantIn } from '../results/instants.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
 import { sequenceOfLanes } from './sequence/fromLanes.ts'
 import { selectMessages, selectNotes, shareLimit } from './sequence/select.ts'
@@ -46,9 +46,9 @@ export function toMermaid(snapshot: Snapshot): string {
   return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`
 }
 
-function sectionOf({ traces, groups, range }: Snapshot, variant: number): Section {
+function sectionOf({ model, traces, groups, range }: Snapshot, variant: number): Section {
   const trace = traces[variant]
-  const sequence = detailsOf(trace).sequence?.(trace) ?? sequenceOfLanes(trace, groups[variant])
+  const sequence = model.events.sequence?.(trace) ?? sequenceOfLanes(trace, groups[variant])
   const isInRange = (at: number): boolean => at >= range.from && at <= Math.min(range.to, trace.until)
   return {
     ...sequence,
@@ -95,7 +95,7 @@ function linesOf(
   banner: (text: string) => string,
 ): string[] {
   const trace = snapshot.traces[variant]
-  const timed = (at: number, text: string): string => `${formatTraceInstant(trace, at)}: ${text}`
+  const timed = (at: number, text: string): string => `${formatInstantIn(trace, at)}: ${text}`
   const ofMessages = messages.map((message) => ({
     ...message,
     line: `${arrowOf(message)}: ${wrap(timed(message.at, labelOf(message)), NOTE_WIDTH)}`,
@@ -115,8 +115,8 @@ const labelOf = ({ text, isLost }: SequenceMessage): string =>
   text.replaceAll(' · ', ', ') + (isLost && !/lost|not delivered/.test(text) ? ' (lost)' : '')
 
 /** What happened, and the setting or sysctl that decided it. */
-function describeEvent({ scenario, traces }: Snapshot, variant: number, row: number): string {
-  const { events } = labOf(scenario)
+function describeEvent({ model, scenario, traces }: Snapshot, variant: number, row: number): string {
+  const { events } = model
   const text = toPlainText(events.causes(traces[variant], row, scenario, variant)[0].says)
   const { setting } = events.decided(traces[variant], row, scenario, variant)
   // Without a setting in its own rule, an event only follows from an earlier timeout.
@@ -127,7 +127,7 @@ function describeEvent({ scenario, traces }: Snapshot, variant: number, row: num
 }
 
 function describeScope(
-  { scenario, traces, range, compared }: Snapshot,
+  { scenario, traces, until, range, compared }: Snapshot,
   all: readonly Section[],
   shown: readonly Section[],
 ): string {
@@ -139,9 +139,9 @@ function describeScope(
     ...traces.flatMap((_, variant) => (compared.includes(variant) ? [] : `variant ${letterOf(variant)}`)),
   ]
   // The axis of a lab with steps ends where the step after the last one would be.
-  const end = scenario.until - (labOf(scenario).events.steps ? 1 : 0)
+  const end = until - (labOf(scenario).steps ? 1 : 0)
   const [from, to] = [Math.max(Math.ceil(range.from), 0), Math.min(Math.floor(range.to), end)].map((at) =>
-    formatTraceInstant(traces[0], at),
+    formatInstantIn(traces[0], at),
   )
   return [
     `From ${from} to ${to}.`,

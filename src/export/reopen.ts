@@ -15,7 +15,7 @@ const USE_ORIGINAL = 'Use the file as it was exported, with its scenario column.
 const CSV_HEADER = /^"?(?:ï»¿)?variant"?([,;\t])/
 const JSON_STRING_OR_PUNCTUATION = /"[^"\\]*(?:\\.[^"\\]*)*"?|[{}[\],]/g
 
-/** Reads an exported file, or its start. Undefined if the text is not an export. All labs must be loaded. */
+/** Reads an exported file, or its start. Undefined if the text is not an export.  */
 export function readExport(text: string): ExportRead | undefined {
   const start = text.slice(0, limits.fileBytes).trimStart()
   const separator = CSV_HEADER.exec(start)?.[1]

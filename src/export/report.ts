@@ -1,68 +1,87 @@
 // The result of a run as plain data, for JSON, CSV and the library.
 
+import type { Readings } from '../core/measure.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { declarationOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
-import { labOf } from '../labs/lab.ts'
-import { chooseCompared, headlineOf, headlineText } from '../results/answer.ts'
-import { sentenceOf, subjectAt, variantName } from '../results/names.ts'
+import { labOf } from '../labs/index.ts'
+import { headlineOf, headlineText } from '../results/headline.ts'
+import { chooseCompared, measureOf, shortResultsOf } from '../results/measures.ts'
+import { subjectAt } from '../results/names.ts'
 import { notableRows } from '../results/notableEvents.ts'
-import type { ShortResult } from '../results/result.ts'
+import type { ShortResult, VariantResult } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+import { endsTooEarly, isOutcomeKnown, runLengthNote } from '../results/runLength.ts'
 import { formatFigure, normalizeSpaces, resultParagraphs } from '../results/transcript.ts'
+import { variantName } from '../results/variantNames.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { checkOf } from './resultCheck.ts'
-import type { EventReport, ReportOptions, ResultReport, RunReport } from './types.ts'
+import type { EventReport, MeasureReports, ReportOptions, ResultReport, RunReport } from './types.ts'
 import { version } from './version.ts'
 
-/** The report of a run. `traces` has one trace per variant, and the scenario's lab must be loaded. */
-export function reportOf(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  { events }: ReportOptions = {},
-): RunReport<Scenario> {
-  const lab = labOf(scenario)
-  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
-  const short = lab.results.shortResults(scenario, traces)
+/** The report of a run. */
+export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Scenario> {
+  const { scenario, traces, model, longer } = run
+  const compared = chooseCompared(run)
+  const headline = headlineOf(run, compared)
+  const short = shortResultsOf(run)
+  const note = runLengthNote(run, compared)
   return {
     version,
-    check: checkOf(scenario, traces),
+    check: checkOf(run),
     scenario,
     headline: normalizeSpaces(headlineText(headline)),
     reason: normalizeSpaces(toPlainText(headline.reason)),
-    timeUnit: lab.events.steps ? 'step' : 'ms',
+    ...(note && { note: normalizeSpaces(note) }),
+    measure: measureOf(run),
+    timeUnit: labOf(scenario).steps ? 'step' : 'ms',
     variants: traces.map((trace, index) => ({
       name: variantName(scenario, index),
       kafka: scenario.variants[index].kafka,
-      result: resultReportOf(scenario, index, trace, short[index]),
+      result: resultReportOf(model.resultOf(trace, scenario, index), short[index]),
+      measures: measureReportsOf(scenario, run.readings[index]),
+      settled: isOutcomeKnown(run, index),
+      ...(longer &&
+        endsTooEarly(run) && {
+          longerRun: { until: longer.until, measures: measureReportsOf(scenario, longer.readings[index]) },
+        }),
       until: inTimeUnit(trace, trace.until),
       ended: trace.ended,
       digest: trace.digest,
-      ...(events && { events: [...eventReportsOf(trace)] }),
+      ...(events && { events: [...eventReportsOf(run, index)] }),
     })),
   }
 }
 
-const inTimeUnit = (trace: Trace, at: number): number => labOf(trace).events.steps?.numberOf(at) ?? at
+const inTimeUnit = (trace: Trace, at: number): number => labOf(trace).steps?.numberOf(at) ?? at
 
-function resultReportOf(scenario: Scenario, variant: number, trace: Trace, short: ShortResult): ResultReport {
-  const result = labOf(scenario).results.resultOf(trace, scenario, variant)
+function measureReportsOf(scenario: Scenario, readings: Readings): MeasureReports {
+  const entries = Object.entries(labOf(scenario).measures).flatMap(([id, { unit }]) => {
+    const reading = readings[id]
+    return reading ? [[id, { value: reading.value, unit, ...(reading.atLeast && { atLeast: true }) }]] : []
+  })
+  return Object.fromEntries(entries)
+}
+
+function resultReportOf(result: VariantResult, short: ShortResult): ResultReport {
   return {
     ...(result.headline !== undefined && { value: result.headline }),
     unit: result.unit === undefined ? 'ms' : 'count',
     figure: normalizeSpaces(formatFigure(result)),
-    outcome: normalizeSpaces(short.outcome),
-    details: normalizeSpaces(resultParagraphs(scenario, result).join(' ')),
+    outcome: normalizeSpaces([short.figure, short.outcome].filter(Boolean).join(', ')),
+    details: normalizeSpaces(resultParagraphs(result).join(' ')),
   }
 }
 
 /** The events of a run, one at a time, because there can be millions. */
-export function* eventReportsOf(trace: Trace): Iterable<EventReport> {
+export function* eventReportsOf({ model, traces }: Run, variant: number): Iterable<EventReport> {
+  const trace = traces[variant]
   for (const index of notableRows(trace)) {
     yield {
       index,
       at: inTimeUnit(trace, timeOfRow(trace, index)),
       component: subjectAt(trace, index).name,
       kind: declarationOf(trace, index).name,
-      text: normalizeSpaces(sentenceOf(trace, index)),
+      text: normalizeSpaces(model.events.sentence(trace, index)),
     }
   }
 }

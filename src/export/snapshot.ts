@@ -1,14 +1,10 @@
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Range } from '../core/range.ts'
-import type { Trace } from '../core/trace/trace.ts'
 import type { Compared } from '../results/result.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import type { Run } from '../results/run.ts'
 
-/** A run as it is shown. Lists have one entry per variant. Times are in ms. */
-export type Snapshot = {
-  /** The scenario of the run, with the view. */
-  readonly scenario: Scenario
-  readonly traces: readonly Trace[]
+/** A run as it is shown. Its scenario has the view. Lists have one entry per variant. Times are in ms. */
+export type Snapshot = Run & {
   /** All lanes. */
   readonly groups: readonly LaneGroup[]
   /** The visible lanes. */

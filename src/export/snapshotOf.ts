@@ -1,24 +1,19 @@
 import { clipRange } from '../core/range.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
-import { chooseCompared } from '../results/answer.ts'
+import { chooseCompared } from '../results/measures.ts'
 import type { Compared } from '../results/result.ts'
 import { shownLanes, withRevealed } from '../results/shownLanes.ts'
-import { initialEvent, initialRange, type ShownVariant } from '../results/view.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import type { ShownRun } from '../results/view.ts'
+import { initialEvent, initialRange } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** A run as the page shows it after opening the scenario, which must have passed `parse`. */
-export function snapshotOf(
-  scenario: Scenario,
-  answers: readonly ShownVariant[],
-  stamp: Pick<Snapshot, 'url' | 'date'>,
-): Snapshot {
-  const { view = {}, until } = scenario
-  const run = { scenario, answers }
-  const traces = answers.map(({ trace }) => trace)
-  const groups = answers.map(({ group }) => group)
+export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>): Snapshot {
+  const { scenario, traces, until } = run
+  const { view = {} } = scenario
+  const groups = run.variants.map(({ group }) => group)
   const pair = view.overlay ?? view.compared
-  const compared: Compared = pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(scenario, traces)
+  const compared: Compared = pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(run)
 
   const [variant, row] = view.selected ?? [0, Infinity]
   const chosen = row < traces[variant].rows ? { variant, row } : undefined
@@ -33,8 +28,7 @@ export function snapshotOf(
   const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
   const range = scenario.view ? stored : initialRange(run, compared)
   return {
-    scenario,
-    traces,
+    ...run,
     groups,
     shown: groups.map((group, index) => shownLanes(group, { ...choice, revealed }, index)),
     compared,

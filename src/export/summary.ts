@@ -2,17 +2,27 @@
 
 import { letterOf } from '../core/text/letter.ts'
 import { toPlainText } from '../core/text/richText.ts'
-import { labOf } from '../labs/lab.ts'
-import { headlineOf, headlineText } from '../results/answer.ts'
+import { headlineOf, headlineText } from '../results/headline.ts'
+import { shortResultsOf } from '../results/measures.ts'
 import type { ResultTone } from '../results/result.ts'
-import { type Difference, differencesOf } from './differences.ts'
+import type { Run } from '../results/run.ts'
+import { runLengthNote } from '../results/runLength.ts'
+import { describeScenario } from '../results/transcript.ts'
+import { variantName } from '../results/variantNames.ts'
+import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
+import { shownTitle } from '../scenario/findPreset.ts'
+import { type Difference, differencesOf, sharedValuesOf } from './differences.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** Plain text, not escaped. The title, the reason and an outcome can be empty. */
+/** Plain text, not escaped. The title, the reason, the note and an outcome can be empty. */
 export type Summary = {
   readonly title: string
   readonly headline: string
   readonly reason: string
+  /** What a longer run shows. */
+  readonly note: string
+  /** The cluster, the workload, the faults and the changed values that all variants share. */
+  readonly setup: readonly string[]
   readonly variants: readonly {
     readonly letter: string
     readonly name: string
@@ -24,20 +34,37 @@ export type Summary = {
 }
 
 /** The headline is about the compared variants, and each result is that of the variant's band in the timeline. */
-export function summaryOf({ scenario, traces, compared }: Pick<Snapshot, 'scenario' | 'traces' | 'compared'>): Summary {
-  const headline = headlineOf(scenario, traces, compared)
-  const results = labOf(scenario).results.shortResults(scenario, traces)
+export function summaryOf(snapshot: Snapshot): Summary {
+  const { scenario, compared } = snapshot
+  const headline = headlineOf(snapshot, compared)
+  const results = shortResultsOf(snapshot)
   return {
-    title: scenario.title,
+    title: shownTitle(scenario),
+    note: runLengthNote(snapshot, compared) ?? '',
+    setup: setupOf(snapshot),
     headline: headlineText(headline),
     reason: toPlainText(headline.reason),
     variants: results.map(({ figure, outcome, tone }, index) => ({
       letter: letterOf(index),
-      name: scenario.variants[index].name,
+      name: variantName(scenario, index),
       figure,
       outcome,
       tone,
     })),
-    differences: differencesOf(scenario),
+    differences: differencesOf(snapshot),
   }
+}
+
+function setupOf(run: Run): string[] {
+  const { scenario } = run
+  const { variants, world, lab } = scenario
+  const faults = world.faults
+    .filter((fault, index) => variants.every((variant) => isFaultEnabledIn(variant, index, fault)))
+    .map((fault) => describeFault(fault, world.nodes, lab))
+  const values = sharedValuesOf(scenario)
+  return [
+    ...describeScenario(run),
+    ...(faults.length > 0 ? [`${faults.length > 1 ? 'Faults' : 'Fault'}: ${faults.join('; ')}.`] : []),
+    ...(values.length > 0 ? [`Not at the default: ${values.join(', ')}.`] : []),
+  ]
 }

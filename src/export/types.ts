@@ -10,6 +10,10 @@ export type RunReport<Scenario = unknown> = {
   readonly headline: string
   /** The setting, kernel or behavior that decides. */
   readonly reason: string
+  /** Present if a run ends before its outcome is known: what is still going on, and what a longer run shows. */
+  readonly note?: string
+  /** The id of the measure that the headline is about. */
+  readonly measure: string
   /** The unit of `at` and `until` in the variants. */
   readonly timeUnit: 'ms' | 'step'
   readonly variants: readonly VariantReport[]
@@ -19,6 +23,11 @@ export type VariantReport = {
   readonly name: string
   readonly kafka: string
   readonly result: ResultReport
+  readonly measures: MeasureReports
+  /** Whether the outcome was known when the run ended. */
+  readonly settled: boolean
+  /** Present if the scenario has a fixed length that ends too early for a variant. `until` is in ms. */
+  readonly longerRun?: { readonly until: number; readonly measures: MeasureReports }
   /** The last instant that the run covers. */
   readonly until: number
   /** `until` if the run is complete. Otherwise it reached a limit, or the simulated client threw an exception. */
@@ -27,6 +36,11 @@ export type VariantReport = {
   readonly digest: number
   /** Present on request. Routine polls, waits and random draws are left out. */
   readonly events?: readonly EventReport[]
+}
+
+/** By id (docs/labs.md). A measure that does not apply to the run is absent. `atLeast`: the run ended first. */
+export type MeasureReports = {
+  readonly [id: string]: { readonly value: number; readonly unit: 'ms' | 'count'; readonly atLeast?: true } | undefined
 }
 
 export type ResultReport = {

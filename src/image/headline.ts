@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
-import { headlineOf, headlineText } from '../results/answer.ts'
+import { headlineOf, headlineText } from '../results/headline.ts'
 import type { Headline } from '../results/result.ts'
 import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
 import { type Palette, TONE_COLORS } from './palette.ts'
@@ -13,14 +13,16 @@ import { element, escapeXml } from './xml.ts'
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(
-  { scenario, traces, compared }: Snapshot,
-  { title, reason }: Summary,
-  sheet: Sheet,
-): Block {
+export function headlineBlock(snapshot: Snapshot, { title, reason, note }: Summary, sheet: Sheet): Block {
   const style = { size: 13, color: sheet.palette.ink2 }
-  const sentence = sentenceBlock(headlineOf(scenario, traces, compared), sheet)
-  return stack([paragraph(title, style, sheet), gap(4), sentence, gap(4), paragraph(reason, style, sheet)])
+  const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
+  return stack([
+    paragraph(title, style, sheet),
+    gap(4),
+    sentence,
+    gap(4),
+    paragraph(`${reason} ${note}`.trim(), style, sheet),
+  ])
 }
 
 function sentenceBlock(headline: Headline, { width, palette }: Sheet): Block {

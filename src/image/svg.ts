@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../export/snapshot.ts'
 import { summaryOf } from '../export/summary.ts'
-import { gap, MARGIN, stack } from './block.ts'
+import { gap, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
 import { differencesBlock } from './differences.ts'
 import { headlineBlock } from './headline.ts'
@@ -34,6 +34,8 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
     timelineBlock(snapshot, summary, sheet),
     gap(12),
     legendBlock(snapshot, sheet),
+    gap(8),
+    paragraph(summary.setup.join(' '), { size: 12, color: sheet.palette.ink2 }, sheet),
     differencesBlock(summary, sheet),
     gap(12),
     sourceBlock(snapshot, sheet),

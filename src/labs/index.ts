@@ -1,43 +1,34 @@
-// The list of labs, in the order of their tabs. A new lab is a folder and an entry in this list.
+// The list of labs, in the order of their tabs.
 
-export type LabEntry = {
-  /** Its name in scenarios and links. */
-  readonly name: string
-  readonly folder: string
-  /** The tab label. */
-  readonly title: string
-  /** The link names of its presets, separated by spaces. They determine which lab to load for a link. */
-  readonly presets: string
+import { assert } from '../core/assert.ts'
+import type { Component } from '../kafka/settings/types.ts'
+import type { Workload } from '../scenario/scenario.ts'
+import { lab as client } from './client/lab.ts'
+import { lab as requests } from './client/requests/lab.ts'
+import { lab as groups } from './groups/lab.ts'
+import type { Lab } from './lab.ts'
+import { lab as quorum } from './quorum/lab.ts'
+import { lab as replication } from './replication/lab.ts'
+
+export const labs: readonly Lab[] = [client, requests, quorum, replication, groups]
+
+export const labNames: readonly string[] = labs.map(({ name }) => name)
+
+export const workloadKinds: readonly string[] = labs.flatMap(({ workloads }) => Object.keys(workloads))
+
+/** The lab of a scenario or a trace. */
+export function labOf({ lab }: { readonly lab: string }): Lab {
+  const found = labs.find(({ name }) => name === lab)
+  assert(found !== undefined, `there is no lab ${lab}`)
+  return found
 }
 
-// biome-ignore format: one entry per lab.
-export const labs: readonly LabEntry[] = [
-  { name: 'client', folder: 'client', title: 'Connections',
-    presets: 'two-dead claim all-dead leader tick fail kernels syn limits dns tls stale backoff rolling draft starve fan-out reboot' },
-  { name: 'requests', folder: 'client/requests', title: 'Requests',
-    presets: 'mute boundary late retries delivery linger dead refused moves close block class twice memory no-id ordered call admin' },
-  { name: 'quorum', folder: 'quorum', title: 'KRaft quorum',
-    presets: 'enough kip1236 kip1236p answer beacon first return cutoff edge below asym pause resign oneway five churn slow observer update spin' },
-  { name: 'replication', folder: 'replication', title: 'Replication',
-    presets: 'k1555-1 k1555-2 k1555-31 k1555-32 lag-one k1555-r2 acks3 min-isr min-only appended unclean kip101 prefer rejoin kip279 k7128 last-one elr crashes elr-max unclean2 zombie' },
-  { name: 'groups', folder: 'groups', title: 'Consumer groups',
-    presets: 'slow-batch crash slow-member restart gc-pause kip62 heartbeat endless deploy reread' },
-]
+const labOfWorkload = (kind: string): Lab | undefined => labs.find(({ workloads }) => Object.hasOwn(workloads, kind))
 
-/**
- * Imports one entry file of a lab. `files` is an `import.meta.glob` of that file in all lab folders.
- * Rejects if there is no such lab, or if its script cannot be fetched.
- */
-export async function importLabFile<Module>(
-  files: Record<string, () => Promise<Module>>,
-  name: string,
-  file: string,
-): Promise<Module> {
-  const load = files[`./${labs.find((lab) => lab.name === name)?.folder}/${file}`]
-  if (load === undefined) throw new Error(`there is no lab ${name}`)
-  return load()
-}
+/** The lab that reads unchecked input: the one that has its workload, else the one that it names, else the first. */
+export const labOfInput = (name: unknown, kind = ''): Lab =>
+  labOfWorkload(kind) ?? labs.find((lab) => lab.name === name) ?? labs[0]
 
-/** The lab that has a preset with this link name, or undefined if none does. */
-export const labOfPreset = (link: string): string | undefined =>
-  labs.find(({ presets }) => presets.split(' ').includes(link))?.name
+/** The component whose settings apply to a workload. */
+export const componentOf = ({ kind }: Pick<Workload, 'kind'>): Component =>
+  labOfWorkload(kind)?.workloads[kind] ?? 'producer'

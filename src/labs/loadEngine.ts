@@ -1,22 +1,14 @@
-// Loads the simulation of a lab, for a worker or a command.
+// Loads the engine of a lab, for a worker.
 
-import type { Trace } from '../core/trace/trace.ts'
-import { runScenario } from '../runs/runScenario.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { importLabFile } from './index.ts'
-import type { LabEngine } from './lab.ts'
+import type { LabEngine } from './engine.ts'
 
-const files = import.meta.glob<{ readonly engine: LabEngine }>('./*/**/engine.ts')
-
-/** In a worker, import() takes a task of its own even if the module is loaded. */
-const loaded = new Map<string, LabEngine>()
-
-export async function loadEngine(name: string): Promise<LabEngine> {
-  const engine = loaded.get(name) ?? (await importLabFile(files, name, 'engine.ts')).engine
-  loaded.set(name, engine)
-  return engine
+const engines: { readonly [lab: string]: () => Promise<{ readonly engine: LabEngine }> } = {
+  client: () => import('./client/engine.ts'),
+  requests: () => import('./client/requests/engine.ts'),
+  quorum: () => import('./quorum/engine.ts'),
+  replication: () => import('./replication/engine.ts'),
+  groups: () => import('./groups/engine.ts'),
 }
 
-/** Runs a scenario in this thread, and resolves to a trace per variant. Its lab must be loaded. */
-export const runDirectly = async (scenario: Scenario): Promise<readonly Trace[]> =>
-  runScenario(scenario, await loadEngine(scenario.lab))
+/** Rejects if its script cannot be fetched. */
+export const loadEngine = async (lab: string): Promise<LabEngine> => (await engines[lab]()).engine

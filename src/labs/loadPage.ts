@@ -1,22 +1,14 @@
-// Loads a lab with its React panels, for the page: one lazy import per lab.
+// Loads the model and the panels of a lab as one value, for the page.
 
-import { importLabFile, labs } from './index.ts'
-import { addLab, type Lab } from './lab.ts'
-import type { LabPanels } from './panels.ts'
+import type { LabPage } from './page.ts'
 
-const files = import.meta.glob<{ readonly lab: Lab; readonly panels: LabPanels }>('./*/**/panels/index.tsx')
-const loadedPanels = new Map<string, LabPanels>()
-
-/** Rejects if the script of the lab cannot be fetched. */
-export async function loadLabPage(name: string): Promise<void> {
-  const { lab, panels } = await importLabFile(files, name, 'panels/index.tsx')
-  addLab(lab)
-  loadedPanels.set(name, panels)
+const pages: { readonly [lab: string]: () => Promise<{ readonly page: LabPage }> } = {
+  client: () => import('./client/panels/page.tsx'),
+  requests: () => import('./client/requests/panels/page.tsx'),
+  quorum: () => import('./quorum/panels/page.tsx'),
+  replication: () => import('./replication/panels/page.tsx'),
+  groups: () => import('./groups/panels/page.tsx'),
 }
 
-export async function loadAllLabPages(): Promise<void> {
-  await Promise.all(labs.map(({ name }) => loadLabPage(name)))
-}
-
-/** The panels of a scenario's lab, or undefined if it is not loaded. */
-export const panelsOf = ({ lab }: { readonly lab: string }): LabPanels | undefined => loadedPanels.get(lab)
+/** Rejects if its script cannot be fetched. */
+export const loadPage = async (lab: string): Promise<LabPage> => (await pages[lab]()).page

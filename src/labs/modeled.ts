@@ -1,13 +1,12 @@
-// The labs' texts for the dialogs on behavior switches and on what is modeled. They are loaded with these dialogs, not with their labs.
+// The labs' texts for the dialogs on behavior switches and on what is modeled. They are loaded with these dialogs.
 
-import { labs } from './index.ts'
-import type { Modeled } from './panels.ts'
+import { modeled as client } from './client/panels/Modeled.tsx'
+import { modeled as groups } from './groups/panels/Modeled.tsx'
+import type { Modeled } from './page.ts'
+import { modeled as quorum } from './quorum/panels/Modeled.tsx'
+import { modeled as replication } from './replication/panels/Modeled.tsx'
 
-const files = import.meta.glob<Modeled>('./*/**/panels/Modeled.tsx', { eager: true, import: 'modeled' })
-
-export const modeledByLabs: readonly Modeled[] = labs.flatMap(
-  ({ folder }) => files[`./${folder}/panels/Modeled.tsx`] ?? [],
-)
+export const modeledByLabs: readonly Modeled[] = [client, quorum, replication, groups]
 
 /** The texts of all labs' behavior switches, by name. */
 export const allSwitchTexts: Modeled['switches'] = Object.assign({}, ...modeledByLabs.map(({ switches }) => switches))

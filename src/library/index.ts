@@ -10,7 +10,6 @@ import { allPresets, presetOf } from '../scenario/findPreset.ts'
 import { asRefusal, decode, encode } from '../scenario/link/link.ts'
 import { describeProblem } from '../scenario/parse/reader.ts'
 import { limits, type Scenario as ParsedScenario } from '../scenario/scenario.ts'
-import { engines } from './labs.ts'
 import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
 
 export type { Preset, Problem, Scenario }
@@ -30,7 +29,7 @@ export class ScenarioError extends Error {
 }
 
 /** The built-in scenarios, grouped by lab. */
-export const presets: readonly Preset[] = allPresets().map(({ id, title, question, scenario }) =>
+export const presets: readonly Preset[] = allPresets.map(({ id, title, question, scenario }) =>
   copyOf({ id, title, question, scenario }),
 )
 
@@ -42,8 +41,7 @@ export function parse(input: string | Uint8Array | object, options?: ParseOption
 /** Simulates all variants. The same scenario always has the same result. Throws a `ScenarioError`. */
 export function run(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOf(input)
-  const traces = runScenario(scenario, engines[scenario.lab], limits.rowsHeadless)
-  return { ...reportOf(scenario, traces, options), scenario: copyOf(scenario) }
+  return { ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options), scenario: copyOf(scenario) }
 }
 
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */

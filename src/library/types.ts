@@ -6,8 +6,10 @@ export type Scenario = {
   readonly lab: string
   readonly title: string
   readonly seed: number
-  /** The last instant of the run. */
-  readonly until: number
+  /** The last instant of the run. With `auto`, it lasts until the outcome is known. */
+  readonly until: number | 'auto'
+  /** The id of the measure that the headline is about. By default, it is the most serious one that occurs. */
+  readonly measure?: string
   readonly world: World
   readonly variants: readonly Variant[]
 }

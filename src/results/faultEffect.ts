@@ -11,7 +11,7 @@ import {
   type Trace,
   timeOfRow,
 } from '../core/trace/trace.ts'
-import { labOf } from '../labs/lab.ts'
+import type { LabEvents } from '../labs/model.ts'
 import { notableRows } from './notableEvents.ts'
 
 const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''
@@ -42,11 +42,10 @@ function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
  * Whether a fault caused an event, or its broker had any event while it was active. Undefined if the fault never
  * started in this run. `fault` is its index in the scenario.
  */
-export function wasFaultEncountered(trace: Trace, fault: number): boolean | undefined {
+export function wasFaultEncountered({ isMet }: LabEvents, trace: Trace, fault: number): boolean | undefined {
   const began = faultRow(trace, fault)
   if (began === undefined) return undefined
-  const { isMet: met } = labOf(trace).events
-  if (met) return met(trace, began)
+  if (isMet) return isMet(trace, began)
   const until = fieldOf(trace, began, 'until')
   const broker = nameOf(trace, began)
   return notableRows(trace).some(

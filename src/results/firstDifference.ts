@@ -9,10 +9,11 @@
 import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../core/text/richText.ts'
 import { type EventKind, FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
 import { fieldAt, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
-import { labOf } from '../labs/lab.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { formatTraceInstant, variantName } from './names.ts'
+import type { ComparisonRules, LabEvents } from '../labs/model.ts'
+import { formatInstantIn } from './instants.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
+import type { Run } from './run.ts'
+import { variantName } from './variantNames.ts'
 
 /**
  * The time at which two runs first differ, and each run's first unmatched row at that time (undefined if it has none).
@@ -50,13 +51,13 @@ function comparedFields(kind: number): readonly number[] {
 const comparedFieldsCache: (readonly number[])[] = []
 
 /** The variable-length values of an event to compare, in canonical order. */
-const comparedRest = (trace: Trace, row: number): readonly number[] =>
-  labOf(trace).events.comparison?.restOf?.(trace, row) ?? nodesOf(trace, row)
+const comparedRest = ({ trace, rules }: EventCursor, row: number): readonly number[] =>
+  rules?.restOf?.(trace, row) ?? nodesOf(trace, row)
 
 /** The kind of input that a row records: a fault or the initial state. Undefined if the row records behavior. */
-function inputKindAt(trace: Trace, row: number): FirstDifference['given'] {
+function inputKindAt(rules: ComparisonRules | undefined, trace: Trace, row: number): FirstDifference['given'] {
   const what = kindOf(trace, row)
-  return what === FAULT || what === HEALED ? 'faults' : labOf(trace).events.comparison?.given(trace, row)
+  return what === FAULT || what === HEALED ? 'faults' : rules?.given(trace, row)
 }
 
 /** A cursor over the notable events of one of the two runs. */
@@ -77,6 +78,7 @@ class EventCursor {
   /** `names` is shared by both cursors, so that equal subjects get the same id. */
   constructor(
     readonly trace: Trace,
+    readonly rules: ComparisonRules | undefined,
     names: Map<string, number>,
   ) {
     this.subjects = Uint16Array.from(trace.subjects, ({ kind: what, name, node }) => {
@@ -86,7 +88,7 @@ class EventCursor {
     })
     // Routine polls and random draws are not compared.
     this.rows = notableRows(trace)
-    this.ignores = labOf(trace).events.comparison?.ignores
+    this.ignores = rules?.ignores
     this.next()
   }
 
@@ -113,7 +115,7 @@ class EventCursor {
     const what = kindOf(trace, row)
     let key = `${this.subject(row)} ${what}`
     for (const n of comparedFields(what)) key += ` ${fieldAt(trace, row, n)}`
-    return kinds[what]?.rest === undefined ? key : `${key} ${comparedRest(trace, row)}`
+    return kinds[what]?.rest === undefined ? key : `${key} ${comparedRest(this, row)}`
   }
 }
 
@@ -138,9 +140,9 @@ export class Comparison {
   isDone = false
   private readonly sides: readonly [EventCursor, EventCursor]
 
-  constructor(first: Trace, second: Trace) {
+  constructor(first: Trace, second: Trace, rules?: ComparisonRules) {
     const names = new Map<string, number>()
-    this.sides = [new EventCursor(first, names), new EventCursor(second, names)]
+    this.sides = [new EventCursor(first, rules, names), new EventCursor(second, rules, names)]
     this.differs = [new Uint8Array(first.rows), new Uint8Array(second.rows)]
     // Equal digests mean identical traces, including deadlines and random draws.
     this.isDone = first.digest === second.digest
@@ -181,8 +183,8 @@ export class Comparison {
     if (this.behaviorDifference || ofA.length + ofB.length === 0) return
     const [a, b] = this.sides
     const acted = [
-      ofA.find((row) => !inputKindAt(a.trace, row)),
-      ofB.find((row) => !inputKindAt(b.trace, row)),
+      ofA.find((row) => !inputKindAt(a.rules, a.trace, row)),
+      ofB.find((row) => !inputKindAt(b.rules, b.trace, row)),
     ] as const
     if (acted.some((row) => row !== undefined)) {
       const { given } = this.inputDifference ?? {}
@@ -191,8 +193,8 @@ export class Comparison {
     }
     const kindsOfGiven = [
       this.inputDifference?.given,
-      ...ofA.map((row) => inputKindAt(a.trace, row)),
-      ...ofB.map((row) => inputKindAt(b.trace, row)),
+      ...ofA.map((row) => inputKindAt(a.rules, a.trace, row)),
+      ...ofB.map((row) => inputKindAt(b.rules, b.trace, row)),
     ].filter((given) => given !== undefined)
     const [given = 'faults'] = kindsOfGiven
     this.inputDifference = {
@@ -226,8 +228,7 @@ function unmatched(
 
 /** Describes when two variants first differ and what each one does at that time. */
 export function describeFirstDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
+  { scenario, traces, model }: Pick<Run, 'scenario' | 'traces' | 'model'>,
   [first, second]: readonly [number, number],
   firstDifference: FirstDifference | undefined,
 ): RichTextParts {
@@ -237,17 +238,17 @@ export function describeFirstDifference(
   const does = (variant: number, row: number | undefined): RichTextPart[] => [
     ' ',
     nameOf(variant),
-    describeActivity(traces[variant] as Trace, row, at),
+    describeActivity(model.events, traces[variant], row, at),
   ]
   const [ofFirst, ofSecond] = [does(first, rows[0]), does(second, rows[1])]
   // The variant that has an event comes first. If both have one, the second variant comes first.
   const both = rows[1] === undefined ? [...ofFirst, ...ofSecond] : [...ofSecond, ...ofFirst]
   return [
     'The first difference is at ',
-    linkedNumber(formatTraceInstant(traces[first] as Trace, at), -1),
+    linkedNumber(formatInstantIn(traces[first] as Trace, at), -1),
     '.',
     ...both,
-    ...describeInputDifference(traces[first], traces[second], firstDifference),
+    ...describeInputDifference(model.events.comparison, traces[first], traces[second], firstDifference),
   ]
 }
 
@@ -259,24 +260,25 @@ const inputDifferenceTexts = {
 
 /** Notes that the inputs differ earlier, or that only they differ. A fault can start long before it has an effect. */
 function describeInputDifference(
+  rules: ComparisonRules | undefined,
   first: Trace | undefined,
   second: Trace | undefined,
   { rows: [a, b], given: what }: FirstDifference,
 ): RichTextPart[] {
   if (what === undefined) return []
   const isAlone = [
-    a !== undefined && first && inputKindAt(first, a),
-    b !== undefined && second && inputKindAt(second, b),
+    a !== undefined && first && inputKindAt(rules, first, a),
+    b !== undefined && second && inputKindAt(rules, second, b),
   ].some(Boolean)
   return [isAlone ? ' There is no other difference.' : ` Before that, only their ${inputDifferenceTexts[what]}.`]
 }
 
-function describeActivity(trace: Trace, row: number | undefined, at: number): string {
-  if (row !== undefined) return `: ${labOf(trace).events.sentence(trace, row)}`
+function describeActivity({ sentence }: LabEvents, trace: Trace, row: number | undefined, at: number): string {
+  if (row !== undefined) return `: ${sentence(trace, row)}`
   const events = notableRows(trace)
   const next = events[countBefore(trace, events, at + 1)]
-  if (next !== undefined) return `: The next event is at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
+  if (next !== undefined) return `: The next event is at ${formatInstantIn(trace, timeOfRow(trace, next))}.`
   return trace.until < at
-    ? `: The run stopped at ${formatTraceInstant(trace, trace.until)}.`
+    ? `: The run stopped at ${formatInstantIn(trace, trace.until)}.`
     : ': There are no more events.'
 }

@@ -3,22 +3,22 @@
 import type { Range } from '../core/range.ts'
 import { formatCount } from '../core/text/grammar.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import { detailsOf } from '../labs/lab.ts'
+import type { LabEvents } from '../labs/model.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
 
 /** The maximum number of event kinds in a summary. */
 const MAX_KINDS = 3
 
 /** Counts the events in a range, including both ends: the total and the most important kinds. */
-export function summarizeRange(trace: Trace, { from, to }: Range): string {
+export function summarizeRange({ notable = [], notableOf }: LabEvents, trace: Trace, { from, to }: Range): string {
   const rows = notableRows(trace)
   const first = countBefore(trace, rows, from)
   const end = countBefore(trace, rows, to + 1)
   if (first === end) return 'no events'
-  const { notable, notableOf } = detailsOf(trace)
+
   const counts = new Map<string, number>()
   for (let i = first; i < end; i++) {
-    const what = notableOf(trace, rows[i] as number)
+    const what = notableOf?.(trace, rows[i] as number)
     if (what !== undefined) counts.set(what, (counts.get(what) ?? 0) + 1)
   }
   const parts = notable.flatMap(([one, many]) => {

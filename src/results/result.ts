@@ -4,7 +4,7 @@ import type { RichTextParts } from '../core/text/richText.ts'
 import type { DecidedBy, Rule } from '../core/trace/rules.ts'
 
 /**
- * The result of one variant. `headline` is its main number, in ms unless `unit` is set, or undefined if it was not
+ * The result of one variant in full. `headline` is `result.value` in exports, and part of result checks. It is in ms unless `unit` is set, or undefined if it was not
  * reached within the run.
  * - Connections: the time to the first metadata, or until a leader is marked as failed, ready, or ready again.
  * - Records: the time until the last record completes, or from a send() call until it fails.
@@ -27,31 +27,6 @@ export type VariantResult = {
   readonly caller: RichTextParts
   /** Undefined if the outcome is not known. */
   readonly tone: 'good' | 'bad' | undefined
-  /** Replication only: set if `caller` describes a failure. `tone` refers to the records. */
-  readonly callerTone?: 'bad'
-}
-
-/**
- * The difference between two adjacent variants and what causes it. `ms` is how much sooner the second one is (negative
- * if later).
- */
-export type ResultDifference = {
-  readonly ms: number
-  /** The unit if `ms` is a count, such as `acknowledged`. */
-  readonly unit?: string
-  /** One headline was never reached, so `ms` is a lower bound. */
-  readonly atLeast: boolean
-  /** Neither headline was reached within the run. There is no number, and `ms` is 0. */
-  readonly none: boolean
-  readonly sentence: RichTextParts
-  /** Text shown in place of a number if the headlines are not comparable, such as `writes go on`. */
-  readonly word?: string
-  /** The labels for positive and negative `ms`. They default to `sooner` and `later`. */
-  readonly words?: readonly [more: string, less: string]
-  /** Qualifies "equal" when `ms` is 0 but the runs may differ in other ways, such as `in margin`. */
-  readonly equal?: string
-  /** The importance relative to the differences of other pairs. Defaults to the absolute value of `ms`. */
-  readonly tells?: number
 }
 
 /**
@@ -117,14 +92,12 @@ export function withSetting(
 /** The color of a result: what ended the wait, or whether the outcome is good. */
 export type ResultTone = 'kernel' | 'setting' | 'good' | 'bad' | 'plain'
 
-/** A variant's result in a few words, for its band in the timeline. */
+/** The result of a variant in a few words, for its band. */
 export type ShortResult = {
-  /** The kind of outcome, without times: `1 failed`. Never shown. Variants of different kinds are compared first. */
-  readonly kind: string
-  /** What happened: `send() failed after 60 s`, `no election`. May be empty. */
-  readonly outcome: string
-  /** The main figure: `131 s`, `100 ms margin`, `1 acknowledged record lost`. */
+  /** The measure that the variants are compared on: `131 s`, `100 ms margin`. */
   readonly figure: string
+  /** The most serious other measure: `send() failed after 60 s`, `no election`. May be empty. */
+  readonly outcome: string
   readonly tone: ResultTone
 }
 
@@ -140,3 +113,6 @@ export type ComparedVariant = { readonly index: number; readonly name: string }
 
 /** The indexes of the compared variants in ascending order: two, or one if the scenario has no other. */
 export type Compared = readonly [first: number, second?: number]
+
+/** Identifies an event by its variant and trace row. */
+export type EventRef = { readonly variant: number; readonly row: number }

@@ -4,8 +4,7 @@
 import { innerLanesOf } from '../core/lanes/innerLanes.ts'
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import { selectLanes } from '../core/lanes/selectLanes.ts'
-import type { Compared } from './result.ts'
-import type { EventRef } from './view.ts'
+import type { Compared, EventRef } from './result.ts'
 
 /** The id of the expanded lane and the index of the first inner lane shown. */
 export type ExpandedLane = { readonly lane: string; readonly first: number }

@@ -4,68 +4,75 @@
 import { formatMillis } from '../core/text/duration.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { type RichTextPart, type RichTextParts, toPlainText } from '../core/text/richText.ts'
+import { toPlainText } from '../core/text/richText.ts'
 import { type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { describeKernel } from '../kafka/kernel/text.ts'
 import { releaseName } from '../kafka/releases.ts'
 import type { Value } from '../kafka/settings/types.ts'
-import { detailsOf, labOf } from '../labs/lab.ts'
-import { faultSubject, faultWordingOf } from '../scenario/faultFields.ts'
-import { faultLabel } from '../scenario/faults.ts'
+import { labOf } from '../labs/index.ts'
+import type { LabEvents } from '../labs/model.ts'
+import { faultLabel, faultSubject, faultWordingOf } from '../scenario/faultFields.ts'
+import { faultDetails } from '../scenario/faultTexts.ts'
+import { shownTitle } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
-import { chooseCompared, headlineOf, headlineText } from './answer.ts'
-import { defaultCard } from './card.ts'
-import { formatEqual } from './headlineFormat.ts'
-import { formatTraceInstant, subjectAt, variantName } from './names.ts'
+import { headlineOf, headlineText, nameCompared } from './headline.ts'
+import { formatInstantIn } from './instants.ts'
+import { chooseCompared, describeDifference, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
+import { subjectAt } from './names.ts'
 import { notableRows } from './notableEvents.ts'
 import { describeReleaseBasis } from './releaseBasis.ts'
-import type { ResultDifference, VariantResult } from './result.ts'
+import type { VariantResult } from './result.ts'
+import type { Run } from './run.ts'
+import { formatRunLength, runLengthNote } from './runLength.ts'
+import { variantName } from './variantNames.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
 export const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
-/** Converts rich text to plain text and quotes variant names that contain a comma. */
-const withQuotedNames = (richText: RichTextParts): string =>
-  toPlainText(richText.map((part) => (needsQuotes(part) ? `“${toPlainText([part])}”` : part)))
-
-const needsQuotes = (part: RichTextPart): boolean =>
-  typeof part !== 'string' && part.as === 'strong' && part.text.includes(',')
-
 /** The transcript of all variants, ending with a newline. */
-export const transcript = (scenario: Scenario, traces: readonly Trace[]): string =>
-  [...transcriptLines(scenario, traces, { events: true })].join('')
+export const transcript = (run: Run): string => [...transcriptLines(run, { events: true })].join('')
 
 /** The lines of a transcript, each with its newline. Without `events`, each fault and variant has one line. */
-export function* transcriptLines(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  { events }: { readonly events?: boolean },
-): Iterable<string> {
-  if (events || scenario.title) yield* terminated([scenario.title, ''])
-  yield* terminated(headerLines(scenario, traces))
-  if (!events) yield* terminated(faultLines(scenario))
+export function* transcriptLines(run: Run, { events }: { readonly events?: boolean }): Iterable<string> {
+  const { scenario, traces } = run
+  if (events || scenario.title) yield* terminated([shownTitle(scenario), ''])
+  yield* terminated(headerLines(run))
+  if (!events) yield* terminated(faultLines(run))
   for (const [index, trace] of traces.entries()) {
     const variant = describeVariant(scenario, index)
-    yield* terminated(events ? ['', `== ${variant}`, ...rowLines(trace)] : [`Variant ${letterOf(index)}: ${variant}`])
+    yield* terminated(
+      events ? ['', `== ${variant}`, ...rowLines(run.model.events, trace)] : [`Variant ${letterOf(index)}: ${variant}`],
+    )
   }
-  yield* terminated(['', ...resultLines(scenario, traces)])
+  yield* terminated(['', ...resultLines(run)])
 }
 
 function* terminated(lines: readonly string[]): Iterable<string> {
   for (const line of lines) yield `${normalizeSpaces(line)}\n`
 }
 
-function headerLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
+function headerLines(run: Run): string[] {
+  const { scenario } = run
+  const compared = chooseCompared(run)
+  const headline = headlineOf(run, compared)
+  const note = runLengthNote(run, compared)
   return [
     headlineText(headline),
     toPlainText(headline.reason),
+    ...(note ? [note] : []),
     '',
     '== Scenario',
-    ...detailsOf(scenario).describe(scenario),
+    ...describeScenario(run),
     ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
   ]
+}
+
+/** The cluster, the workload and the run, in sentences. */
+export function describeScenario({ scenario, model, until }: Run): string[] {
+  const own = model.describe(scenario)
+  if (labOf(scenario).steps) return [...own]
+  return [...own, `The run lasts ${formatRunLength(until)}. The random seed is ${scenario.seed}.`]
 }
 
 function describeVariant(scenario: Scenario, index: number): string {
@@ -81,26 +88,25 @@ function describeVariant(scenario: Scenario, index: number): string {
   for (const [fault, on] of variant?.world?.faults ?? [])
     own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
   const differs = [...settings, ...own].join(', ')
-  const name = variant?.name ?? ''
+  const name = variantName(scenario, index)
   return `${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`
 }
 
-function faultLines(scenario: Scenario): string[] {
-  const { faults } = labOf(scenario)
-  const remarks = faults.remarks(scenario)
+function faultLines({ scenario, model }: Run): string[] {
+  const remarks = model.faultRemarks?.(scenario) ?? []
   return scenario.world.faults.flatMap((fault, index) => {
     const time =
       fault.until === undefined
         ? `at ${formatMillis(fault.at)}`
         : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
     const parts = [
-      faultName(scenario, index) + faults.details(fault),
+      faultName(scenario, index) + faultDetails(fault, scenario.lab),
       faultWordingOf(scenario, fault.kind) ? '' : time,
       fault.on ? '' : 'off by default',
     ]
     return [
       `Fault ${index + 1}: ${parts.filter(Boolean).join(', ')}`,
-      ...remarks.filter((remark) => remark.fault === index).map(({ says }) => `  ${says}`),
+      ...remarks.filter((remark) => remark.fault === index).map(({ text }) => `  ${text}`),
     ]
   })
 }
@@ -113,53 +119,58 @@ function faultName({ lab, world }: Scenario, index: number): string {
   return `${faultSubject(fault, world.nodes, lab)} ${what}`
 }
 
-function rowLines(trace: Trace): string[] {
-  const instant = (at: number) => (labOf(trace).events.steps ? formatTraceInstant(trace, at) : `${formatNumber(at)} ms`)
+function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {
+  const instant = (at: number) => (labOf(trace).steps ? formatInstantIn(trace, at) : `${formatNumber(at)} ms`)
   const width = Math.max(instant(0).length, instant(trace.until).length)
   const names = Math.max(...trace.subjects.map(({ name }) => name.length))
   const lines: string[] = []
-  const line = (at: number, who: string, says: string) =>
-    lines.push(`${instant(at).padStart(width)}  ${who.padEnd(names)}  ${says}`)
-  const own = detailsOf(trace).transcript
-  const { sentence } = labOf(trace).events
+  const line = (at: number, who: string, text: string) =>
+    lines.push(`${instant(at).padStart(width)}  ${who.padEnd(names)}  ${text}`)
+
   if (own) own(trace, line)
   else
     for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
   return lines
 }
 
-function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const { resultOf, describeMeasure } = labOf(scenario).results
-  const results = traces.flatMap((trace, i) => {
-    const result = resultOf(trace, scenario, i)
+function resultLines(run: Run): string[] {
+  const { scenario, model, traces } = run
+  const { measures } = labOf(scenario)
+  const ids = Object.keys(measures)
+  const main = measureOf(run)
+  const results = traces.flatMap((trace, variant) => {
+    const values = ids.flatMap((id) => {
+      const reading = run.readings[variant][id]
+      return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measures[id], reading.value)}` : []
+    })
     return [
-      [variantName(scenario, i), formatFigure(result)].filter(Boolean).join(': '),
-      ...resultParagraphs(scenario, result).map((text) => `  ${text}`),
+      `${variantName(scenario, variant)}: ${shortResultsOf(run)[variant].figure}`,
+      ...resultParagraphs(model.resultOf(trace, scenario, variant)).map((text) => `  ${text}`),
+      `  Measures: ${values.join('; ')}`,
     ]
   })
-  const gaps = traces.slice(1).flatMap((_, i) => {
-    const gap = labOf(scenario).results.difference(scenario, traces, i, i + 1)
-    const [from, to] = [variantName(scenario, i), variantName(scenario, i + 1)]
-    return [`${from}  →  ${to}${formatDifference(gap)}`, `  ${withQuotedNames(gap.sentence)}`]
+  const differences = traces.slice(1).flatMap((_, first) => {
+    const { variants } = nameCompared(scenario, [first, first + 1])
+    const [from, to] = [variantName(scenario, first), variantName(scenario, first + 1)]
+    return [
+      `${from}  →  ${to}: ${describeDifference(run, first, first + 1)}`,
+      `  ${toPlainText(model.reason(run, main, variants))}`,
+    ]
   })
-  const measure = describeMeasure ? [describeMeasure(scenario)] : []
-  return ['== Results', ...measure, ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
+  return [
+    '== Results',
+    `Compared on: ${measures[main].label}`,
+    ...results,
+    ...(differences.length > 0 ? ['', '== Differences', ...differences] : []),
+  ]
 }
 
-/** The paragraphs of a result's card as plain text. */
-export function resultParagraphs(scenario: Scenario, result: VariantResult): string[] {
-  const { paragraphs } = { ...defaultCard, ...labOf(scenario).results.card }
-  return paragraphs(result).flatMap(({ text }) => (text.length > 0 ? toPlainText(text).replace(/\.?$/, '.') : []))
-}
+/** The paragraphs of a result as plain text. */
+export const resultParagraphs = ({ sentence, caller }: VariantResult): string[] =>
+  [sentence, caller].flatMap((text) => (text.length > 0 ? toPlainText(text).replace(/\.?$/, '.') : []))
 
 /** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
 export function formatFigure({ headline, unit, of = '', word }: VariantResult): string {
   if (word !== undefined) return (unit === undefined ? `${of} ${word}` : `${word} ${of}`).trim()
   return headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)} ${of}`.trim()
-}
-
-function formatDifference({ ms, unit, atLeast, word, equal, words = ['sooner', 'later'] }: ResultDifference): string {
-  if (ms === 0 && equal !== undefined) return `: ${formatEqual(equal)}`
-  if (ms === 0) return unit !== undefined && word !== undefined ? `: ${word}` : ''
-  return `: ${atLeast ? 'at least ' : ''}${unit ? `${Math.abs(ms)} ${unit}` : formatMillis(Math.abs(ms))} ${words[ms > 0 ? 0 : 1]}`
 }

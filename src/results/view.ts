@@ -2,36 +2,32 @@
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Range } from '../core/range.ts'
-import type { Trace } from '../core/trace/trace.ts'
-import { type InitialView, labOf } from '../labs/lab.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import type { Compared } from './result.ts'
+import type { InitialView } from '../labs/engine.ts'
+import { nameCompared } from './headline.ts'
+import { measureOf } from './measures.ts'
+import type { Compared, EventRef } from './result.ts'
+import type { Run } from './run.ts'
 
-/** Identifies an event by its variant and trace row. */
-export type EventRef = { readonly variant: number; readonly row: number }
+/** The lanes of one variant, and what to show first. */
+export type ShownVariant = { readonly group: LaneGroup; readonly opens?: InitialView | undefined }
 
-/** The run of one variant, with its lanes. */
-export type ShownVariant = {
-  readonly trace: Trace
-  readonly group: LaneGroup
-  readonly opens?: InitialView | undefined
-}
-
-type ShownRun = { readonly scenario: Scenario; readonly answers: readonly ShownVariant[] }
+export type ShownRun = Run & { readonly variants: readonly ShownVariant[] }
 
 /** The event that the user should see first. It belongs to one of the compared variants. */
 export function initialEvent(run: ShownRun, compared: Compared): EventRef {
   const [top] = topRankedVariants(run, compared)
   if (top?.opens.row !== undefined) return { variant: top.variant, row: top.opens.row }
-  const traces = run.answers.map(({ trace }) => trace)
-  return labOf(run.scenario).results.firstEvent(run.scenario, traces, compared) ?? { variant: compared[0], row: 0 }
+  const { variants } = nameCompared(run.scenario, compared)
+  return run.model.firstEvent(run, measureOf(run), variants) ?? { variant: compared[0], row: 0 }
 }
 
 type RankedVariant = { readonly variant: number; readonly opens: InitialView }
 
 /** The compared variants whose suggested view has the highest rank, earliest first. Empty if the lab suggests none. */
-function topRankedVariants({ answers }: ShownRun, compared: Compared): RankedVariant[] {
-  const all = answers.flatMap(({ opens }, variant) => (opens && compared.includes(variant) ? [{ variant, opens }] : []))
+function topRankedVariants({ variants }: ShownRun, compared: Compared): RankedVariant[] {
+  const all = variants.flatMap(({ opens }, variant) =>
+    opens && compared.includes(variant) ? [{ variant, opens }] : [],
+  )
   const rank = Math.max(...all.map(({ opens }) => opens.rank))
   return all.filter(({ opens }) => opens.rank === rank).sort((a, b) => a.opens.at - b.opens.at)
 }
@@ -41,7 +37,7 @@ function topRankedVariants({ answers }: ShownRun, compared: Compared): RankedVar
  * Undefined means the whole run.
  */
 export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
-  const { until } = run.scenario
+  const { until } = run
   const [first, ...others] = topRankedVariants(run, compared).map(({ opens }) => opens)
   if (first === undefined) return undefined
   const all = [first, ...others]
@@ -54,12 +50,11 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
 /** An initial range must be shorter than this fraction of the run. */
 const MAX_INITIAL_FRACTION = 0.6
 
-/** The rows of an event and its causes. `trace` is that of the event's variant, and must have its row. */
+/** The rows of an event and its causes. The run must have the event. */
 export function chainOf(
-  scenario: Scenario,
-  trace: Trace,
+  { model, scenario, traces }: Run,
   { variant, row }: EventRef,
 ): { readonly group: number; readonly rows: ReadonlySet<number> } {
-  const causes = labOf(trace).events.causes(trace, row, scenario, variant)
+  const causes = model.events.causes(traces[variant], row, scenario, variant)
   return { group: variant, rows: new Set([row, ...causes.map((cause) => cause.row)]) }
 }

@@ -1,14 +1,16 @@
-// Runs the variants of a scenario sequentially.
+// Runs a scenario in this thread, for the command and the library.
 
-import { runToEnd } from '../core/engine/simulation.ts'
-import type { Trace } from '../core/trace/trace.ts'
-import type { LabEngine } from '../labs/lab.ts'
-import { runInputsOf } from '../scenario/compile.ts'
+import { headlessLabs } from '../labs/headless.ts'
+import type { Run } from '../results/run.ts'
+import { planOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Steps } from './outcome.ts'
+import { finish, runPlan } from './outcome.ts'
 
-/**
- * Returns a trace per variant. The scenario must have passed `parse`. `rowLimit` is the maximum number of events per
- * run.
- */
-export const runScenario = (scenario: Scenario, engine: LabEngine, rowLimit?: number): Trace[] =>
-  runInputsOf(scenario, rowLimit).map((input) => runToEnd(engine.begin(input)).trace)
+/** The scenario must have passed `parse`. */
+export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>[2]): Steps<Run> {
+  const { model, engine } = headlessLabs[scenario.lab]
+  return { model, scenario, ...(yield* runPlan(engine, planOf(model, scenario, options))) }
+}
+
+export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))

@@ -1,12 +1,32 @@
-// Compiles a scenario into run inputs.
+// Compiles a scenario into a plan for its lab's engine.
 
-import { labOf, type RunInput } from '../labs/lab.ts'
+import type { RunInput } from '../labs/engine.ts'
+import { labOf } from '../labs/index.ts'
+import type { LabModel } from '../labs/model.ts'
+import type { Plan } from '../runs/outcome.ts'
 import type { Scenario } from './scenario.ts'
+import { worldOf } from './variantWorld.ts'
 
-/** The run inputs of all variants. The scenario must have passed `parse`. */
-export const runInputsOf = (scenario: Scenario, rowLimit?: number): RunInput[] =>
-  scenario.variants.map((_, variant) => runInputOf(scenario, variant, rowLimit))
+type Options = {
+  /** The maximum number of events per run. */
+  readonly rowLimit?: number
+  /** False for a caller that needs no longer run when a fixed length leaves the outcome open. */
+  readonly extend?: boolean
+}
 
-/** The run input of one variant. */
-export const runInputOf = (scenario: Scenario, variant: number, rowLimit?: number): RunInput =>
-  labOf(scenario).form.compile(scenario, variant, rowLimit)
+/** The scenario must have passed `parse`, and `model` must be that of its lab. */
+export function planOf(model: LabModel, scenario: Scenario, { rowLimit, extend = true }: Options = {}): Plan {
+  const { lab, until, variants, world } = scenario
+  const inputsOf = (of: Scenario): RunInput[] => variants.map((_, variant) => model.compile(of, variant, rowLimit))
+  const faults = variants.flatMap((_, variant) => worldOf(scenario, variant).faults)
+  const times = faults.flatMap(({ on, node, at, until: end = at }) => (on && node < world.nodes.length ? end : []))
+  return {
+    lab,
+    until,
+    inputs: inputsOf(scenario),
+    ...(extend &&
+      until !== 'auto' &&
+      !labOf(scenario).steps && { openInputs: inputsOf({ ...scenario, until: 'auto' }) }),
+    faultsEndAt: Math.max(0, ...times),
+  }
+}

@@ -3,11 +3,10 @@
 import { formatPreciseDuration } from '../core/text/duration.ts'
 
 export type FaultRemark = {
-  readonly path: string
   /** Index in world.faults. */
   readonly fault: number
   /** One sentence. */
-  readonly says: string
+  readonly text: string
 }
 
 /** The remark for a fault that starts at or after the end of the run. Otherwise undefined. */

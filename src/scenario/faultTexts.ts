@@ -2,11 +2,12 @@
 
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { formatOrdinal, withArticle } from '../core/text/grammar.ts'
-import { labOf } from '../labs/lab.ts'
-import { faultHasDuration, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
+import { labOf } from '../labs/index.ts'
+import { faultHasDuration, faultKindOf, faultLabel, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
 import type { Fault } from './faults.ts'
-import { faultLabel, messageLabel } from './faults.ts'
+import { messageLabel } from './faults.ts'
 import type { Node, Scenario, Variant } from './scenario.ts'
+import { endOf } from './scenario.ts'
 
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 
@@ -23,7 +24,7 @@ function describeLoss(
   nodes: readonly Node[],
   lab: string,
 ): string {
-  const isBroker = labOf({ lab }).faults.host === 'broker'
+  const isBroker = labOf({ lab }).host === 'broker'
   const what = messageLabel(message ?? (isBroker ? 'request' : 'Fetch'))
   const direction = what === 'SYN' || what === 'request' ? 'to' : 'from'
   return [
@@ -38,6 +39,14 @@ function describeLoss(
     .join(' ')
 }
 
+/** The fields of a fault, to follow its label: ` (no ARP response)`, ` to n3 (+100 ms)`. May be empty. */
+export function faultDetails(fault: Fault, lab: string): string {
+  const own = faultKindOf({ lab }, fault.kind).details?.(fault)
+  if (labOf({ lab }).host === 'node') return own ? ` ${own}` : ''
+  const parts = [own, fault.address !== undefined && `address ${fault.address}`].filter(Boolean)
+  return parts.length > 0 ? ` (${parts.join(', ')})` : ''
+}
+
 /** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   const wording = faultWordingOf({ lab }, fault.kind)
@@ -45,7 +54,7 @@ export function describeFault(fault: Fault, nodes: readonly Node[], lab: string)
   const what =
     fault.kind === 'lose message'
       ? describeLoss(fault, nodes, lab)
-      : `${hostName(fault.node, nodes, lab)} ${faultLabel(fault.kind)}${labOf({ lab }).faults.details(fault)}`
+      : `${hostName(fault.node, nodes, lab)} ${faultLabel(fault.kind)}${faultDetails(fault, lab)}`
   return what + formatFaultInterval(fault, lab)
 }
 
@@ -68,7 +77,7 @@ export function firstHealthyNode({ world: { nodes, faults } }: Scenario): number
  * Places a copy of a fault so that it does not overlap the original: right after it, or on the next broker if the
  * original does not end within the run.
  */
-export function placementOfCopy({ at, until, node }: Fault, { world, until: end }: Scenario): Partial<Fault> {
-  if (until !== undefined && until < end) return { at: until, until: until + until - at }
-  return { node: (node + 1) % world.nodes.length }
+export function placementOfCopy({ at, until, node }: Fault, scenario: Scenario): Partial<Fault> {
+  if (until !== undefined && until < endOf(scenario)) return { at: until, until: until + until - at }
+  return { node: (node + 1) % scenario.world.nodes.length }
 }

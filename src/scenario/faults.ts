@@ -1,57 +1,7 @@
 // Types for faults of a broker, node or link. The labs define the kinds and their effects.
 
-/** Fault kinds. Each lab adds its own by declaration merging, as with `Workloads`. */
-// biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
-export interface FaultKinds {}
-export type FaultKind = FaultKinds[keyof FaultKinds]
-
-/** Kinds are stored in links and files, so they never change. These labels are shown instead. */
-const faultLabels: { readonly [kind: string]: string } = {
-  'black hole': 'drops all packets',
-  unreachable: 'is unreachable',
-  'backlog full': 'has a full listen backlog',
-  refuse: 'refuses connections',
-  stop: 'stops',
-  pause: 'pauses',
-  mute: 'stops responding',
-  stall: 'stalls the handshake',
-  'cut link': 'has a cut link',
-  'slow link': 'has a slow link',
-  'lose message': 'loses a message',
-  'forget connections': 'loses its connections',
-  'take over': 'becomes the leader',
-  'no leader': 'loses leadership',
-  'answer error': 'returns an error',
-  'shut down': 'shuts down',
-  resign: 'resigns',
-  append: 'appends a record',
-  crash: 'crashes',
-  close: 'closes',
-  start: 'starts',
-  'slow batch': 'has a slow batch',
-  'move coordinator': 'coordinator moves',
-} satisfies { readonly [kind in FaultKind]: string }
-
-/** What a fault does, as a verb phrase that follows its host: `drops all packets`. Other targets are named. */
-export const faultLabel = (kind: string): string => faultLabels[kind] ?? kind
-
-/** How a lab presents a kind that starts with an event, such as a crash. */
-export type FaultWording = {
-  /** What it affects instead of a host, which is also the id of its lane. The fault's `node` is then always 0. */
-  readonly target?: string
-  /** The label of `until` in the form. */
-  readonly end: string
-  /** What happens and when: `crashes at 6 s and restarts at 9 s`. `format` takes ms. */
-  phrase(fault: Fault, format: (time: number) => string): string
-}
-
 /** The name to show for a stored message type: `Fetch response` for `Fetch answer`. */
 export const messageLabel = (message: string): string => message.replace(/answer$/, 'response')
-
-/** The message types that a `lose message` fault can drop. Each lab adds its own. */
-// biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
-export interface LosableMessages {}
-export type LosableMessage = LosableMessages[keyof LosableMessages]
 
 /** The direction of a one-way link fault, relative to the fault's node. */
 export const linkDirections = ['to broker', 'from broker'] as const
@@ -83,7 +33,8 @@ export type Fault = {
    * Also absent for instantaneous faults (`forget connections`, and in a quorum `resign`, `append` and `shut down`).
    */
   readonly until?: number
-  readonly kind: FaultKind
+  /** A key of the lab's `faults`. Kinds are stored in links and files, so they never change. */
+  readonly kind: string
   readonly node: number
   /** For link and message faults in a quorum: the index of the other node. Default: all other nodes. */
   readonly peer?: number
@@ -99,7 +50,7 @@ export type Fault = {
    * For `lose message`: the message type. Default: a request or, in a quorum, a Fetch that the node sends. `nth`
    * selects the n-th such message since `at` (1-based, counted per peer in a quorum). Default: the first.
    */
-  readonly message?: LosableMessage
+  readonly message?: string
   readonly nth?: number
   /**
    * For `lose message`: the sender's connection resets this many ms after it sent the request. If absent, the loss is
@@ -143,4 +94,5 @@ export const faultFields = [
   'partition',
   'error',
 ] as const
-export type FaultField = (typeof faultFields)[number]
+
+export type FaultFieldName = (typeof faultFields)[number]

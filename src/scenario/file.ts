@@ -3,7 +3,7 @@
 
 import type { Problem } from '../core/problem.ts'
 import { matchWord } from '../core/text/spelling.ts'
-import { labOfInput, loadedLabs } from '../labs/lab.ts'
+import { labNames, labOfInput, workloadKinds } from '../labs/index.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
@@ -41,7 +41,7 @@ export function textOfFile(bytes: Uint8Array, { keepBom = false } = {}): string 
   }
 }
 
-/** Parses the text of a file. All labs must be loaded. */
+/** Parses the text of a file.  */
 export function fromFile(text: string): FileRead {
   if (text.length > limits.fileBytes) {
     const what = `This file has ${text.length} characters. The limit is ${limits.fileBytes}.`
@@ -79,10 +79,8 @@ const asWarning = (problem: Problem): Problem => ({
 
 /** The defaults depend on the lab and on the kind of workload. */
 function readerFor(data: unknown): ForgivingReader {
-  const names = loadedLabs().map(({ name }) => name)
-  const kinds = loadedLabs().flatMap(({ form }) => form.workloads)
-  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', kinds)
-  return new ForgivingReader(labOfInput(wordIn(data, 'lab', names), kind), kind)
+  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds)
+  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames), kind), kind)
 }
 
 function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {

@@ -1,57 +1,83 @@
-// Finds presets among the labs that are loaded.
+// Finds presets, and the preset that a scenario comes from.
 
+import { labOf, labs } from '../labs/index.ts'
 import type { Lab } from '../labs/lab.ts'
-import { labOf, loadedLabs } from '../labs/lab.ts'
+import { isFaultEnabledIn } from './faultTexts.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
 
-/** The presets of all loaded labs, grouped by lab. */
-export const allPresets = (): readonly Preset[] => loadedLabs().flatMap(({ presets }) => presets)
+const latestOf = ({ presets }: Lab): readonly Preset[] =>
+  presets.filter(({ id, revision }) => !presets.some((other) => other.id === id && other.revision > revision))
 
-/** The preset with this id, or undefined if no loaded lab has it. */
-export const presetOf = (id: string): Preset | undefined => allPresets().find((offered) => offered.id === id)
+/** The latest revision of each preset, grouped by lab. */
+export const allPresets: readonly Preset[] = labs.flatMap(latestOf)
 
-/** The preset with this link name and revision, or undefined if no loaded lab has it. */
+export const presetOf = (id: string): Preset | undefined => allPresets.find((offered) => offered.id === id)
+
+/** The preset with this link name and revision. */
 export const presetOfLink = (link: string, revision: number): Preset | undefined =>
-  loadedLabs()
-    .flatMap(allRevisions)
-    .find((each) => each.link === link && each.revision === revision)
+  labs.flatMap(({ presets }) => presets).find((each) => each.link === link && each.revision === revision)
 
-/** The earlier preset revision with the same world as the scenario, or undefined if there is none. */
-export function formerPresetOf(scenario: Scenario): Preset | undefined {
-  return labOf(scenario).formerPresets?.find(
-    (former) => JSON.stringify(former.scenario.world) === JSON.stringify(scenario.world),
+/** The presets that a scenario may derive from, in all revisions: those of its lab and of the sibling lab. */
+export const relatedPresets = ({ lab }: Scenario): readonly Preset[] =>
+  labs.filter(({ name, sibling }) => name === lab || sibling === lab).flatMap(({ presets }) => presets)
+
+/** The preset that a scenario names, or else the one with its world and its releases. The title plays no part. */
+export function sourcePresetOf(scenario: Scenario): Preset | undefined {
+  const { presets } = labOf(scenario)
+  const named = presets.filter(({ link }) => link === scenario.preset)
+  const alike = (named.length > 0 ? named : presets).filter((preset) => sameWorld(preset.scenario, scenario))
+  return (
+    alike.find((preset) => !differsFromPreset(preset.scenario, scenario)) ??
+    alike.find((preset) => releasesOf(preset.scenario) === releasesOf(scenario)) ??
+    named.at(0)
   )
 }
 
-const allRevisions = ({ presets, formerPresets = [] }: Lab): readonly Preset[] => [...presets, ...formerPresets]
+/** Like `sourcePresetOf`, but an old link that names no preset also matches by its title. Never use it for a result. */
+export const basePresetOf = (scenario: Scenario): Preset | undefined =>
+  sourcePresetOf(scenario) ?? relatedPresets(scenario).find(({ title }) => title === scenario.title)
 
-/** The presets that a scenario may derive from: those of its lab, and of the sibling lab if that is loaded. */
-export const relatedPresets = ({ lab }: Scenario): readonly Preset[] =>
-  loadedLabs()
-    .filter(({ name, sibling }) => name === lab || sibling?.name === lab)
-    .flatMap(allRevisions)
-
-/**
- * The preset that a scenario is based on. Matches by title, or else by world. The releases decide between presets with
- * the same world.
- */
-export function basePresetOf(scenario: Scenario): Preset | undefined {
-  const presets = relatedPresets(scenario)
-  const titled = presets.find(({ title }) => title === scenario.title)
-  if (titled) return titled
-  const alike = presets.filter((preset) => sameWorld(preset.scenario, scenario))
-  return alike.find((preset) => releasesOf(preset.scenario) === releasesOf(scenario)) ?? alike[0]
+/** The edited scenario, which names the preset of the original if the edit would hide that. */
+export function withSourcePreset(before: Scenario, after: Scenario): Scenario {
+  const source = after.preset === undefined && before.lab === after.lab ? sourcePresetOf(before) : undefined
+  return source && sourcePresetOf(after) !== source ? { ...after, preset: source.link } : after
 }
 
 const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) => kafka).join()
 
-/** A preset's question still applies after a setting changes, but not after the world changes. */
-export const sameWorld = (a: Scenario, b: Scenario): boolean =>
-  a.world === b.world || JSON.stringify(a.world) === JSON.stringify(b.world)
+/** Compares plain data. The order of keys does not matter. */
+function isEqual(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return a === b
+  const [ofA, ofB] = [new Map(Object.entries(a)), Object.entries(b)]
+  return ofA.size === ofB.length && ofB.every(([key, value]) => isEqual(ofA.get(key), value))
+}
+
+export const sameWorld = (a: Scenario, b: Scenario): boolean => a.world === b.world || isEqual(a.world, b.world)
 
 /** Whether the world or the variants differ from the preset's. Variant names are ignored. */
 export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean {
-  const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
-  return !sameWorld(preset, scenario) || unnamed(preset) !== unnamed(scenario)
+  const unnamed = ({ variants }: Scenario) => variants.map(({ name: _, ...variant }) => variant)
+  return !sameWorld(preset, scenario) || !isEqual(unnamed(preset), unnamed(scenario))
+}
+
+/**
+ * Whether a scenario still is the situation that a preset describes: the same nodes, kind of workload and faults, at any
+ * times. Without faults, the situation is the workload and the latency.
+ */
+export function keepsPremise({ scenario: original }: Preset, scenario: Scenario): boolean {
+  const premiseOf = ({ world: { nodes, workload, latency, faults }, variants }: Scenario): unknown => {
+    const used = faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
+    const what = used.map(({ kind, node, until }) => [kind, node, until === undefined])
+    return [nodes.length, what, used.length > 0 ? workload.kind : [workload, latency]]
+  }
+  return isEqual(premiseOf(original), premiseOf(scenario))
+}
+
+/** The title to show. It says so if the title is a preset's, but the scenario is not. */
+export function shownTitle(scenario: Scenario): string {
+  const titled = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
+  const isSame = ({ scenario: original }: Preset): boolean =>
+    !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
+  return titled.length > 0 && !titled.some(isSame) ? `${scenario.title} (edited)` : scenario.title
 }

@@ -10,13 +10,17 @@ export type Preset = {
   readonly title: string
   /** The question that the preset explores, in one sentence. */
   readonly question: string
+  /** How Kafka works here, in sentences that no edit of a value makes wrong. */
+  readonly background: string
+  /** The id of the measure that answers the question, if that is not the most serious one. */
+  readonly measure?: string
   /** What to try next. */
   readonly next: string
   /** The problem that a person has, which is its heading in the menu: `A broker is unreachable`. */
   readonly problem: string
   /** Further text that the search matches: error messages, KIPs and issue keys. */
   readonly keywords: readonly string[]
-  /** Up to five inputs for the scenario panel: setting keys, sysctl names, or fields such as `nodes` and `latency`. */
+  /** The ids of the inputs for the scenario panel. */
   readonly inputs: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]

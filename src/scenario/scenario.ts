@@ -152,9 +152,25 @@ export type Scenario = {
   readonly lab: string
   readonly title: string
   readonly seed: number
-  /** The last instant of the run, in ms. */
-  readonly until: number
+  /** The last instant of the run, in ms. With `auto`, a run lasts until its outcome is known (runs/outcome.ts). */
+  readonly until: number | 'auto'
   readonly world: World
   readonly variants: readonly Variant[]
+  /** The id of the measure that the user chose. By default, variants are compared on the most serious one. */
+  readonly measure?: string
+  /** The link name of the preset that it was edited from. */
+  readonly preset?: string
   readonly view?: View
 }
+
+/** The latest instant that a run can reach, in ms. */
+export const endOf = ({ until }: Pick<Scenario, 'until'>): number => (until === 'auto' ? limits.untilMs : until)
+
+/** Sets fields of the world that have no effect on the variants. Otherwise, use `setWorld`. */
+export const withWorld = (scenario: Scenario, change: Partial<World>): Scenario => ({
+  ...scenario,
+  world: { ...scenario.world, ...change },
+})
+
+/** Fields to set. Undefined removes a field. */
+export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }

@@ -1,15 +1,24 @@
 // Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
-import { type BehaviorSwitch, behaviorWith } from '../labs/lab.ts'
-import { type Change, setSwitchOverrides } from './edit/edit.ts'
-import type { Scenario, SwitchName, Variant } from './scenario.ts'
+import { labOf, labs } from '../labs/index.ts'
+import type { Lab } from '../labs/lab.ts'
+import { type BehaviorSwitch } from '../labs/lab.ts'
+import { setSwitchOverrides } from './edit/edit.ts'
+import type { Change, Scenario, SwitchName, Variant } from './scenario.ts'
+
+/** The first lab that has a switch. Labs that share a switch agree on its values. */
+const labWith = (name: SwitchName): Lab => labs.find(({ switches }) => Object.hasOwn(switches, name)) ?? labs[0]
 
 /** The texts and allowed values of a switch. */
-export const switchNamed = (name: SwitchName): BehaviorSwitch => behaviorWith(name).switches[name] as BehaviorSwitch
+export const switchNamed = (name: SwitchName): BehaviorSwitch => labWith(name).switches[name]
+
+/** The switches that a release has in a lab, in a fixed order. */
+export const switchesOf = (inLab: { readonly lab: string }, kafka: string): SwitchName[] =>
+  Object.keys(labOf(inLab).behaviorOf(kafka)) as SwitchName[]
 
 /** The value of a switch in a release. */
 export const releaseSwitchValue = (kafka: string, name: SwitchName): string | boolean | undefined =>
-  behaviorWith(name).valueIn(kafka, name)
+  labWith(name).behaviorOf(kafka)[name]
 
 type VariantSwitches = Pick<Variant, 'kafka' | 'knobs'>
 
@@ -22,7 +31,7 @@ export function changedSwitches({ kafka, knobs = {} }: VariantSwitches): SwitchN
   const set = (Object.keys(knobs) as SwitchName[]).filter(
     (name) => knobs[name] !== undefined && knobs[name] !== releaseSwitchValue(kafka, name),
   )
-  const place = (name: SwitchName): number => Object.keys(behaviorWith(name).switches).indexOf(name)
+  const place = (name: SwitchName): number => Object.keys(labWith(name).switches).indexOf(name)
   return set.sort((a, b) => place(a) - place(b))
 }
 

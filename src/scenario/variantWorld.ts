@@ -1,6 +1,7 @@
 // Resolves the effective world and seed of a variant.
 
 import { assert } from '../core/assert.ts'
+import type { Lab } from '../labs/lab.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
 /** The shared world with the variant's overrides applied. */
@@ -26,3 +27,7 @@ export function variantOf(scenario: Scenario, index: number): Variant {
   assert(variant !== undefined, `the scenario has no variant ${index}`)
   return variant
 }
+
+/** The fields that a variant can override in a lab, besides settings and behavior. */
+export const variantWorldOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
+  world === 'none' ? [] : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter'] as const) : [])]

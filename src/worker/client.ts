@@ -6,7 +6,7 @@ import type { WorkerRequest, WorkerResponse } from './messages.ts'
 export type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** Sends requests to the worker. Responses go to the callback passed to `createWorkerClient`. */
-export type WorkerClient = { ask(question: WorkerRequest): void; close(): void }
+export type WorkerClient = { ask(request: WorkerRequest): void; close(): void }
 
 /** The part of Worker that the client uses, so that tests can supply a fake. */
 export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
@@ -33,7 +33,7 @@ export function createWorkerClient(
   onReply: (reply: WorkerResponse) => void,
   fresh: () => WorkerPort = createWorker,
 ): WorkerClient {
-  let asked: WorkerRequest | undefined
+  let latest: WorkerRequest | undefined
   const warmLabs = new Set<string>()
   let failures = 0
   /** Waits for the response, and after it for the warm-up. */
@@ -44,9 +44,9 @@ export function createWorkerClient(
     const made = fresh()
     made.onmessage = (event: MessageEvent<WorkerResponse>) => {
       failures = 0
-      if (event.data.id === asked?.id) {
+      if (event.data.id === latest?.id) {
         clearTimeout(watch)
-        planWarmUp(asked, event.data)
+        planWarmUp(latest, event.data)
       }
       onReply(event.data)
     }
@@ -56,10 +56,10 @@ export function createWorkerClient(
   }
 
   function planWarmUp(request: WorkerRequest, response: WorkerResponse): void {
-    if (response.kind !== 'ran' || warmLabs.has(request.lab)) return
-    const rows = response.answers.reduce((sum, { trace }) => sum + trace.rows, 0)
+    if (response.kind !== 'ran' || warmLabs.has(request.plan.lab)) return
+    const rows = response.outcome.traces.reduce((sum, trace) => sum + trace.rows, 0)
     if (rows < WARM_UP.minRows || rows > WARM_UP.maxRows) return
-    warmLabs.add(request.lab)
+    warmLabs.add(request.plan.lab)
     watch = setTimeout(() => port.postMessage({ ...request, kind: 'warm up' }), WARM_UP.afterMs)
   }
 
@@ -68,16 +68,16 @@ export function createWorkerClient(
     clearTimeout(watch)
     port.terminate()
     if (++failures < MAX_FAILURES) port = connected()
-    onReply({ kind: 'crashed', id: asked?.id ?? 0, message: message || 'The worker stopped.', at: 0 })
+    onReply({ kind: 'crashed', id: latest?.id ?? 0, message: message || 'The worker stopped.', at: 0 })
   }
 
   return {
-    ask(question) {
-      asked = question
+    ask(request) {
+      latest = request
       clearTimeout(watch)
       if (failures >= MAX_FAILURES) port = connected()
       watch = setTimeout(() => fail('The worker does not respond.'), RESPONSE_TIMEOUT_MS)
-      port.postMessage(question)
+      port.postMessage(request)
     },
     close() {
       clearTimeout(watch)

@@ -3,11 +3,13 @@
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import { errorMessage } from '../core/errorMessage.ts'
-import { FNV_START, fnvBytes } from '../core/fnv.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
-import { buffersOf, type Trace } from '../core/trace/trace.ts'
+import { buffersOf } from '../core/trace/trace.ts'
+import type { LabEngine } from '../labs/engine.ts'
 import { loadEngine } from '../labs/loadEngine.ts'
-import { createSeedSweep } from '../runs/seeds.ts'
+import type { Outcome, Steps } from '../runs/outcome.ts'
+import { runPlan } from '../runs/outcome.ts'
+import { runSeeds } from '../runs/seeds.ts'
 import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** How long the worker runs before it checks for a newer request. */
@@ -28,13 +30,22 @@ let cancelableAt = 0
 /** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
+/** In a worker, import() takes a task of its own even if the module is loaded. */
+const engines = new Map<string, LabEngine>()
+
+async function engineOf(lab: string): Promise<LabEngine> {
+  const engine = engines.get(lab) ?? (await loadEngine(lab))
+  engines.set(lab, engine)
+  return engine
+}
+
 // If this fails, the first request reports it.
-if (self.name) void Promise.allSettled([loadEngine(self.name)])
+if (self.name) void Promise.allSettled([engineOf(self.name)])
 
 self.onmessage = async ({ data }: MessageEvent<WorkerRequest>): Promise<void> => {
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([loadEngine(data.lab)])
+  await Promise.allSettled([engineOf(data.plan.lab)])
   if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
@@ -55,29 +66,29 @@ async function handleWaitingRequests(): Promise<void> {
 /** Thrown to cancel work when a newer request has arrived. */
 class SupersededError extends Error {}
 
-async function handleRequest(question: WorkerRequest): Promise<void> {
+async function handleRequest(request: WorkerRequest): Promise<void> {
   try {
-    if (question.kind === 'run') await handleRun(question)
-    else if (question.kind === 'seeds') await handleSeeds(question)
-    else await warmUp(question)
+    if (request.kind === 'run') await handleRun(request)
+    else if (request.kind === 'seeds') await handleSeeds(request)
+    else await warmUp(request)
   } catch (error) {
-    if (!(error instanceof SupersededError)) reportCrash(question, error)
+    if (!(error instanceof SupersededError)) reportCrash(request, error)
   }
 }
 
 const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
-async function runVariants({ lab, orders }: WorkerRequest): Promise<VariantOutput[]> {
-  const engine = await loadEngine(lab)
-  const answers: VariantOutput[] = []
-  for (const input of orders) {
-    const trace = await traceOf(engine.begin(input))
-    const { builder, opens } = engine.lanes(trace, input, 'main')
+async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
+  const engine = await engineOf(plan.lab)
+  const outcome = await runSteps(runPlan(engine, plan))
+  const variants: VariantOutput[] = []
+  for (const [variant, trace] of outcome.traces.entries()) {
+    const { builder, ...rest } = engine.lanes(trace, plan.inputs[variant], 'main')
     await runInSlices((rows) => builder.advance(rows))
-    answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(input), ...(opens && { opens }) })
+    variants.push({ ...rest, group: builder.finish() })
   }
-  return answers
+  return { outcome, variants }
 }
 
 async function warmUp(request: WorkerRequest): Promise<void> {
@@ -89,26 +100,27 @@ async function warmUp(request: WorkerRequest): Promise<void> {
 }
 
 async function handleRun(request: WorkerRequest): Promise<void> {
-  const begun = performance.now()
-  const answers = await runVariants(request)
-  const digest = digestOf(answers.map(({ trace }) => trace))
-  const buffers = answers
-    .filter(({ trace }) => trace.rows >= MIN_TRANSFERRED_ROWS)
-    .flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])
-  post({ kind: 'ran', id: request.id, answers, digest, tookMs: performance.now() - begun }, buffers)
+  const { outcome, variants } = await runVariants(request)
+  const buffers = outcome.traces.flatMap((trace, variant) =>
+    trace.rows < MIN_TRANSFERRED_ROWS ? [] : [...buffersOf(trace), ...laneBuffers(variants[variant].group)],
+  )
+  post({ kind: 'ran', id: request.id, outcome, variants }, buffers)
 }
 
-async function traceOf(simulation: Simulation): Promise<Trace> {
-  running = simulation
-  await runInSlices((entries) => simulation.advance(entries))
+async function runSteps<Result>(steps: Steps<Result>): Promise<Result> {
+  let step = steps.next()
+  await runInSlices(() => {
+    if (step.done) return true
+    running = step.value.simulation
+    step = steps.next()
+    return false
+  })
   running = undefined
-  return simulation.finish().trace
+  return step.value as Result
 }
 
-async function handleSeeds({ id, lab, orders, seeds }: Extract<WorkerRequest, { kind: 'seeds' }>): Promise<void> {
-  const fan = createSeedSweep(orders, seeds, await loadEngine(lab))
-  await runInSlices((entries) => fan.advance(entries))
-  post({ kind: 'seeded', id, headlines: fan.headlines() })
+async function handleSeeds({ id, plan, seeds }: Extract<WorkerRequest, { kind: 'seeds' }>): Promise<void> {
+  post({ kind: 'seeded', id, readings: await runSteps(runSeeds(await engineOf(plan.lab), plan, seeds)) })
 }
 
 /** Calls `advance` until it returns true, yielding between time slices. Throws if a newer request cancels the work. */
@@ -138,12 +150,6 @@ const yieldToMessages = (): Promise<void> =>
   })
 
 here.start()
-
-/** FNV-1a over the digests of the variants. */
-function digestOf(traces: readonly Trace[]): number {
-  const digests = Uint32Array.from(traces, ({ digest }) => digest)
-  return fnvBytes(FNV_START, new Uint8Array(digests.buffer))
-}
 
 function reportCrash({ id }: WorkerRequest, error: unknown): void {
   const message = errorMessage(error)

@@ -83,7 +83,7 @@ describe('the dialog describes', () => {
 
   test('every behavior switch', () => {
     const said = facts()
-    for (const [name, { label }] of loadedLabs().flatMap(({ behavior }) => Object.entries(behavior.switches))) {
+    for (const [name, { label }] of labs.flatMap(({ behavior }) => Object.entries(behavior.switches))) {
       expect(said.get(label)).toContain(allSwitchTexts[name].help)
     }
   })

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
-import { expectNewScenario, retryRun } from '../../src/app/state/run.ts'
+import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
 import { labs } from '../../src/labs/index.ts'
@@ -25,11 +25,11 @@ const viewIn = ({ scenario, traces, groups, ...view }: Snapshot) => ({
 test.each(labs)('a snapshot of the $name lab has the view that the page opens with', ({ name }) => {
   for (const view of views) {
     const scenario = { ...labOf({ lab: name }).presets[0].scenario, seed: 7, ...(view && { view }) }
-    openLab(labOf({ lab: 'client' }).form.newScenario())
+    openLab(labOf({ lab: 'client' }).blank)
     navigateToScenario(scenario)
     // The fake worker replies before the view is applied.
     expectNewScenario()
-    retryRun()
+    runCurrentScenario()
     const inPage = currentSnapshot()
     const { url, date, groups } = inPage
     const answers = shown().answers.map((answer, variant) => ({ ...answer, group: groups[variant] }))

@@ -17,7 +17,7 @@ import { parse } from '../../src/scenario/parse/parse.ts'
 import { loadForms } from '../support/form.tsx'
 import { asked, openLab, shown } from '../support/page.ts'
 
-const presets = allPresets()
+const presets = allPresets
 
 beforeAll(loadForms, 60_000)
 
@@ -126,8 +126,8 @@ test('Enter opens the first match, and the arrow keys move through the matches',
 test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s offers an empty scenario', async (lab) => {
   const user = userEvent.setup()
   await openPresetMenu()
-  await user.click(screen.getByText(labNamed({ lab }).form.newScenario().title, { selector: 'strong' }))
-  await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).form.newScenario().title))
+  await user.click(screen.getByText(labNamed({ lab }).blank.title, { selector: 'strong' }))
+  await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).blank.title))
   expect(asked()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
   // The scenario is valid for a link, and is not a preset.
   expect(parse(asked())).toEqual({ scenario: asked() })

@@ -165,7 +165,7 @@ describe('scenario', () => {
 })
 
 test('presets starts each line with a name', async () => {
-  expect((await output('presets')).match(/^\S+/gm)).toEqual(allPresets().map(({ id }) => id))
+  expect((await output('presets')).match(/^\S+/gm)).toEqual(allPresets.map(({ id }) => id))
 })
 
 test('check takes typed numbers, and exits with 1 for a violation', async () => {

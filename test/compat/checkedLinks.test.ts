@@ -47,7 +47,7 @@ test.each(Object.entries(checksByLink))('the digests of link %# change only with
 
 test('the checked links cover every workload of every lab', () => {
   const covered = Object.keys(checksByLink).map((link) => scenarioOf(link).world.workload.kind)
-  expect(new Set(covered)).toEqual(new Set(loadedLabs().flatMap(({ form }) => form.workloads)))
+  expect(new Set(covered)).toEqual(new Set(labs.flatMap(({ form }) => form.workloads)))
 })
 
 test.each(recordedCorrections)('the correction $id has a row that covers the links it changed', ({ id, digests }) => {

@@ -21,7 +21,7 @@ test('the check of 2 variants is short', () => {
   expect(checkedLink(scenario, traces)).toMatch(/^c1\.two-dead\.\d+\.r\d+-[0-9a-z]{12}$/)
 })
 
-test.each(loadedLabs())('in $name, names and the event limit do not affect the check', ({ presets }) => {
+test.each(labs)('in $name, names and the event limit do not affect the check', ({ presets }) => {
   const original = presets[0].scenario
   const variants = original.variants.map((variant) => ({ ...variant, name: 'Other' }))
   const renamed = { ...original, title: 'Other', variants }

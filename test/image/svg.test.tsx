@@ -18,7 +18,7 @@ const textOf = (svg: Document): string => [...svg.querySelectorAll('text')].map(
 const twoDead = shownRun('two-dead-of-three')
 const drawn = (changes: Partial<Snapshot>): Document => parsed({ ...twoDead, ...changes })
 
-for (const { name, presets } of loadedLabs()) {
+for (const { name, presets } of labs) {
   test(`the image of the ${name} lab has its results, lanes, legend, differences and link as text`, () => {
     const snapshot = shownRun(presets[0].id)
     const { title, headline, variants, differences } = summaryOf(snapshot)

@@ -18,7 +18,7 @@ import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 
-const presets = allPresets()
+const presets = allPresets
 
 const start = defaultPreset.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'

@@ -40,7 +40,7 @@ const withWorkload = (workload: object): object => ({ world: { workload } })
 describe('the schema', () => {
   test('is current', () => expect(schemaText).toMatchFileSnapshot('../../public/scenario.schema.json'))
 
-  test.each(loadedLabs())('accepts the files that the $name lab saves', ({ form, presets }) => {
+  test.each(labs)('accepts the files that the $name lab saves', ({ form, presets }) => {
     for (const scenario of [form.newScenario(), ...presets.map((preset) => preset.scenario)])
       expect(invalidPaths(JSON.parse(toFile(scenario))), scenario.title).toEqual([])
   })
@@ -105,7 +105,7 @@ describe('docs/scenario.md', () => {
   const examples = [...page.matchAll(/```json(.*?)```/gs)].map(([, text]) => text)
 
   test('has a valid example for each lab', () => {
-    expect(examples.map((text) => open(text).lab)).toEqual(loadedLabs().map(({ name }) => name))
+    expect(examples.map((text) => open(text).lab)).toEqual(labs.map(({ name }) => name))
     for (const text of examples) expect(invalidPaths(JSON.parse(text)), text).toEqual([])
   })
 
@@ -126,7 +126,7 @@ describe('docs/scenario.md', () => {
   })
 
   test('names every field, workload and fault', () => {
-    const kinds = loadedLabs().flatMap(({ form, faults }) => [...form.workloads, ...Object.keys(faults.kinds)])
+    const kinds = labs.flatMap(({ form, faults }) => [...form.workloads, ...Object.keys(faults.kinds)])
     const names = [...fieldsIn(JSON.parse(schemaText)), ...kinds]
     expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
   })

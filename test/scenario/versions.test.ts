@@ -60,7 +60,7 @@ describe('Kafka versions', () => {
   test.each(['send', 'produce', 'consumer', 'admin', 'quorum', 'replication'])(
     'each release and patch release has a transcript of the workload %s',
     async (kind) => {
-      const [{ scenario: preset }] = allPresets().filter(({ scenario }) => scenario.world.workload.kind === kind)
+      const [{ scenario: preset }] = allPresets.filter(({ scenario }) => scenario.world.workload.kind === kind)
       const engine = await loadEngine(preset.lab)
       const { releases } = labOf(preset).form
       const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }
@@ -96,7 +96,7 @@ describe('Linux versions', () => {
 })
 
 test('versions survive a link, and a file that has them as numbers', () => {
-  const changed = withOptions(labOf({ lab: 'client' }).form.newScenario(), { kafka: ['0.10', '3.5.1'], kernel: '3.10' })
+  const changed = withOptions(labOf({ lab: 'client' }).blank, { kafka: ['0.10', '3.5.1'], kernel: '3.10' })
   if ('problems' in changed) throw new Error(changed.problems[0].what)
   expect(fromFile(toFile(changed.scenario).replace(/"(\d\.10)"/g, '$1'))).toEqual(changed)
   expect(decode(encode(changed.scenario))).toMatchObject(changed)

@@ -8,7 +8,7 @@ import { describeProblem, isObject } from '../../src/scenario/parse/reader.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { anyQuorumScenario } from '../support/quorum/anyScenario.ts'
 
-const presets = loadedLabs().flatMap((lab) => lab.presets.map(({ scenario }) => scenario))
+const presets = labs.flatMap((lab) => lab.presets.map(({ scenario }) => scenario))
 
 function problemsOf(text: string): string[] {
   const read = fromFile(text)
@@ -69,7 +69,7 @@ test('a damaged file gives problems or a valid scenario', () => {
 })
 
 test.each(labs)('the name or the workload of $name is enough', ({ name, title }) => {
-  const scenario = { ...labOf({ lab: name }).form.newScenario(), title: '' }
+  const scenario = { ...labOf({ lab: name }).blank, title: '' }
   expect(fromValue({ $schema: 'scenario.schema.json', lab: name, seed: null })).toEqual({ scenario })
   expect(fromValue({ lab: title })).toEqual({ scenario })
   expect(fromValue({ world: { workload: { kind: scenario.world.workload.kind } } })).toEqual({ scenario })

@@ -8,7 +8,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { tracesOf } from '../support/run.ts'
 
-const presets = allPresets()
+const presets = allPresets
 
 const textOf = (scenario: Scenario): string => transcript(scenario, tracesOf(scenario))
 

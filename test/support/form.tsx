@@ -6,7 +6,7 @@ import { openLab } from './page.ts'
 
 /** Renders each lab's lazy form parts once, so that they render synchronously afterwards. */
 export async function loadForms(): Promise<void> {
-  for (const { presets } of loadedLabs()) {
+  for (const { presets } of labs) {
     openLab(presets[0].scenario)
     await act(async () =>
       render(

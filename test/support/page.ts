@@ -2,7 +2,7 @@
 
 import { act } from '@testing-library/react'
 import { usePanels } from '../../src/app/state/panels.ts'
-import { requestFirstRun, startWorker } from '../../src/app/state/run.ts'
+import { runCurrentScenario, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
@@ -49,7 +49,7 @@ export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
     },
     close: () => undefined,
   }))
-  act(() => requestFirstRun())
+  act(() => runCurrentScenario())
   return bench
 }
 

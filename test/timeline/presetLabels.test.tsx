@@ -58,14 +58,14 @@ function problemsOf(texts: readonly DrawnText[], left: number, right: number): s
   ])
 }
 
-test.each(allPresets().map(({ id, scenario }) => [id, scenario] as const))(
+test.each(allPresets.map(({ id, scenario }) => [id, scenario] as const))(
   'no label of %s overlaps or is cut',
   (_, scenario) => {
     const log = stubCanvas()
     const surface = new CanvasSurface(document.createElement('canvas'))
     const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
     const all = runInputsOf(scenario).map((input) => lanesOfRun(run(input).trace, input))
-    const steps = labOf(scenario).events.steps?.labels?.(scenario)
+    const steps = labOf(scenario).steps?.labels?.(scenario)
     const { until } = scenario
     for (const group of all) expect(selectLanes(group, 'summary').lanes).toHaveLength(1)
 

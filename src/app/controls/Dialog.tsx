@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react'
+import { trackDialog } from '../state/dialogHistory.ts'
 
 /** Closes the enclosing dialog, which returns the focus to the element that opened it. */
 type Close = () => void
@@ -15,12 +16,13 @@ type Props = {
   readonly children: ReactNode | ((close: Close) => ReactNode)
 }
 
-/** A modal dialog that is open while mounted. Esc or a click on the backdrop also closes it. */
+/** A modal dialog that is open while mounted. Esc, Back or a click on the backdrop also closes it. */
 export function Dialog({ title, label, kind, head = closeButton, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => dialog.current?.showModal?.(), [])
   const close = () => dialog.current?.close?.()
+  useEffect(() => trackDialog(() => dialog.current?.close?.()), [])
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click beside the sheet closes it; Esc does so too, by the browser.
     <dialog

@@ -1,8 +1,9 @@
-import { type KeyboardEvent, useEffect, useId, useState } from 'react'
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { focusField } from './focus.ts'
+import { useTypedText } from './useTypedText.ts'
 import { steppedValue } from './values.ts'
 
 type Props = {
@@ -15,11 +16,14 @@ type Props = {
   readonly plain: string
   readonly changed?: boolean
   readonly unit?: string
+  /** Its value is often given in seconds. Defaults to true if `unit` is ms. */
+  readonly offersSeconds?: boolean
+
   readonly placeholder?: string
   readonly onText: (text: string) => void
   readonly onFocus?: () => void
   /** Set to false if the caller displays the error elsewhere. */
-  readonly tellsProblem?: boolean
+  readonly showsProblem?: boolean
   /** The id of the element that shows the error in that case. */
   readonly errorId?: string | undefined
 }
@@ -42,12 +46,13 @@ export function useProblem(path: string) {
   return error ?? refused
 }
 
-/** A number field. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
+/** A number field. Its text applies on Enter, on leaving it, or after a pause. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
 export function Field(props: Props) {
-  const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, tellsProblem = true } = props
+  const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, showsProblem = true } = props
   const error = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const problem = useProblem(path)
   const [typing, setTyping] = useState<string>()
+  const typed = useTypedText(onText)
   const id = useId()
   // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
@@ -55,22 +60,37 @@ export function Field(props: Props) {
       text === undefined || error !== undefined || typedNumber(text) === Number(plain) ? text : undefined,
     )
   }, [plain, error])
+  // After `10 s`, a 5 probably means seconds. It still counts as ms, as it does in Kafka.
+  const [seconds, setSeconds] = useState<string>()
+  const isLongBefore = useRef(false)
+  const offersSeconds = props.offersSeconds ?? unit === 'ms'
 
-  const type = (text: string) => {
+  const type = (text: string): void => {
+    if (typing === undefined) isLongBefore.current = plain === '' || plain === '0' || Number(plain) >= 1000
+    setSeconds(
+      offersSeconds && isLongBefore.current && /^([1-9]\d?|[1-3]\d0)$/.test(text.trim()) ? text.trim() : undefined,
+    )
     setTyping(text)
-    onText(text)
+    typed.type(text)
+  }
+  const apply = (text: string): void => {
+    type(text)
+    typed.flush()
   }
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
     const value = typedNumber(typing ?? plain)
-    if (event.key === 'Escape' && error !== undefined) {
+    if (event.key === 'Enter') typed.flush()
+    else if (event.key === 'Escape' && error !== undefined) {
+      typed.cancel()
       // The dialog around the field stays open.
       event.preventDefault()
       discardInvalidInput(path)
       setTyping(undefined)
     } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
       event.preventDefault()
-      type(String(steppedValue(value, direction)))
+      apply(String(steppedValue(value, direction)))
+      setSeconds(undefined)
     }
   }
   return (
@@ -85,20 +105,33 @@ export function Field(props: Props) {
           spellCheck={false}
           aria-label={label}
           aria-invalid={problem !== undefined}
-          aria-describedby={tellsProblem ? problem && id : props.errorId}
+          aria-describedby={showsProblem ? problem && id : props.errorId}
           placeholder={placeholder}
-          value={error ?? typing ?? shown}
+          value={typing ?? error ?? shown}
           onFocus={onFocus}
           onBlur={() => {
+            typed.flush()
             setTyping(undefined)
             endGesture()
           }}
           onChange={(event) => type(event.target.value)}
           onKeyDown={keyed}
         />
-        {unit && !/[a-z]/i.test(error ?? typing ?? '') && <span className={`unit ${unit}`}>{unit}</span>}
+        {unit && !/[a-z]/i.test(typing ?? error ?? '') && <span className={`unit ${unit}`}>{unit}</span>}
       </span>
-      {problem && tellsProblem && <FieldError id={id} path={path} />}
+      {seconds === plain && plain !== '' && !problem && (
+        <button
+          type="button"
+          className="link unit-hint"
+          onClick={() => {
+            focusField(path)
+            apply(`${seconds} s`)
+          }}
+        >
+          Use {seconds} s?
+        </button>
+      )}
+      {problem && showsProblem && <FieldError id={id} path={path} />}
     </>
   )
 }

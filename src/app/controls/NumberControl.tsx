@@ -19,6 +19,12 @@ export function NumberControlGroup({ children }: { readonly children: ReactNode 
   return <ActiveControlContext value={{ path, take }}>{children}</ActiveControlContext>
 }
 
+/** Whether the control with this path was the last one of its group to get the focus. */
+export function useActiveControl(path: string): { readonly isActive: boolean; readonly activate: () => void } {
+  const active = useContext(ActiveControlContext)
+  return { isActive: active.path === path, activate: () => active.take(path) }
+}
+
 type Props = {
   /** The visible label. Defaults to `label`, which is the accessible name. */
   readonly name?: ReactNode
@@ -56,7 +62,7 @@ export function NumberControl({
   reset,
   children,
 }: Props) {
-  const hand = useContext(ActiveControlContext)
+  const { isActive, activate } = useActiveControl(path)
   const { unit } = typeof field === 'string' ? fieldBounds[field] : field
   return (
     <>
@@ -68,12 +74,12 @@ export function NumberControl({
           plain={String(value)}
           {...(unit && { unit })}
           {...(changed !== undefined && { changed })}
-          onFocus={() => hand.take(path)}
+          onFocus={activate}
           onText={(text) => applyFieldInput(field, path, text, change)}
         />
         {children}
       </Row>
-      {hand.path === path && (
+      {isActive && (
         <div className="setting-about">
           {range && (
             <Slider

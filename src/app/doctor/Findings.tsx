@@ -122,7 +122,7 @@ function RunButton({ scenario, className }: { readonly scenario: Scenario; reado
   }, [scenario])
   const open = (): void => {
     useDoctor.setState({ openedRun: scenario })
-    navigateFromCheck(scenario)
+    void navigateFromCheck(scenario)
     button.current?.closest('dialog')?.close()
     scrollTo(0, 0)
   }

@@ -1,5 +1,3 @@
-import { detailsOf } from '../../labs/lab.ts'
-import { useDetails } from '../controls/useDetails.ts'
 import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
@@ -27,23 +25,23 @@ import { Search } from './Search.tsx'
 export function Events() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
-  const details = useDetails(run?.scenario.lab)
-  return <div className="events">{run && details && <EventsOfRun run={run} />}</div>
+
+  return <div className="events">{run && <EventsOfRun run={run} />}</div>
 }
 
 function EventsOfRun({ run }: { readonly run: Run }) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
   const [text, setText] = useState('')
   const wanted = useDeferredValue(text)
-  const variants = run.answers.length
+  const variants = run.variants.length
   const [marked, setMarked] = useRangeFilter()
-  const { lab } = run.scenario
+  const { topics } = run.model.events
   // Ignore a filter on a removed variant, or on a topic that this lab does not have.
   const held = useMemo(() => {
-    const topic = detailsOf({ lab }).topics.includes(filter.topic) ? filter.topic : noFilter.topic
+    const topic = topics.includes(filter.topic) ? filter.topic : noFilter.topic
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
     return { ...filter, topic, variant, within: marked }
-  }, [filter, lab, variants, marked])
+  }, [filter, topics, variants, marked])
   const { differing, only } = useDiffering(run)
   const passing = useMemo(() => listEvents(run, held, only), [run, held, only])
   const marks = useMemo(() => matchingLines(run, passing, wanted), [run, passing, wanted])
@@ -274,9 +272,9 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       onClick={() => selectEvent(variant, row)}
     >
       <span className="at">{formatExactInstant(run.scenario, at)}</span>{' '}
-      {spec && run.answers.length > 1 && <Badge index={variant} />}
-      <span className="unseen">{run.answers.length > 1 && `${spec?.name}${differs ? ', differs' : ''}:`} </span>
-      {run.answers.length > 1 && (
+      {spec && run.variants.length > 1 && <Badge index={variant} />}
+      <span className="unseen">{run.variants.length > 1 && `${spec?.name}${differs ? ', differs' : ''}:`} </span>
+      {run.variants.length > 1 && (
         <span className="differs" aria-hidden="true">
           {differs && 'differs'}
         </span>

@@ -2,7 +2,6 @@
 
 import { useMemo } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
-import { detailsOf } from '../../labs/lab.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { type EventFilter, noFilter, subjectNames } from './eventList.ts'
@@ -27,7 +26,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
         value={filter.topic}
         onChange={(event) => onFilter({ ...filter, topic: event.target.value })}
       >
-        {detailsOf(run.scenario).topics.map((topic) => (
+        {run.model.events.topics.map((topic) => (
           <option key={topic} value={topic}>
             {topic === noFilter.topic ? 'Main events' : capitalize(topic)}
           </option>
@@ -43,7 +42,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
           <option key={name}>{name}</option>
         ))}
       </select>
-      {run.answers.length > 1 && (
+      {run.variants.length > 1 && (
         <select
           aria-label="Variant"
           value={filter.variant ?? ''}
@@ -59,7 +58,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
           ))}
         </select>
       )}
-      {run.answers.length > 1 && <DifferencesToggle />}
+      {run.variants.length > 1 && <DifferencesToggle />}
       {marked && (
         <label className="only-marked">
           <input type="checkbox" checked={limited} onChange={(event) => onMarked(event.target.checked)} />

@@ -3,7 +3,7 @@
 import type { Range } from '../../core/range.ts'
 import { isQuiet } from '../../core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { detailsOf, labOf } from '../../labs/lab.ts'
+import type { LabEvents } from '../../labs/model.ts'
 import type { Run } from '../state/state.ts'
 
 export type EventFilter = {
@@ -31,9 +31,11 @@ const MAX_LINES = 400_000
 
 /** Lists the events that pass a filter. `only` is a mask per variant, with 1 for each row that may be listed. */
 export function listEvents(run: Run, filter: EventFilter, only?: readonly Uint8Array[]): EventList {
-  const traces = run.answers.map(({ trace }) => trace)
+  const traces = run.traces
   const passing = traces.map((trace, variant) =>
-    (filter.variant ?? variant) === variant ? rowsPassing(trace, filter, only?.[variant]) : new Int32Array(0),
+    (filter.variant ?? variant) === variant
+      ? rowsPassing(run.model.events, trace, filter, only?.[variant])
+      : new Int32Array(0),
   )
   const total = passing.reduce((sum, rows) => sum + rows.length, 0)
   const length = Math.min(total, MAX_LINES)
@@ -48,18 +50,23 @@ export const onlyLines = ({ variant, row, more }: EventList, lines: readonly num
   more,
 })
 
-function passes(trace: Trace, kind: number, topic: string): boolean {
+function passes({ topicOf }: LabEvents, kind: number, topic: string): boolean {
   if (topic === 'everything') return true
-  return topic === 'events' ? !isQuiet(kind) : detailsOf(trace).topicOf(kind) === topic
+  return topic === 'events' ? !isQuiet(kind) : topicOf(kind) === topic
 }
 
-function rowsPassing(trace: Trace, { topic, subject, within }: EventFilter, only: Uint8Array | undefined): Int32Array {
+function rowsPassing(
+  events: LabEvents,
+  trace: Trace,
+  { topic, subject, within }: EventFilter,
+  only: Uint8Array | undefined,
+): Int32Array {
   const first = within ? firstRowFrom(trace, within.from) : 0
   const end = within ? firstRowFrom(trace, within.to + 1) : trace.rows
   const rows = new Int32Array(end - first)
   let count = 0
   for (let row = first; row < end; row++) {
-    if (only?.[row] === 0 || !passes(trace, kindOf(trace, row), topic)) continue
+    if (only?.[row] === 0 || !passes(events, kindOf(trace, row), topic)) continue
     if (subject !== undefined && trace.subjects[subjectOf(trace, row)]?.name !== subject) continue
     rows[count++] = row
   }
@@ -107,18 +114,18 @@ export function lineOf(
 ): { variant: number; row: number; at: number; says: string } {
   const variant = events.variant[line] ?? 0
   const row = events.row[line] ?? 0
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   return {
     variant,
     row,
     at: trace ? timeOfRow(trace, row) : 0,
-    says: trace ? labOf(trace).events.sentence(trace, row) : '',
+    says: trace ? run.model.events.sentence(trace, row) : '',
   }
 }
 
 /** The line of a row. If the row is not listed, returns the last line at or before its time, or -1 if there is none. */
 export function lineAt(run: Run, events: EventList, variant: number, row: number): number {
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   if (trace === undefined) return -1
   const at = row < trace.rows ? timeOfRow(trace, row) : 0
   const end = firstLineAfter(run, events, at)
@@ -134,7 +141,7 @@ function firstLineAfter(run: Run, events: EventList, at: number): number {
   let high = events.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    const trace = run.answers[events.variant[middle] ?? 0]?.trace
+    const trace = run.traces[events.variant[middle]]
     if (trace !== undefined && timeOfRow(trace, events.row[middle] ?? 0) <= at) low = middle + 1
     else high = middle
   }
@@ -157,5 +164,5 @@ export function matchingLines(run: Run, events: EventList, text: string): readon
 
 /** The distinct subject names in a run. */
 export const subjectNames = (run: Run): readonly string[] => [
-  ...new Set(run.answers.flatMap(({ trace }) => trace.subjects.map(({ name }) => name))),
+  ...new Set(run.traces.flatMap((trace) => trace.subjects.map(({ name }) => name))),
 ]

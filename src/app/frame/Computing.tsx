@@ -7,7 +7,7 @@ const NOTICE_DELAY_MS = 400
 /** Shows that the timeline is out of date during a slow run. Each further edit restarts the run. */
 export function Computing() {
   const waits = useAppState(
-    ({ run, asked, notice }) => run !== undefined && run.edits < asked && notice?.kind !== 'crash',
+    ({ run, edits, notice }) => run !== undefined && run.edits < edits && notice?.kind !== 'crash',
   )
   const [long, setLong] = useState(false)
   useEffect(() => {

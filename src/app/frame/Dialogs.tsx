@@ -1,5 +1,4 @@
 import { lazy } from 'react'
-import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'
@@ -11,10 +10,10 @@ import { useScreenSize } from './screenSize.ts'
 import { UndoButtons } from './UndoButtons.tsx'
 
 const Help = lazy(() => import('./Help.tsx'))
-// These cover all labs, so the labs are loaded first.
-const PresetMenu = lazy(() => loadAllLabPages().then(() => import('../presets/PresetMenu.tsx')))
-const Doctor = lazy(() => loadAllLabPages().then(() => import('../doctor/Doctor.tsx')))
-const ModeledDialog = lazy(() => loadAllLabPages().then(() => import('../modeled/ModeledDialog.tsx')))
+
+const PresetMenu = lazy(() => import('../presets/PresetMenu.tsx'))
+const Doctor = lazy(() => import('../doctor/Doctor.tsx'))
+const ModeledDialog = lazy(() => import('../modeled/ModeledDialog.tsx'))
 
 /** Renders the dialogs that are open. */
 export function Dialogs() {

@@ -30,6 +30,7 @@ export function Header() {
 
 function MainMenu({ close }: { readonly close: () => void }) {
   const lab = useAppState((state) => state.draft.scenario.lab)
+  const own = useAppState((state) => state.draft.page.sections)
   const theme = useAppState((state) => state.theme)
   const item = (title: string, open: () => void) => (
     <button
@@ -48,7 +49,7 @@ function MainMenu({ close }: { readonly close: () => void }) {
       {item('Check my configuration', () => openDialog('doctor'))}
       {item('Search scenarios and sections', () => openDialog('presets'))}
       <hr />
-      {destinationsOf(lab).map(({ title, open }) => item(title, open))}
+      {destinationsOf(lab, own).map(({ title, open }) => item(title, open))}
       <hr />
       {item(theme === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme)}
     </>

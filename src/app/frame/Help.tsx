@@ -1,5 +1,4 @@
-import { panelsOf } from '../../labs/loadPage.ts'
-import type { KeyGroup } from '../../labs/panels.ts'
+import type { KeyGroup } from '../../labs/page.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { openModeledDialog } from '../state/modeledDialog.ts'
@@ -100,15 +99,15 @@ function TouchGestures({ hasFaults }: { readonly hasFaults: boolean }) {
 export default function Help({ onClose }: { readonly onClose: () => void }) {
   const letters = useAppState((state) => state.letters)
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const help = panelsOf({ lab })?.help
+  const help = useAppState((state) => state.draft.page.help)
   const hasFaults = faultKindsIn({ lab }).length > 0
-  const groups = [...timelineKeys, ...(hasFaults ? [faultKeys] : []), ...(help?.keys ?? []), ...panelKeys]
+  const groups = [...timelineKeys, ...(hasFaults ? [faultKeys] : []), ...(help.keys ?? []), ...panelKeys]
   return (
     <Dialog title="Help and keys" kind="help" onClose={onClose}>
       {(close) => (
         <>
           <p>
-            {help?.subject}. Each variant is one run. Change a value under Scenario to run it again. Select anything in
+            {help.subject}. Each variant is one run. Change a value under Scenario to run it again. Select anything in
             the timeline to see why it happened. Nothing leaves your browser.{' '}
             <button
               type="button"
@@ -122,7 +121,7 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
             </button>
           </p>
           <ul className="colors">
-            {help?.colors.map(([tint, what]) => (
+            {help.colors.map(([tint, what]) => (
               <li key={what}>
                 <span className="dot" style={{ background: `var(--${tint})` }} aria-hidden="true" /> {what}
               </li>

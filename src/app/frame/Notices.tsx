@@ -4,7 +4,7 @@ import { describeProblem } from '../../scenario/parse/reader.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
-import { retryRun } from '../state/run.ts'
+import { runCurrentScenario } from '../state/run.ts'
 import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
@@ -101,7 +101,7 @@ function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' 
           <a href={`#${link}`}>This link reproduces it</a>. Please include it in a bug report.{' '}
         </>
       )}
-      <button type="button" className="link" onClick={retryRun}>
+      <button type="button" className="link" onClick={runCurrentScenario}>
         Run it again
       </button>
     </p>
@@ -109,8 +109,8 @@ function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' 
 }
 
 /** A message for each variant whose run ended early, with the reason. */
-function earlyEndMessages({ answers, scenario }: Run): string[] {
-  return answers.flatMap(({ trace }, index) => {
+function earlyEndMessages({ traces, scenario }: Run): string[] {
+  return traces.flatMap((trace, index) => {
     const name = nameOf(scenario.variants[index])
     const at = `${formatNumber(trace.until)} ms`
     if (trace.ended === 'rows')

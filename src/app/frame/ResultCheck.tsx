@@ -9,8 +9,7 @@ const dismiss = (): void => setAppState({ received: undefined })
 /** Says whether a run has the results that its sender saw. Only a difference takes room on the page. */
 export default function ResultCheck({ received, run }: { readonly received: ReceivedCheck; readonly run: Run }) {
   const { kind, text } = useMemo(() => {
-    const traces = run.answers.map(({ trace }) => trace)
-    return compareCheck(received.check, run.scenario, traces, received.source)
+    return compareCheck(received.check, run, received.source)
   }, [received, run])
   if (kind !== 'different')
     return (

@@ -1,3 +1,4 @@
+import type { Lab } from '../../labs/lab.ts'
 import type { ModeledFact } from '../../results/modeled.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { describeEvidence } from './Evidence.tsx'
@@ -52,5 +53,21 @@ export function Fact({ what, code = false, models, leavesOut, held, source }: Fa
         {source && <span className="aside source">{source}</span>}
       </dd>
     </div>
+  )
+}
+
+/** Lists what each kind of fault of a lab does. */
+export function FaultFacts({ lab: { host, faults } }: { readonly lab: Lab }) {
+  return (
+    <dl>
+      {Object.values(faults).map(({ label, help, modeled = help, leavesOut, wording }) => (
+        <Fact
+          key={label}
+          what={wording?.target ? `The ${label}` : `A ${host} ${label}`}
+          models={modeled}
+          leavesOut={leavesOut}
+        />
+      ))}
+    </dl>
   )
 }

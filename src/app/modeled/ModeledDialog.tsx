@@ -2,7 +2,8 @@ import { type ReactNode, useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
-import { type LabBehavior, loadedLabs } from '../../labs/lab.ts'
+import { labs } from '../../labs/index.ts'
+import type { Lab } from '../../labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../../labs/modeled.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { closeModeledDialog } from '../state/modeledDialog.ts'
@@ -49,7 +50,7 @@ export default function Modeled({ at }: { readonly at: string }) {
 
 type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 
-/** The shared chapters and those of every loaded lab. */
+/** The shared chapters and those of every lab. */
 function allChapters(): readonly Chapter[] {
   return [
     { title: 'Verification', Contents: Evidence },
@@ -96,9 +97,7 @@ function SettingFacts() {
 }
 
 function SwitchFacts() {
-  const switches = Object.entries(
-    Object.assign({}, ...loadedLabs().map(({ behavior }) => behavior.switches)) as LabBehavior['switches'],
-  )
+  const switches = Object.entries(Object.assign({}, ...labs.map(({ switches }) => switches)) as Lab['switches'])
   return (
     <>
       <p>

@@ -1,3 +1,7 @@
+import { useEffect } from 'react'
+import { labNames } from '../../labs/index.ts'
+import { loadPage } from '../../labs/loadPage.ts'
+import type { Pages } from './search.ts'
 import { searchGroups } from './search.ts'
 import './presetMenu.css'
 import { type KeyboardEvent, useState } from 'react'
@@ -11,7 +15,7 @@ type Props = { readonly onDone: () => void }
 export default function PresetMenu({ onDone }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
   const [query, setQuery] = useState('')
-  const groups = searchGroups(query, scenario.lab)
+  const groups = searchGroups(query, scenario.lab, useAllPages())
   return (
     <>
       <input
@@ -89,4 +93,16 @@ function OpenFile({ onDone }: Props) {
       <input key={key} type="file" className="unseen" onChange={(event) => void read(event.target.files?.[0])} />
     </label>
   )
+}
+
+/** The labs that have arrived so far. One that cannot be fetched only lacks its own sections in the search. */
+function useAllPages(): Pages {
+  const { scenario, page } = useAppState((state) => state.draft)
+  const [pages, setPages] = useState<Pages>({ [scenario.lab]: page })
+  useEffect(() => {
+    void Promise.allSettled(
+      labNames.map((name) => loadPage(name).then((loaded) => setPages((known) => ({ ...known, [name]: loaded })))),
+    )
+  }, [])
+  return pages
 }

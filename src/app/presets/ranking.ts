@@ -12,13 +12,50 @@ export type Searchable = {
   readonly mentions: readonly string[]
 }
 
-/** The matches, best first. If no entry has every word, the query is read as a pasted message. */
+/**
+ * The matches, best first. Entries with every word come first. Otherwise the query is read as a pasted message, and
+ * failing that, entries with most of its words are the nearest.
+ */
 export function rank<Entry extends Searchable>(entries: readonly Entry[], query: string): readonly Entry[] {
   const terms = termsIn(query)
   const typed = best(entries, (entry) => typedScore(entry, terms) * settingFactor(entry, query.trim()))
-  if (typed.length > 0) return typed
   const pasted = new Set([...wordsIn(query), ...terms])
-  return best(entries, (entry) => pastedScore(entry, pasted))
+  // "All settings" mentions every key, so it must not hide the scenarios that have some of them.
+  const isOnlyMentioned =
+    typed.length === 1 && terms.length > 1 && typedScore({ ...typed[0], mentions: [] }, terms) === 0
+  if (typed.length > 0 && !isOnlyMentioned) return typed
+  const isMessage = !terms.every((term) => term.includes('.'))
+  const messages = isMessage ? best(entries, (entry) => pastedScore(entry, pasted)) : []
+  return [...new Set([...(messages.length > 0 ? messages : nearest(entries, terms)), ...typed])]
+}
+
+/** What people call the things that the scenarios are about. */
+const synonyms: readonly (readonly [typed: RegExp, meant: readonly string[]])[] = [
+  [/^(outage|downtime|offline|dead|dies|died|killed)s?$/, ['unreachable', 'crash', 'down']],
+  [/^(wan|regions?|datacenters?|dc|zones?|az|rtt|ping|distant|remote)$/, ['latency']],
+  [/^(gc|freezes?|frozen|hangs?|hung|stuck)$/, ['pause', 'respond']],
+  [/^(lag|lagging|backlog|behind)$/, ['lag', 'batches']],
+  [/^(storms?|loops?|constantly|forever|always|keeps?)$/, ['endless', 'again']],
+  [/^(flapping|failover)$/, ['election', 'leader']],
+  [/^(state|states|machine)$/, ['connection', 'states']],
+  [/^(firewall|blackhole)$/, ['drops']],
+]
+
+const VAGUE = /^(all|time|times|with|when|after|and|or|of|in|on|to|it|not|for|i|we|our|what|too|very)$/
+
+/** The entries that have more than half of the words, or a word that means the same. A rare word counts more. */
+function nearest<Entry extends Searchable>(entries: readonly Entry[], all: readonly string[]): readonly Entry[] {
+  const terms = all.filter((term) => !VAGUE.test(term))
+  const scores = terms.map((term) => {
+    const meant = [term, ...synonyms.flatMap(([typed, words]) => (typed.test(term) ? words : []))]
+    return entries.map((entry) => Math.max(...meant.map((word) => typedScore(entry, [word]))))
+  })
+  const weights = scores.map((ofTerm) => Math.log(1 + entries.length / Math.max(ofTerm.filter(Boolean).length, 1)))
+  return best(entries, (entry) => {
+    const own = scores.map((ofTerm) => ofTerm[entries.indexOf(entry)])
+    const found = own.filter(Boolean).length
+    return 2 * found > terms.length ? found * sum(own.map((score, n) => score * weights[n])) : 0
+  })
 }
 
 /** For `key=value`, prefers a title with that value, then an entry that has the key as an input. */

@@ -1,12 +1,15 @@
 // Finds presets and parts of the page by words, settings and pasted error messages.
 
+import { examples } from '../../doctor/examples.ts'
 import { settingKeysIn } from '../../kafka/settings/form.ts'
-import type { LabEntry } from '../../labs/index.ts'
 import { labs } from '../../labs/index.ts'
-import { labOf } from '../../labs/lab.ts'
+import type { Lab } from '../../labs/lab.ts'
+import type { LabPage } from '../../labs/page.ts'
+import { allPresets } from '../../scenario/findPreset.ts'
 import { destinationsOf } from '../sections/list.ts'
-import { navigateToScenario } from '../state/addressBar.ts'
-import { goToLab } from '../state/switchLab.ts'
+import { navigateToScenario, reportLoadError } from '../state/addressBar.ts'
+import { openDialog } from '../state/panels.ts'
+import { goToLab, openNewScenario } from '../state/switchLab.ts'
 import { rank, type Searchable } from './ranking.ts'
 
 type Entry = Searchable & {
@@ -15,17 +18,22 @@ type Entry = Searchable & {
   readonly open: () => void
 }
 
+/** By the name of the lab. */
+export type Pages = { readonly [lab: string]: LabPage | undefined }
+
 export type SearchGroup = Pick<Entry, 'heading' | 'lab'> & { readonly entries: Entry[] }
 
 /**
  * The matches under their headings, best first. Among equal ones, those of `currentLab` come first. An empty query lists
- * all presets. All labs must be loaded.
+ * all presets.  `pages` has the labs whose own sections can be found.
  */
-export function searchGroups(query: string, currentLab: string): readonly SearchGroup[] {
+export function searchGroups(query: string, currentLab: string, pages: Pages): readonly SearchGroup[] {
   const ordered = [...labs].sort((a, b) => Number(b.name === currentLab) - Number(a.name === currentLab))
   const presets = ordered.flatMap(presetEntries)
   const groups = new Map<string, SearchGroup>()
-  for (const entry of query.trim() === '' ? presets : rank([...sectionEntries(ordered), ...presets], query)) {
+  for (const entry of query.trim() === ''
+    ? presets
+    : rank([...sectionEntries(ordered, pages), ...presets, ...exampleEntries], query)) {
     const { heading, lab } = entry
     const group = groups.get(lab + heading) ?? { heading, lab, entries: [] }
     // A section that several labs have opens in the first one that matches.
@@ -35,11 +43,10 @@ export function searchGroups(query: string, currentLab: string): readonly Search
   return [...groups.values()]
 }
 
-function presetEntries({ name, title: lab }: LabEntry): Entry[] {
-  const { presets, form } = labOf({ lab: name })
-  const blank = form.newScenario()
+function presetEntries({ name, title: lab, blank }: Lab): Entry[] {
+  const presets = allPresets.filter(({ scenario }) => scenario.lab === name)
   return [
-    ...presets.map(({ problem, title, question, next, id, link, keywords, inputs, scenario }) => ({
+    ...presets.map(({ problem, title, question, background, next, id, link, keywords, inputs, scenario }) => ({
       heading: problem,
       lab,
       title,
@@ -47,12 +54,13 @@ function presetEntries({ name, title: lab }: LabEntry): Entry[] {
       keywords,
       inputs,
       mentions: [
+        background,
         next,
         id,
         link,
         ...scenario.variants.flatMap(({ name, config }) => [name, ...Object.values(config).flatMap(Object.keys)]),
       ],
-      open: () => navigateToScenario(scenario),
+      open: () => void navigateToScenario(scenario),
     })),
     {
       heading: 'Your own scenario',
@@ -62,14 +70,14 @@ function presetEntries({ name, title: lab }: LabEntry): Entry[] {
       keywords: ['new'],
       inputs: [],
       mentions: [],
-      open: () => navigateToScenario(blank),
+      open: () => void openNewScenario(name),
     },
   ]
 }
 
-const sectionEntries = (ordered: readonly LabEntry[]): Entry[] =>
+const sectionEntries = (ordered: readonly Lab[], pages: Pages): Entry[] =>
   ordered.flatMap((lab) =>
-    destinationsOf(lab.name).map(({ title, keywords, open }) => ({
+    destinationsOf(lab.name, pages[lab.name]?.sections ?? []).map(({ title, keywords, open }) => ({
       heading: 'Sections',
       lab: '',
       title,
@@ -81,3 +89,17 @@ const sectionEntries = (ordered: readonly LabEntry[]): Entry[] =>
       open: () => void goToLab(lab.name).then(open),
     })),
   )
+
+const exampleEntries: readonly Entry[] = examples.map(({ title, text }) => ({
+  heading: 'Examples of the configuration check',
+  lab: '',
+  title,
+  description: '',
+  keywords: [],
+  inputs: [],
+  mentions: [],
+  open() {
+    openDialog('doctor')
+    void import('../state/doctor.ts').then(({ checkText }) => checkText(text), reportLoadError)
+  },
+}))

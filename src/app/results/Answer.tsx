@@ -1,15 +1,20 @@
 import type { ReactNode } from 'react'
+import { runLengthNote } from '../../results/runLength.ts'
+import { setUntil } from '../../scenario/edit/edit.ts'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { PresetPicker } from '../presets/PresetPicker.tsx'
+import { edit } from '../state/edits.ts'
+import { comparedIn } from '../state/results.ts'
+import { useAppState } from '../state/state.ts'
+import { ScenarioBar } from './ScenarioBar.tsx'
 import { useHeadline } from './useHeadline.ts'
 import './answer.css'
 
 /** The top of the page: the scenario's title, the headline of the run, and what decides. */
-export function Answer({ top = <PresetPicker /> }: { readonly top?: ReactNode }) {
+export function Answer({ top }: { readonly top?: ReactNode }) {
   const headline = useHeadline()
   return (
     <div className="answer">
-      {top}
+      {top ?? <ScenarioBar />}
       <h1>
         {headline?.sentence.map((part, index) =>
           typeof part === 'string' ? (
@@ -22,6 +27,7 @@ export function Answer({ top = <PresetPicker /> }: { readonly top?: ReactNode })
         ) ?? 'No result'}
       </h1>
       <p>{headline && <RichTextView richText={headline.reason} />}</p>
+      <RunLengthNote isEditable={top === undefined} />
     </div>
   )
 }
@@ -31,3 +37,21 @@ const PlainPart = ({ text }: { readonly text: string }) =>
   withNonBreakingSpaces(text)
     .split(/(Kafka \d\S*)/)
     .map((piece, index) => (index % 2 === 0 ? piece : <span key={index}>{piece}</span>))
+
+/** Says that the outcome is open when the run ends, and offers the longer run that it describes. */
+function RunLengthNote({ isEditable }: { readonly isEditable: boolean }) {
+  const run = useAppState((state) => state.run)
+  const compared = useAppState((state) => state.compared)
+  const note = run && runLengthNote(run, comparedIn(run, compared))
+  if (!note) return null
+  return (
+    <p className="run-note">
+      {withNonBreakingSpaces(note)}{' '}
+      {isEditable && run.longer && (
+        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, 'auto'))}>
+          Show the longer run
+        </button>
+      )}
+    </p>
+  )
+}

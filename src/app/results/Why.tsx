@@ -3,7 +3,6 @@ import { letterOf } from '../../core/text/letter.ts'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
 import type { CauseLink, DecidingFactor } from '../../results/result.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
@@ -26,12 +25,12 @@ export function Why() {
   const playing = useAppState((state) => state.playing)
   const isChosen = useAppState((state) => state.selected !== undefined)
   const [detailed, setDetailed] = useState(false)
-  const trace = place && run?.answers[place.variant]?.trace
+  const trace = place && run?.traces[place.variant]
   if (!run || !place || !trace || place.row >= trace.rows)
     return <p className="why">Select an event in the timeline.</p>
   const { scenario } = run
   const { variant, row } = place
-  const { events } = labOf(scenario)
+  const { events } = run.model
   const factor = events.decided(trace, row, scenario, variant)
   const rule = events.ruleText(trace, row)
   const causes = events.causes(trace, row, scenario, variant).filter((cause) => cause.row !== row)
@@ -46,7 +45,10 @@ export function Why() {
         Variant {letterOf(variant)} at {formatExactInstant(scenario, timeOfRow(trace, row))}
       </p>
       <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
-      <DecidingSetting factor={factor} label={events.deciders[factor.owner]} />
+      <DecidingSetting
+        factor={factor}
+        label={{ kernel: 'The kernel decides', setting: 'A setting decides', ...events.deciders }[factor.owner]}
+      />
       {note && (
         <p>
           <RichTextView richText={note} onRow={onRow} />

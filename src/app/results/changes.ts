@@ -1,8 +1,10 @@
 // Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
 
 import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
+import { figureOf, measureOf } from '../../results/measures.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { accessibleFaultLabel } from '../../scenario/faultTexts.ts'
-import { shortResultsOf } from '../state/results.ts'
+import { bandResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
@@ -49,13 +51,17 @@ function previousIndex(before: Run, run: Run, variant: number): number | undefin
 }
 
 function isSame(before: Run, was: number, run: Run, variant: number): boolean {
-  const [a, b] = [before.answers[was]?.trace, run.answers[variant]?.trace]
+  const [a, b] = [before.traces[was], run.traces[variant]]
   return a !== undefined && b !== undefined && sameEvents(a, b)
 }
 
 function describePreviousResult(before: Run, was: number, run: Run, variant: number): string {
-  const [old, now] = [shortResultsOf(before)[was], shortResultsOf(run)[variant]]
-  if (old.figure !== now.figure) return `before: ${old.figure}`
+  const [old, now] = [bandResultsOf(before)[was], bandResultsOf(run)[variant]]
+  const id = measureOf(run)
+  const [earlier, current] = [before.readings[was][id], run.readings[variant][id]]
+  // The edit may have changed the measure or its unit.
+  if (earlier?.value !== current?.value || earlier?.predicate !== current?.predicate)
+    return `before: ${figureOf(before, id, was) || old.figure}`
   return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }
 
@@ -65,7 +71,7 @@ function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] 
   const came = now.length > old.length
   return now.flatMap((fault, index) => {
     if (old.includes(fault)) return []
-    const met = run.answers.map(({ trace }) => wasFaultEncountered(trace, index))
+    const met = run.traces.map((trace) => wasFaultEncountered(run.model.events, trace, index))
     const began = met.some((each) => each !== undefined)
     return began && (met.every((each) => !each) || (came && allSame)) ? [index] : []
   })
@@ -76,8 +82,8 @@ function announcementOf(run: Run, results: Changes['results'], ineffective: Chan
   const { nodes, faults } = scenario.world
   const texts = results.flatMap((text, variant) => {
     if (text === undefined) return []
-    const own = text === NO_CHANGE ? text : `${shortResultsOf(run)[variant].figure}, ${text}`
-    return [`${scenario.variants[variant]?.name}: ${own}.`]
+    const own = text === NO_CHANGE ? text : `${bandResultsOf(run)[variant].figure}, ${text}`
+    return [`${variantName(scenario, variant)}: ${own}.`]
   })
   const nothing = ineffective.flatMap((index) => {
     const fault = faults[index]

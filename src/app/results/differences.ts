@@ -5,7 +5,7 @@ import { type RichTextParts, toPlainText } from '../../core/text/richText.ts'
 import { describeFirstDifference } from '../../results/firstDifference.ts'
 import { comparisonOf, EVENTS_PER_SLICE, type PairComparison } from '../state/comparisons.ts'
 import { useFoundDifference } from '../state/panels.ts'
-import { comparedIn, tracesOf } from '../state/results.ts'
+import { comparedIn } from '../state/results.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
 import { isStepBased } from '../timeline/cursor/instantText.ts'
@@ -40,14 +40,14 @@ export function useDifferingRows(run: Run): readonly Uint8Array[] | undefined {
 }
 
 const masksOf = ({ run, pair, differs }: PairComparison): readonly Uint8Array[] =>
-  run.answers.map(({ trace }, variant) => differs[pair.indexOf(variant)] ?? new Uint8Array(trace.rows))
+  run.traces.map((trace, variant) => differs[pair.indexOf(variant)] ?? new Uint8Array(trace.rows))
 
 /** Whether an event is one of the two at the first difference. */
 export const isFirstDifference = ({ firstDifference, pair }: PairComparison, { variant, row }: EventRef): boolean =>
   firstDifference?.rows[pair.indexOf(variant)] === row
 
 export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparison): RichTextParts =>
-  describeFirstDifference(run.scenario, tracesOf(run), pair, firstDifference)
+  describeFirstDifference(run, pair, firstDifference)
 
 /** Selects the first difference of the compared variants and centers it in the timeline. */
 export function goToFirstDifference(): void {

@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
-import { headlineOf } from '../../results/answer.ts'
+import { headlineOf } from '../../results/headline.ts'
 import type { Headline } from '../../results/result.ts'
-import { comparedIn, tracesOf } from '../state/results.ts'
+import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 
 /** The headline about the compared variants. Undefined until the first run has finished. */
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => state.run)
   const compared = useAppState((state) => state.compared)
-  return useMemo(() => run && headlineOf(run.scenario, tracesOf(run), comparedIn(run, compared)), [run, compared])
+  return useMemo(() => run && headlineOf(run, comparedIn(run, compared)), [run, compared])
 }

@@ -1,13 +1,14 @@
 import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import type { LabFaults } from '../../labs/lab.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
 import { addFault, copyFault, removeFault } from '../../scenario/edit/edit.ts'
 import { setFaultInAllVariants } from '../../scenario/edit/variantOverrides.ts'
+import { faultKindsIn } from '../../scenario/faultFields.ts'
+import type { FaultRemark } from '../../scenario/faultRemarks.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { describeFault, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../../scenario/faultTexts.ts'
-import { limits, type Node, type Scenario, type Variant } from '../../scenario/scenario.ts'
+import { endOf, limits, type Node, type Scenario, type Variant } from '../../scenario/scenario.ts'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -15,7 +16,7 @@ import { useChanges } from '../results/useChanges.ts'
 import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { invalidIndexUnder } from '../state/typing.ts'
-import { cursorTime, visibleRange } from '../state/view/view.ts'
+import { visibleRange } from '../state/view/view.ts'
 
 import { registerFaultList } from './showFault.ts'
 
@@ -35,7 +36,8 @@ export function Faults({ isComplete = false }: { readonly isComplete?: boolean }
   const [sought, setSought] = useState<number>()
   const section = useRef<HTMLElement>(null)
   const goToNext = useFocusAfterRemoval(section, '.fault-name', '.add-fault')
-  const remarks = useMemo(() => remarksByFault(labOf(scenario).faults.remarks(scenario)), [scenario])
+  const { faultRemarks } = useAppState((state) => state.draft.page.model)
+  const remarks = useMemo(() => remarksByFault(faultRemarks?.(scenario) ?? []), [scenario, faultRemarks])
   const show = useCallback((index: number) => {
     if (index >= MAX_FAULTS_SHOWN) setAll(true)
     setOpened(index)
@@ -62,7 +64,7 @@ export function Faults({ isComplete = false }: { readonly isComplete?: boolean }
     edit((before) =>
       addFault(before, {
         ...newFaultInterval(before),
-        kind: labOf(before).faults.usual,
+        kind: faultKindsIn(before)[0],
         node: firstHealthyNode(before),
         on: true,
       }),
@@ -115,17 +117,20 @@ export function Faults({ isComplete = false }: { readonly isComplete?: boolean }
 }
 
 /**
- * The interval of a new fault. In the client labs it starts at 0, when the client bootstraps, and never ends. In the
- * quorum lab it starts at the playhead, or mid-view if the playhead is not visible. It lasts a sixth of the view, so
+ * The interval of a new fault. In the client labs it starts at 0, when the client bootstraps, and never ends. In other
+ * labs it starts at the playhead, or at a round time in the first half of the view. It lasts a sixth of the view, so
  * the run shows the time before and after it.
  */
-function newFaultInterval({ lab: of, until: end }: Scenario): Pick<Fault, 'at' | 'until'> {
-  if (labOf({ lab: of }).form.world === 'all') return { at: 0 }
+function newFaultInterval(scenario: Scenario): Pick<Fault, 'at' | 'until'> {
+  if (labOf(scenario).world === 'all') return { at: 0 }
   const { from, to } = visibleRange(appState())
-  const length = Math.max(Math.round((to - from) / 6), 1)
-  const cursor = cursorTime(appState())
-  const at = cursor >= from && cursor <= to ? cursor : Math.round((from + to) / 2)
-  return { at: Math.max(Math.min(at, end - length), 0), until: Math.max(Math.min(at, end - length), 0) + length }
+  const round = (ms: number): number => Math.max(Math.round(Number(ms.toPrecision(2))), 1)
+  const length = round((to - from) / 6)
+  const { playhead = -1 } = appState()
+  const wanted =
+    playhead >= from && playhead <= to ? playhead : Math.max(round(from + (to - from) / 3), Math.ceil(from))
+  const at = Math.max(Math.min(wanted, endOf(scenario) - length), 0)
+  return { at, until: at + length }
 }
 
 /** Callbacks from a line to the list. The object is stable while the list is mounted. */
@@ -136,9 +141,9 @@ type LineCallbacks = {
 }
 
 /** Joins the remarks on each fault into one text, keyed by fault index. */
-function remarksByFault(remarks: ReturnType<LabFaults['remarks']>): ReadonlyMap<number, string> {
+function remarksByFault(remarks: readonly FaultRemark[]): ReadonlyMap<number, string> {
   const texts = new Map<number, string>()
-  for (const { fault, says } of remarks) texts.set(fault, texts.has(fault) ? `${texts.get(fault)} ${says}` : says)
+  for (const { fault, text } of remarks) texts.set(fault, texts.has(fault) ? `${texts.get(fault)} ${text}` : text)
   return texts
 }
 

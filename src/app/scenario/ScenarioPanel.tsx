@@ -1,7 +1,7 @@
+import { type ReactNode } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
-import { labOf } from '../../labs/lab.ts'
-import { panelsOf } from '../../labs/loadPage.ts'
-import { basePresetOf, differsFromPreset, formerPresetOf } from '../../scenario/findPreset.ts'
+import { labOf } from '../../labs/index.ts'
+import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../scenario/findPreset.ts'
 import { focusField } from '../controls/focus.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
@@ -15,7 +15,7 @@ import './scenario.css'
 /** The question and the few things that it is about. Everything else is in "All settings". */
 export default function ScenarioPanel() {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const Schedule = panelsOf({ lab })?.Schedule
+  const Schedule = useAppState((state) => state.draft.page.Schedule)
   return (
     <section className="scenario" id="scenario" aria-label="Scenario">
       <div>
@@ -29,7 +29,7 @@ export default function ScenarioPanel() {
           </Lazy>
         </div>
       )}
-      {labOf({ lab }).form.world !== 'none' && <Faults />}
+      {labOf({ lab }).world !== 'none' && <Faults />}
       <Variants />
       <div className="scenario-line">
         <button
@@ -50,23 +50,39 @@ function Question() {
   // The text changes only after typing has ended, so that the fields below it do not move.
   const scenario = useAppState(({ draft, past, gesture }) => ((gesture && past.at(-1)) || draft).scenario)
   const preset = basePresetOf(scenario)
+  const current = preset && presetOf(preset.id)
   const isEdited = preset && differsFromPreset(preset.scenario, scenario)
-  const isFormer = isEdited && formerPresetOf(scenario)?.id === preset.id
+  const applies = preset && keepsPremise(preset, scenario)
+  const reopen = (label: string): ReactNode =>
+    current && (
+      <button type="button" className="link" onClick={() => void navigateToScenario(current.scenario)}>
+        {label}
+      </button>
+    )
   return (
     <>
       <div className="scenario-line">
         <h2>Scenario</h2>
-        {isEdited && !isFormer && (
+        {isEdited && applies && (
           <small title="This text describes the preset before your edits.">Preset was edited</small>
         )}
       </div>
-      {preset && <p className="scenario-question">{preset.question}</p>}
-      {isFormer && (
+      {preset && (
+        // The question keeps its room, so that the fields keep their places.
+        <div className="scenario-question">
+          {applies ? (
+            <p>{preset.question}</p>
+          ) : (
+            <>
+              <p className="outdated" data-text={preset.question} />
+              <p>No longer the preset. {reopen('Restore it')}</p>
+            </>
+          )}
+        </div>
+      )}
+      {applies && current !== preset && (
         <p className="gone">
-          This link is for an earlier revision of the preset.{' '}
-          <button type="button" className="link" onClick={() => navigateToScenario(preset.scenario)}>
-            Open the current revision
-          </button>
+          This link is for an earlier revision of the preset. {reopen('Open the current revision')}
         </p>
       )}
     </>

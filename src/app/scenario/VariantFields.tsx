@@ -2,14 +2,13 @@
 
 import { letterOf } from '../../core/text/letter.ts'
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
 import { describeReleaseBasis } from '../../results/releaseBasis.ts'
 import { setKafkaRelease, setVariantName } from '../../scenario/edit/edit.ts'
 import { sanitizeText } from '../../scenario/parse/reader.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
-import { changedSwitches, switchNamed } from '../../scenario/switches.ts'
-import { useDetails } from '../controls/useDetails.ts'
+import { changedSwitches, switchesOf, switchNamed } from '../../scenario/switches.ts'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
@@ -40,13 +39,13 @@ const rename = (index: number, name: string): void =>
 /** Selects the Kafka release. Unsupported releases are listed as disabled, with the reason. */
 export function ReleasePicker({ variant, index }: VariantProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const { releases, notOffered } = labOf({ lab }).form
-  const releaseNotes = useDetails(lab)?.releaseNotes
+  const { releases, notOffered = [] } = labOf({ lab })
+  const { releaseNotes } = useAppState((state) => state.draft.page.model)
   const listed = listedRelease(releases, variant.kafka)
   return (
     <select
       aria-label={`Kafka release of variant ${letterOf(index)}`}
-      title={listed && releaseNotes?.[listed.id]}
+      title={listed && releaseNotes[listed.id]}
       name={`variants.${index}.kafka`}
       value={variant.kafka}
       onChange={(event) => {
@@ -56,7 +55,7 @@ export function ReleasePicker({ variant, index }: VariantProps) {
     >
       {listed?.id !== variant.kafka && <option>{variant.kafka}</option>}
       {releases.map((release) => (
-        <option key={release.id} value={release.id} title={releaseNotes?.[release.id]}>
+        <option key={release.id} value={release.id} title={releaseNotes[release.id]}>
           {release.label}
         </option>
       ))}
@@ -81,7 +80,7 @@ export function TypedRelease({ variant, index }: VariantProps) {
       <VersionField
         label={`Kafka version of variant ${letterOf(index)}`}
         example="3.9.1"
-        parse={(text) => parseKafkaVersion(text, `variants.${index}.kafka`, lab.form)}
+        parse={(text) => parseKafkaVersion(text, `variants.${index}.kafka`, lab)}
         onVersion={(kafka) => edit((scenario) => setKafkaRelease(scenario, index, kafka))}
       />
       <p className="release-note" aria-live="polite">
@@ -98,7 +97,7 @@ export function DroppedSwitches({ variant, index }: VariantProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const was = before?.length === count ? before[index] : undefined
   if (was === undefined || was.kafka === variant.kafka) return null
-  const gone = changedSwitches(was).filter((name) => !labOf({ lab }).behavior.switchesOf(variant.kafka).includes(name))
+  const gone = changedSwitches(was).filter((name) => !switchesOf({ lab }, variant.kafka).includes(name))
   if (gone.length === 0) return null
   return (
     <p className="gone" role="status">

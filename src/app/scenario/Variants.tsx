@@ -2,7 +2,8 @@ import { lazy, useRef, useState } from 'react'
 import { formatList } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { addComparedRelease } from '../../scenario/edit/compareRelease.ts'
 import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
@@ -15,7 +16,6 @@ import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Row } from '../controls/Row.tsx'
-import { useDetails } from '../controls/useDetails.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
@@ -65,18 +65,18 @@ function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
 }
 
 function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
-  const { name: lab, form } = useAppState(({ draft }) => labOf(draft.scenario))
-  const details = useDetails(lab)
+  const lab = useAppState(({ draft }) => labOf(draft.scenario))
+  const { releaseNotes } = useAppState((state) => state.draft.page.model)
   return (
     <>
       <VersionField
         label="Kafka version to compare"
         example="3.9.1"
-        parse={(text) => parseKafkaVersion(text, 'variants', form)}
+        parse={(text) => parseKafkaVersion(text, 'variants', lab)}
         onVersion={add}
       />
-      {form.releases.toReversed().map(({ id, name }) => (
-        <button key={id} type="button" title={details?.releaseNotes[id]} onClick={() => add(id)}>
+      {lab.releases.toReversed().map(({ id, name }) => (
+        <button key={id} type="button" title={releaseNotes[id]} onClick={() => add(id)}>
           {name}
         </button>
       ))}
@@ -87,7 +87,8 @@ function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
 type LineProps = VariantProps & { readonly count: number; readonly onRemove: () => void }
 
 function VariantLine({ variant, index, count, onRemove }: LineProps) {
-  const { variantWorld, releases } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const { world, releases } = useAppState(({ draft }) => labOf(draft.scenario))
+  const name = useAppState(({ draft }) => variantName(draft.scenario, index))
   const listed = listedRelease(releases, variant.kafka)
   const followed = listed?.id === variant.kafka ? variant.kafka : (listed?.recorded ?? listed?.id)
   const [dialog, setDialog] = useState<'behavior' | 'world'>()
@@ -97,7 +98,7 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
   }
   const actions: readonly (readonly [label: string, isOffered: boolean, act: () => void])[] = [
     ['Behavior', true, () => setDialog('behavior')],
-    ['Different cluster or network', variantWorld.length > 0, () => setDialog('world')],
+    ['Different cluster or network', world !== 'none', () => setDialog('world')],
     ['Duplicate', count < limits.variants, () => edit((scenario) => copyVariant(scenario, index))],
     ['Remove', count > 1, remove],
   ]
@@ -106,8 +107,8 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
       <div className="variant">
         <Badge index={index} />
         <span className="variant-title">
-          {variant.name} {followed !== variant.kafka && <small>follows {followed} </small>}
-          <OverrideHint variant={variant} />
+          {name} {followed !== variant.kafka && <small>follows {followed} </small>}
+          {name === variant.name && <OverrideHint variant={variant} />}
         </span>
         <Menu label={`Edit variant ${letterOf(index)}`} button={<Icon name="more" />} className="icon bare">
           {(close) => (

@@ -10,10 +10,11 @@ import './sections.css'
 export function Sections() {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const hasRun = useAppState((state) => state.run?.scenario.lab === lab)
+  const own = useAppState((state) => state.draft.page.sections)
   const opened = usePanels((state) => state.sections)
   return (
     <div className="card sections">
-      {sectionsOf(lab).map(({ id, title, Contents }) => {
+      {sectionsOf(lab, own).map(({ id, title, Contents }) => {
         const open = opened.includes(id)
         return (
           <section key={id} id={id} aria-label={title}>

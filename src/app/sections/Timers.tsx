@@ -1,10 +1,7 @@
 import { formatMillis } from '../../core/text/duration.ts'
 import { formatCount } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { panelsOf } from '../../labs/loadPage.ts'
 import type { ArmedTimer } from '../../results/result.ts'
-import { useDetails } from '../controls/useDetails.ts'
-import { tracesOf } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
 import { formatExactInstant } from '../timeline/cursor/instantText.ts'
@@ -13,12 +10,14 @@ import { useCursor } from '../timeline/cursor/useCursor.ts'
 export default function Timers() {
   const run = useAppState((state) => state.run)
   const at = useCursor()
-  const details = useDetails(run?.scenario.lab)
-  if (!run || !details) return null
+  const AtCursor = useAppState((state) => state.draft.page.AtCursor)
+  if (!run) return null
   const { scenario } = run
-  const AtCursor = panelsOf(scenario)?.AtCursor
-  const timers = tracesOf(run)
-    .flatMap((trace, variant) => details.timers(trace, at, scenario, variant).map((timer) => ({ timer, variant })))
+
+  const timers = run.traces
+    .flatMap((trace, variant) =>
+      (run.model.events.timers?.(trace, at, scenario, variant) ?? []).map((timer) => ({ timer, variant })),
+    )
     .sort((a, b) => a.timer.deadline - b.timer.deadline)
   return (
     <>

@@ -1,9 +1,8 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
-import { labOf } from '../../labs/lab.ts'
-import { panelsOf } from '../../labs/loadPage.ts'
-import type { Section } from '../../labs/panels.ts'
+import { labOf } from '../../labs/index.ts'
+import type { Section } from '../../labs/page.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'
 
@@ -17,7 +16,7 @@ const general: readonly Section[] = [
   {
     id: 'results',
     title: 'Results in detail',
-    keywords: 'difference variant details',
+    keywords: 'difference variant details measures',
     Contents: lazy(() => import('./Results.tsx')),
   },
 ]
@@ -27,7 +26,7 @@ const timed: readonly Section[] = [
   {
     id: 'timers',
     title: 'Timers at the cursor',
-    keywords: 'running armed deadline node states',
+    keywords: 'running armed deadline node states state machine',
     Contents: lazy(() => import('./Timers.tsx')),
   },
   {
@@ -38,17 +37,17 @@ const timed: readonly Section[] = [
   },
 ]
 
-export const sectionsOf = (lab: string): readonly Section[] => [
+export const sectionsOf = (lab: string, own: readonly Section[]): readonly Section[] => [
   ...general,
-  ...(panelsOf({ lab })?.sections ?? []),
-  ...(labOf({ lab }).events.steps ? [] : timed),
+  ...own,
+  ...(labOf({ lab }).steps ? [] : timed),
 ]
 
 type Destination = Pick<Section, 'title' | 'keywords'> & { readonly open: () => void }
 
 /** Everything in a lab that is closed at first. */
-export const destinationsOf = (lab: string): readonly Destination[] => [
-  ...sectionsOf(lab).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
+export const destinationsOf = (lab: string, own: readonly Section[]): readonly Destination[] => [
+  ...sectionsOf(lab, own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
     title: 'What is modeled',
     keywords: 'modelled simplified left out recordings sources',

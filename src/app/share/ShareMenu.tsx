@@ -1,6 +1,5 @@
 import { type Ref, useId, useState } from 'react'
 import { errorMessage } from '../../core/errorMessage.ts'
-import { useDetails } from '../controls/useDetails.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { type Copy, copies, type NotCopied } from './copies.ts'
 import { type Download, downloads, type Entry } from './downloads.ts'
@@ -56,11 +55,10 @@ function editWarning({ draft, run }: AppState): string | undefined {
 
 type ItemProps = { readonly entry: Entry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
 
-function Item({ entry: { label, purpose, source, needsDetails }, onClick, ref }: ItemProps) {
+function Item({ entry: { label, purpose, source }, onClick, ref }: ItemProps) {
   const id = useId()
   const lab = useAppState((state) => state[source]?.scenario.lab)
-  const details = useDetails(needsDetails ? lab : undefined)
-  const disabled = lab === undefined || (needsDetails && !details)
+  const disabled = lab === undefined
   return (
     <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>
       {label} <small id={id}>{purpose}</small>

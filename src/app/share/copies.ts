@@ -31,7 +31,6 @@ export const copies: readonly Copy[] = [
     label: 'Copy as Mermaid',
     purpose: 'A sequence diagram for a design document',
     source: 'run',
-    needsDetails: true,
     copy: () => copyText(toMermaid(currentSnapshot()), ['Diagram copied. Paste it into a mermaid code block.']),
   },
   {

@@ -14,8 +14,6 @@ export type Entry = {
   readonly purpose: string
   /** Whether it exports the scenario as edited, or the run that is shown. */
   readonly source: 'draft' | 'run'
-  /** Whether the lab's details must be loaded. */
-  readonly needsDetails?: boolean
 }
 
 export type Download = Entry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
@@ -26,8 +24,7 @@ const BYTE_ORDER_MARK = '\ufeff'
 export const currentImage = (): SvgImage => toSvg(currentSnapshot(), { theme: appState().theme })
 
 function eventsAs(format: typeof toCsv): Promise<Blob> {
-  const { scenario, traces } = currentSnapshot()
-  return collectText(format(scenario, traces, { events: true }))
+  return collectText(format(currentSnapshot(), { events: true }))
 }
 
 export const pngDownload: Download = {

@@ -3,7 +3,6 @@
 import { formatNumber } from '../../core/text/number.ts'
 import { checkedLink } from '../../export/resultCheck.ts'
 import { fitsLink, linkOf, scenarioWithView } from '../state/addressBar.ts'
-import { tracesOf } from '../state/results.ts'
 import type { AppState } from '../state/state.ts'
 
 /** Chat applications start to truncate or reject links at about this length. */
@@ -12,7 +11,7 @@ const LONG_LINK_LENGTH = 1500
 /** The link without the leading #. It has a result check if the scenario has run and the check fits. */
 export function sharedLink(state: AppState): string {
   const { run, draft } = state
-  const checked = run?.scenario === draft.scenario && checkedLink(scenarioWithView(state), tracesOf(run))
+  const checked = run?.scenario === draft.scenario && checkedLink({ ...run, scenario: scenarioWithView(state) })
   return checked && fitsLink(checked) ? checked : linkOf(state)
 }
 

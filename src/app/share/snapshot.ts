@@ -1,7 +1,7 @@
 import { assert } from '../../core/assert.ts'
 import type { Snapshot } from '../../export/snapshot.ts'
 import { fitsLink, scenarioWithView } from '../state/addressBar.ts'
-import { allLanesOf, comparedIn, tracesOf } from '../state/results.ts'
+import { allLanesOf, comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'
 import { activeOverlay, cursorTime, selectedEvent, visibleRange } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
@@ -11,11 +11,11 @@ import { sharedLink, urlOf } from './link.ts'
 export function currentSnapshot(): Snapshot {
   const { run } = appState()
   assert(run !== undefined, 'there is no run to export')
-  const state = { ...appState(), draft: { scenario: run.scenario, invalidInputs: {} } }
+  const state = { ...appState(), draft: { ...appState().draft, scenario: run.scenario, invalidInputs: {} } }
   const link = sharedLink(state)
   return {
+    ...run,
     scenario: scenarioWithView(state),
-    traces: tracesOf(run),
     groups: allLanesOf(run),
     shown: visibleLaneGroups(state),
     compared: comparedIn(run, state.compared),

@@ -3,13 +3,14 @@
 import { errorMessage } from '../../core/errorMessage.ts'
 import { clipRange, sameRange } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
-import { labs } from '../../labs/index.ts'
-import { loadAllLabPages, loadLabPage } from '../../labs/loadPage.ts'
+import { loadPage } from '../../labs/loadPage.ts'
+import type { LabPage } from '../../labs/page.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import { checkIn, parseCheck } from '../../scenario/link/check.ts'
-import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
+import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
-import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
+import { endOf, limits, type Scenario, type View } from '../../scenario/scenario.ts'
+import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { type AppState, appState, type Range, setAppState, useAppState } from './state.ts'
@@ -43,7 +44,8 @@ function rangeForLink(range: AppState['range'], opens: AppState['opens'], until:
 function viewOf(state: AppState): View | undefined {
   const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
   const [first = 0, second] = state.compared ?? []
-  const { until, variants } = draft.scenario
+  const { variants } = draft.scenario
+  const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
   const marked = brush && roundedRange(brush, until)
   // An overlay already names the compared variants.
   const hasPair = !overlay && second !== undefined && second < variants.length && variants.length > 2
@@ -81,8 +83,8 @@ export const fitsLink = (link: string): boolean => link.length <= limits.linkLen
 /** Applies a scenario's view to the app state and returns the scenario without it. */
 function applyView(scenario: Scenario): Scenario {
   const { view } = scenario
-  const asked = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
-  const range = asked && asked.from <= 0 && asked.to >= scenario.until ? undefined : asked
+  const stored = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
+  const range = stored && stored.from <= 0 && stored.to >= endOf(scenario) ? undefined : stored
   const brush = view?.brush && { from: view.brush[0], to: view.brush[1] }
   const pair = view?.overlay ?? view?.compared
   setAppState({
@@ -117,19 +119,23 @@ export function reportLoadError(error: unknown): void {
   reportLinkError(`A part of the page could not be loaded: ${why}. Reload the page.`)
 }
 
-/** Loads the labs that a link needs and decodes it. An empty link gives the first preset. */
-async function resolveLink(link: string): Promise<Decoded> {
-  const needed = labsInLink(link)
-  await Promise.all((needed.length > 0 ? needed : [labs[0].name]).map(loadLabPage))
-  if (link === '') return { scenario: firstPreset() }
-  const decoded = decode(link)
-  if ('scenario' in decoded) return decoded
-  // A damaged link may not name its lab. What is reported and kept must not depend on which labs are loaded.
-  await loadAllLabPages()
-  return decode(link)
+/** An empty link gives the first preset. */
+const resolveLink = (link: string): Decoded => (link === '' ? { scenario: firstPreset() } : decode(link))
+
+/** The lab whose scripts the page needs first. */
+export function labInUrl(): string {
+  const decoded = decode(fragment())
+  return ('scenario' in decoded ? decoded.scenario : (decoded.kept ?? firstPreset())).lab
 }
 
-const firstPreset = (): Scenario => allPresets()[0]?.scenario as Scenario
+/** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
+export async function withLab(lab: string, open: (page: LabPage) => void): Promise<void> {
+  const { draft } = appState()
+  const page = draft.scenario.lab === lab ? draft.page : await loadPage(lab).catch(reportLoadError)
+  if (page) open(page)
+}
+
+const firstPreset = (): Scenario => allPresets[0].scenario
 
 /** Moves a link whose # arrived as %23 from the path or the query to the fragment. */
 export function restoreEscapedHash(): void {
@@ -140,9 +146,10 @@ export function restoreEscapedHash(): void {
 export async function openInitialUrl(): Promise<void> {
   lastFragment = fragment()
   if (lastFragment === CHECK) openDialog('doctor')
-  const decoded = await resolveLink(lastFragment === CHECK ? '' : lastFragment)
+  const decoded = resolveLink(lastFragment === CHECK ? '' : lastFragment)
   const scenario = 'scenario' in decoded ? decoded.scenario : (decoded.kept ?? firstPreset())
-  setAppState({ draft: { scenario: applyView(scenario), invalidInputs: {} } })
+  const page = await loadPage(scenario.lab)
+  setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
   if ('problem' in decoded) reportLinkError(decoded.problem)
   else receiveCheck(checkIn(lastFragment), 'link')
 }
@@ -152,14 +159,22 @@ export async function openInitialUrl(): Promise<void> {
  * page unchanged unless part of it is usable.
  */
 async function handleUrlChange(): Promise<void> {
-  const asked = fragment()
-  if (asked === lastFragment) return
+  const keepScenario = (): void => {
+    lastFragment = fragment()
+    writeUrl()
+  }
+  if (handleDialogMove(keepScenario)) return
+  const link = fragment()
+  if (link === lastFragment) return
   clearTimeout(debounceTimer)
-  lastFragment = asked
-  if (asked === CHECK) return openDialog('doctor')
+  lastFragment = link
+  if (link === CHECK) return openDialog('doctor')
   closeDialog('doctor')
-  const decoded = await resolveLink(asked).catch(reportLoadError)
-  if (decoded && asked === lastFragment) openDecoded(decoded, asked, openScenario)
+  await openDecoded(resolveLink(link), link, (scenario, check) =>
+    withLab(scenario.lab, (page) => {
+      if (link === lastFragment) openScenario(scenario, page, check, 'link')
+    }),
+  )
 }
 
 /** Opens a link that is pasted outside a text field. */
@@ -167,13 +182,16 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
   const text = clipboardData?.getData('text/plain') ?? ''
   const isField = target instanceof Element && target.matches('textarea, input:not([type=checkbox], [type=range])')
   if (isField || !hasLink(text)) return
-  const decoded = await resolveLink(text).catch(reportLoadError)
-  if (decoded) openDecoded(decoded, text, navigateToScenario)
+  await openDecoded(decode(text), text, (scenario, check) => navigateToScenario(scenario, check, 'link'))
 }
 
-function openDecoded(decoded: Decoded, text: string, open: typeof openScenario): void {
-  if ('scenario' in decoded) return open(decoded.scenario, checkIn(text), 'link')
-  if (decoded.kept) open(decoded.kept, undefined, 'link')
+async function openDecoded(
+  decoded: Decoded,
+  text: string,
+  open: (scenario: Scenario, check?: string) => Promise<void>,
+): Promise<void> {
+  if ('scenario' in decoded) return open(decoded.scenario, checkIn(text))
+  if (decoded.kept) await open(decoded.kept)
   reportLinkError(decoded.problem)
 }
 
@@ -185,10 +203,10 @@ const receiveCheck = (check: string | undefined, source: CheckSource): void =>
 const withCheck = (link: string, check = ''): string => (parseCheck(check) ? `${link}.${check}` : link)
 
 /** Opens another scenario and applies its view. */
-function openScenario(scenario: Scenario, check: string | undefined, source: CheckSource): void {
+function openScenario(scenario: Scenario, page: LabPage, check: string | undefined, source: CheckSource): void {
   expectNewScenario()
-  replaceScenario(withView(scenario, undefined))
   applyView(scenario)
+  replaceScenario(withView(scenario, undefined), page)
   receiveCheck(check, source)
 }
 
@@ -196,18 +214,26 @@ function openScenario(scenario: Scenario, check: string | undefined, source: Che
  * Opens a scenario as a new browser history entry, so that Back returns to the current one. `check` is the result check
  * that came with it.
  */
-export function navigateToScenario(scenario: Scenario, check?: string, source: CheckSource = 'file'): void {
+export async function navigateToScenario(
+  scenario: Scenario,
+  check?: string,
+  source: CheckSource = 'file',
+): Promise<void> {
+  const { draft } = appState()
+  const page = draft.scenario.lab === scenario.lab ? draft.page : await loadPage(scenario.lab).catch(reportLoadError)
+  if (!page) return
+  if (historyBusy()) await historyBusy()
   writeUrl()
-  history.pushState(null, '', `#${withCheck(encode(scenario), check)}`)
+  pushEntry(`#${withCheck(encode(scenario), check)}`)
   lastFragment = fragment()
-  openScenario(scenario, check, source)
+  openScenario(scenario, page, check, source)
 }
 
 /** Opens a run of the configuration check, so that Back returns to the check. */
-export function navigateFromCheck(scenario: Scenario): void {
+export async function navigateFromCheck(scenario: Scenario): Promise<void> {
   writeUrl()
-  if (fragment() !== CHECK) history.pushState(null, '', `#${CHECK}`)
-  navigateToScenario(scenario)
+  if (fragment() !== CHECK) pushEntry(`#${CHECK}`)
+  await navigateToScenario(scenario)
 }
 
 /** Closes the configuration check. The URL names the scenario again. */
@@ -225,7 +251,7 @@ function writeUrl(): void {
   if (!fitsLink(link) || link === lastFragment) return
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.
   if (lastFragment !== undefined && fragment() !== lastFragment) return
-  history.replaceState(null, '', `#${link}`)
+  history.replaceState(history.state, '', `#${link}`)
   lastFragment = fragment()
 }
 
@@ -240,6 +266,10 @@ export function startUrlSync(): () => void {
     clearTimeout(debounceTimer)
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)
   })
+  const stopDialogs = startDialogHistory(() => {
+    writeUrl()
+    return fragment() !== CHECK
+  })
   const load = () => void handleUrlChange()
   const paste = (event: ClipboardEvent) => void handlePaste(event)
   document.addEventListener('paste', paste)
@@ -247,6 +277,7 @@ export function startUrlSync(): () => void {
   window.addEventListener('hashchange', load)
   return () => {
     stop()
+    stopDialogs()
     clearTimeout(debounceTimer)
     document.removeEventListener('paste', paste)
     window.removeEventListener('popstate', load)

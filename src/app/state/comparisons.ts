@@ -15,7 +15,7 @@ export class PairComparison extends Comparison {
     readonly run: Run,
     readonly pair: readonly [first: number, second: number],
   ) {
-    super(run.answers[pair[0]].trace, run.answers[pair[1]].trace)
+    super(run.traces[pair[0]], run.traces[pair[1]], run.model.events.comparison)
     this.advance(EVENTS_PER_SLICE)
   }
 }

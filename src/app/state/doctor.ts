@@ -8,6 +8,7 @@ import { readInput } from '../../doctor/input/read.ts'
 import type { Input } from '../../doctor/input/types.ts'
 import type { Options, Report } from '../../doctor/report.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import { loadPage } from '../../labs/loadPage.ts'
 import { textOfFile } from '../../scenario/file.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerRunner } from '../../worker/runner.ts'
@@ -37,7 +38,7 @@ let edits = 0
 let timer: ReturnType<typeof setTimeout> | undefined
 /** A long text is not read again when only a release or an assumption changes. */
 let currentInput: Input | undefined
-let runner: Runner | undefined
+let runner: ReturnType<typeof createWorkerRunner> | undefined
 
 /** Changes the text or an option, and checks again. */
 export function editCheck(change: Partial<Question>, delayMs = TYPING_PAUSE_MS): void {
@@ -73,9 +74,10 @@ async function check(isCurrent: () => boolean): Promise<void> {
     clearTimeout(timer)
     useDoctor.setState({ input, report, error, busy: false })
   }
-  const run: Runner = (scenario) => {
+  const run: Runner = async (scenario) => {
+    const { model } = await loadPage(scenario.lab)
     runner ??= createWorkerRunner()
-    return isCurrent() ? runner(scenario) : Promise.reject(new Error('The configuration has changed.'))
+    return isCurrent() ? runner(scenario, model) : Promise.reject(new Error('The configuration has changed.'))
   }
   if (text.trim() === '') return finish()
   try {

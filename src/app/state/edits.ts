@@ -3,10 +3,12 @@
 import type { Kernel } from '../../kafka/kernel/types.ts'
 import { settingKeysIn } from '../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../kafka/settings/settings.ts'
-import { componentOf, labOf } from '../../labs/lab.ts'
+import { componentOf } from '../../labs/index.ts'
 import { renameOutdatedVariants } from '../../scenario/edit/variantNames.ts'
+import { withSourcePreset } from '../../scenario/findPreset.ts'
+import { fieldIn } from '../../scenario/parse/reader.ts'
 import type { Scenario, Variant, Workload } from '../../scenario/scenario.ts'
-import { requestRun } from './run.ts'
+import { isTimelineDrag, requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
 
@@ -20,7 +22,7 @@ export function applyChange(scenario: Scenario, change: Change): Scenario {
   const after = change(scenario)
   return after === scenario || JSON.stringify(after) === JSON.stringify(scenario)
     ? scenario
-    : renameOutdatedVariants(scenario, after)
+    : withSourcePreset(scenario, renameOutdatedVariants(scenario, after))
 }
 
 /**
@@ -32,7 +34,22 @@ export function edit(change: Change, gesture?: string): void {
   const scenario = applyChange(draft.scenario, change)
   const invalidInputs = gesture === undefined ? draft.invalidInputs : withoutInvalidInput(draft.invalidInputs, gesture)
   if (scenario === draft.scenario && invalidInputs === draft.invalidInputs) return
-  commitDraft({ scenario, invalidInputs: remainingInvalidInputs({ ...draft, invalidInputs }, scenario) }, gesture)
+  const remaining = remainingInvalidInputs({ ...draft, invalidInputs }, scenario)
+  commitDraft(withValidInputs({ ...draft, scenario, invalidInputs: remaining }), gesture)
+}
+
+/** Applies the invalid inputs that have become valid, such as the end of a fault after its start has moved. */
+export function withValidInputs(draft: Draft): Draft {
+  return Object.entries(draft.invalidInputs).reduce((now, [path, { retry }]) => {
+    const change = retry?.(now.scenario)
+    return change
+      ? {
+          ...now,
+          scenario: applyChange(now.scenario, change),
+          invalidInputs: withoutInvalidInput(now.invalidInputs, path),
+        }
+      : now
+  }, draft)
 }
 
 /**
@@ -50,7 +67,7 @@ function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, afte
     ),
     ...missingSettingPaths(after),
     ...staleWorkloadPaths(before.world.workload, after.world.workload),
-    ...(labOf(after).form.movedFields?.(before.world.workload, after.world.workload) ?? []),
+
     ...before.variants.flatMap((variant, index) => staleVariantPaths(variant, after.variants[index], index)),
   ]
   const gone = Object.keys(invalidInputs).filter((path) =>
@@ -68,9 +85,15 @@ function missingSettingPaths(scenario: Scenario): string[] {
   )
 }
 
-/** The fields that disappear when the workload becomes another kind. */
+/** The fields that disappear when the workload becomes another kind, or move when an item of its lists moves. */
 function staleWorkloadPaths(before: Workload, after: Workload): string[] {
-  if (before.kind === after.kind) return []
+  if (before.kind === after.kind)
+    return Object.entries(before).flatMap(([name, items]) => {
+      const now = fieldIn(after, name)
+      if (!Array.isArray(items) || !Array.isArray(now)) return []
+      const hasMoved = items.length !== now.length || items.filter((item, i) => item !== now[i]).length > 1
+      return hasMoved ? `world.workload.${name}.` : []
+    })
   return componentOf(before) === componentOf(after) ? ['world.workload.'] : ['world.workload.', 'variants.']
 }
 
@@ -91,7 +114,12 @@ function staleVariantPaths({ world: before = {} }: Variant, after: Variant | und
 }
 
 /** Ends the current drag or typing, so that the next edit is a new undo step. */
-export const endGesture = (): void => setAppState({ gesture: undefined })
+export const endGesture = (): void => {
+  const wasDrag = isTimelineDrag(appState().gesture)
+  setAppState({ gesture: undefined })
+  // The length of the run and the view were held during the drag.
+  if (wasDrag) requestRun({ isEdit: true })
+}
 
 /** Reverts a gesture that is still in progress and removes its undo step. */
 export function cancelGesture(gesture: string): void {

@@ -1,6 +1,5 @@
 // Scenario files, for scenarios that are too long for a link.
 
-import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
@@ -14,16 +13,14 @@ const refuse = (what: string, hint: string): void =>
 
 /** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
-  // The file's lab is not known until it is parsed.
-  const loaded = await Promise.all([import('../../export/reopen.ts'), loadAllLabPages()]).catch(reportLoadError)
+  const loaded = await import('../../export/reopen.ts').catch(reportLoadError)
   if (!loaded) return
   const start = file.slice(0, limits.fileBytes)
   const bytes = await start.arrayBuffer().catch(() => refuse('It cannot be read.', 'Check that it is not a folder.'))
   if (!bytes) return
-  const [{ readFileStart }] = loaded
-  const read = readFileStart(new Uint8Array(bytes), file.size)
+  const read = loaded.readFileStart(new Uint8Array(bytes), file.size)
   const opened = 'scenario' in read
-  if (opened) navigateToScenario(read.scenario, read.check)
+  if (opened) await navigateToScenario(read.scenario, read.check)
   const problems = [...(opened ? [] : read.problems), ...(read.warnings ?? [])]
   if (problems.length > 0) setAppState({ notice: { kind: 'file', opened, problems } })
 }

@@ -4,7 +4,7 @@ import { create } from 'zustand'
 
 export type SideTab = 'scenario' | 'why' | 'events'
 
-type OpenPanels = {
+export type OpenPanels = {
   /** Undefined means the first tab. */
   readonly tab: SideTab | undefined
   /** The ids of the open sections below the timeline. */

@@ -1,19 +1,15 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
-import type { Trace } from '../../core/trace/trace.ts'
 import { timeOfRow } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
-import { chooseCompared } from '../../results/answer.ts'
-import type { SeedRange } from '../../results/card.ts'
+import { chooseCompared, shortResultsOf } from '../../results/measures.ts'
 import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
-import { runInputOf } from '../../scenario/compile.ts'
 import { memoizePerRun } from './perRun.ts'
-import type { Run, SeedResults } from './state.ts'
+import type { Run } from './state.ts'
 
 /** The result of each variant. */
-export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoizePerRun(({ answers, scenario }) =>
-  answers.map(({ trace }, variant) => labOf(scenario).results.resultOf(trace, scenario, variant)),
+export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoizePerRun(({ model, traces, scenario }) =>
+  traces.map((trace, variant) => model.resultOf(trace, scenario, variant)),
 )
 
 /**
@@ -22,39 +18,22 @@ export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoizeP
  */
 export const headlineTimes = (run: Run): (number | undefined)[] =>
   variantResultsOf(run).map(({ headline, of, row }, variant) => {
-    const trace = run.answers[variant]?.trace
+    const trace = run.traces[variant]
     return of === undefined || trace === undefined ? headline : row < 0 ? undefined : timeOfRow(trace, row)
   })
 
-/** The range of a variant's headlines, or undefined if no seed reached one. */
-export function seedRangeOf(spread: SeedResults, variant: number): SeedRange | undefined {
-  const all = spread.headlines[variant] ?? []
-  const came = all.filter((headline) => headline !== undefined)
-  if (came.length === 0) return undefined
-  const least = came.reduce((a, b) => Math.min(a, b))
-  const most = came.reduce((a, b) => Math.max(a, b))
-  return { least, most, never: all.length - came.length, seeds: all.length, until: spread.scenario.until }
-}
-
-export const tracesOf: (run: Run) => readonly Trace[] = memoizePerRun(({ answers }) =>
-  answers.map(({ trace }) => trace),
-)
-
 /** The lanes of each variant, including those that the worker has left out. */
-export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoizePerRun(({ answers, scenario }) => {
-  const { allLanes } = labOf(scenario)
-  return answers.map(({ trace, group }, variant) =>
-    group.isPartial && allLanes ? allLanes(trace, runInputOf(scenario, variant)) : group,
-  )
-})
+export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoizePerRun(({ model, variants, traces, scenario }) =>
+  variants.map(({ group }, variant) =>
+    group.isPartial && model.allLanes ? model.allLanes(traces[variant], model.compile(scenario, variant)) : group,
+  ),
+)
 
 /** The result of each variant in a few words. */
-export const shortResultsOf: (run: Run) => readonly ShortResult[] = memoizePerRun((run) =>
-  labOf(run.scenario).results.shortResults(run.scenario, tracesOf(run)),
-)
+export const bandResultsOf: (run: Run) => readonly ShortResult[] = memoizePerRun(shortResultsOf)
 
-const defaultCompared: (run: Run) => Compared = memoizePerRun((run) => chooseCompared(run.scenario, tracesOf(run)))
+const defaultCompared: (run: Run) => Compared = memoizePerRun(chooseCompared)
 
 /** The variants that the headline is about: the user's choice if the run has both, else the default. */
 export const comparedIn = (run: Run, chosen?: Compared): Compared =>
-  chosen?.[1] !== undefined && chosen[1] < run.answers.length ? chosen : defaultCompared(run)
+  chosen?.[1] !== undefined && chosen[1] < run.variants.length ? chosen : defaultCompared(run)

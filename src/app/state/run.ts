@@ -1,13 +1,17 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
+import { endsTooEarly } from '../../results/runLength.ts'
 import { initialRange } from '../../results/view.ts'
-import { runInputsOf } from '../../scenario/compile.ts'
+import { planOf } from '../../scenario/compile.ts'
 import { configRejectionsOf } from '../../scenario/configRejections.ts'
+import { setUntil } from '../../scenario/edit/edit.ts'
+import { differsFromPreset, sourcePresetOf } from '../../scenario/findPreset.ts'
 import { encode } from '../../scenario/link/link.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerClient, type WorkerResponse } from '../../worker/client.ts'
 import { comparedIn } from './results.ts'
+import type { Draft, SeedResults } from './state.ts'
 import { appState, type Run, setAppState } from './state.ts'
 import { selectionInNewRun } from './view/keepSelection.ts'
 
@@ -19,11 +23,12 @@ const SEED_RUN_ROW_LIMIT = 30_000
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
 
-type RunRequest = {
+type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly id: number
-  readonly scenario: Scenario
   readonly edits: number
   readonly gesture: string | undefined
+  /** It follows an edit that left the run length alone, and not an undo or a link. */
+  readonly isEdit: boolean
 }
 
 /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
@@ -53,47 +58,66 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
  * Counts the edit and sends the scenario to the worker. If it is invalid, reports the problems and keeps the last good
  * run.
  */
-export function requestRun(): void {
-  const { draft, asked, notice } = appState()
+export function requestRun({ isEdit = false } = {}): void {
+  const { draft, edits, notice } = appState()
   const problems = configRejectionsOf(draft.scenario)
   if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
-  setAppState({ asked: asked + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
-  setRootData('asked', asked + 1)
-  send(draft.scenario, asked + 1)
+  setAppState({ edits: edits + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
+  setRootData('asked', edits + 1)
+  send(isEdit)
 }
 
-/** Runs the initial scenario, which does not count as an edit. */
-export const requestFirstRun = (): void => send(appState().draft.scenario, 0)
+/** Runs the current scenario without counting an edit: at the start, or again after a crash. */
+export const runCurrentScenario = (): void => send(false)
 
-/** Runs the current scenario again after a crash. */
-export const retryRun = (): void => send(appState().draft.scenario, appState().asked)
+/** Whether a gesture moves a fault in the timeline (timeline/faults/layer.ts). The axis must not move under the pointer. */
+export const isTimelineDrag = (gesture: string | undefined): boolean => gesture?.startsWith('fault ') ?? false
 
-function send(scenario: Scenario, edits: number): void {
+function send(isEdit: boolean): void {
   const id = ++lastId
-  const { gesture } = appState()
+  const {
+    draft: { scenario, page },
+    gesture,
+    edits,
+    run,
+  } = appState()
   const continues = gesture !== undefined && gesture === pending[0]?.gesture && !isNewScenario
-  pending = [...(continues ? pending : []), { id, scenario, edits, gesture }]
-  workerClient?.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
+  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, isEdit }]
+  const held = isTimelineDrag(gesture) ? run?.until : undefined
+  const plan = planOf(page.model, scenario, { extend: held === undefined })
+  workerClient?.ask({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
 }
 
 function receive(reply: WorkerResponse): void {
   resolveFirstResult()
-  if (reply.kind === 'seeded') return receiveSeeds(reply.id, reply.headlines)
+  if (reply.kind === 'seeded') return receiveSeeds(reply.id, reply.readings)
   const request = pending.find(({ id }) => id === reply.id)
   if (!request) return
   pending = pending.filter(({ id }) => id >= reply.id)
-  const { scenario, edits } = request
+  const { scenario, page, edits } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
-  const { answers, digest, tookMs } = reply
-  const run: Run = { scenario, answers, digest, tookMs, edits }
-  const { selected, notice, run: last, opens } = appState()
+  const run: Run = { ...reply.outcome, variants: reply.variants, model: page.model, scenario, edits }
+  const { draft, selected, notice, run: last, opens, range } = appState()
+  if (request.isEdit && draft.scenario === scenario && hasPresetLength(scenario) && endsTooEarly(run)) {
+    setAppState({ draft: { ...draft, scenario: setUntil(scenario, 'auto') } })
+    return send(false)
+  }
   const here = selectionInNewRun(isNewScenario ? undefined : last, run, selected)
   const before = isNewScenario ? undefined : baselineRun(last, scenario)
+  // A view that the user did not choose follows the result.
+  const follows = opens === 'to come' ? range === undefined : range === opens && last !== undefined && !isNewScenario
   isNewScenario = false
-  // Keep the range if the user has already chosen one.
-  const range = opens === 'to come' && appState().range === undefined ? initialRange(run, comparedIn(run)) : undefined
-  const opening = opens === 'to come' && { opens: range, ...(range && { range }) }
-  setAppState({ run, before, selected: here, ...opening, ...(notice?.kind === 'crash' && { notice: undefined }) })
+  const initial = follows && !isTimelineDrag(request.gesture) && initialRange(run, comparedIn(run, appState().compared))
+  const view = initial === false ? opens === 'to come' && { opens: undefined } : { opens: initial, range: initial }
+  setAppState({ run, before, selected: here, ...view, ...(notice?.kind === 'crash' && { notice: undefined }) })
+}
+
+/** Whether an edited preset still has the length that was chosen for the original. */
+function hasPresetLength(scenario: Scenario): boolean {
+  const original = sourcePresetOf(scenario)?.scenario
+  return (
+    original?.until === scenario.until && (differsFromPreset(original, scenario) || original.seed !== scenario.seed)
+  )
 }
 
 /**
@@ -113,8 +137,8 @@ function reportCrash(message: string, at: number, scenario: Scenario): void {
 
 let pendingSeeds: { readonly id: number; readonly scenario: Scenario } | undefined
 
-export const isTooLongForSeeds = ({ answers }: Run): boolean =>
-  answers.reduce((sum, { trace }) => sum + trace.rows, 0) >= SEED_RUN_ROW_LIMIT
+export const isTooLongForSeeds = ({ traces }: Run): boolean =>
+  traces.reduce((sum, { rows }) => sum + rows, 0) >= SEED_RUN_ROW_LIMIT
 
 /** Repeats the current run with other seeds. Does nothing while a newer run is pending, which this would cancel. */
 export function requestSeeds(): void {
@@ -122,12 +146,12 @@ export function requestSeeds(): void {
   if (run === undefined || spread?.scenario === run.scenario || isTooLongForSeeds(run)) return
   if (pending.at(-1)?.edits !== run.edits || pendingSeeds?.id === lastId) return
   pendingSeeds = { id: ++lastId, scenario: run.scenario }
-  const { lab: of } = run.scenario
-  workerClient?.ask({ kind: 'seeds', id: lastId, lab: of, orders: runInputsOf(run.scenario), seeds: SEEDS })
+  const plan = planOf(run.model, run.scenario, { extend: false })
+  workerClient?.ask({ kind: 'seeds', id: lastId, plan, seeds: SEEDS })
 }
 
-function receiveSeeds(id: number, headlines: readonly (readonly (number | undefined)[])[]): void {
-  if (pendingSeeds?.id === id) setAppState({ spread: { scenario: pendingSeeds.scenario, headlines } })
+function receiveSeeds(id: number, readings: SeedResults['readings']): void {
+  if (pendingSeeds?.id === id) setAppState({ spread: { scenario: pendingSeeds.scenario, readings } })
 }
 
 let resolveFirstResult: () => void = () => undefined

@@ -1,27 +1,35 @@
 // The app state. It holds only what cannot be derived. See results.ts and view.ts for derived values.
 
 import { create } from 'zustand'
+import type { Readings } from '../../core/measure.ts'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
-import type { Compared } from '../../results/result.ts'
+import type { LabPage } from '../../labs/page.ts'
+import type { Compared, EventRef } from '../../results/result.ts'
+import type { Run as ResultRun } from '../../results/run.ts'
 import type { ExpandedLane, Revealed } from '../../results/shownLanes.ts'
-import type { EventRef } from '../../results/view.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
 
-/** Field text that is not a valid value. It is kept as typed, while the last valid value remains in effect. */
-export type InvalidInput = { readonly text: string; readonly problem: Problem }
+/** Field text that is not a valid value. It is kept as typed, while the value from before remains in effect. */
+export type InvalidInput = {
+  readonly text: string
+  readonly problem: Problem
+  /** The edit that the text stands for in a scenario, if it is valid there. It is not kept over a reload. */
+  retry?(scenario: Scenario): ((scenario: Scenario) => Scenario) | undefined
+}
 
-/** The scenario being edited, which is always well formed, and any invalid input by field path. */
-export type Draft = { readonly scenario: Scenario; readonly invalidInputs: Readonly<Record<string, InvalidInput>> }
-
-/** The last successful run: its scenario and the output of each variant. */
-export type Run = {
+/** The scenario being edited, which is always well formed, its lab, and any invalid input by field path. */
+export type Draft = {
   readonly scenario: Scenario
-  readonly answers: readonly VariantOutput[]
-  readonly digest: number
-  readonly tookMs: number
+  readonly page: LabPage
+  readonly invalidInputs: Readonly<Record<string, InvalidInput>>
+}
+
+/** The last successful run, with the lanes of each variant. */
+export type Run = ResultRun & {
+  readonly variants: readonly VariantOutput[]
   /** The number of accepted edits when the run was requested. */
   readonly edits: number
 }
@@ -29,11 +37,8 @@ export type Run = {
 /** The result check that came with a link or file. It applies only to this very scenario object. */
 export type ReceivedCheck = { readonly check: string; readonly source: CheckSource; readonly scenario: Scenario }
 
-/** A scenario's headlines, by variant and seed. */
-export type SeedResults = {
-  readonly scenario: Scenario
-  readonly headlines: readonly (readonly (number | undefined)[])[]
-}
+/** A scenario's readings, by variant and seed. */
+export type SeedResults = { readonly scenario: Scenario; readonly readings: readonly (readonly Readings[])[] }
 
 /** An error that is shown as a page-level notice. */
 export type AppError =
@@ -54,7 +59,9 @@ export type AppState = {
   /** The drag or typing in progress. The edits of one gesture form one undo step. */
   readonly gesture: string | undefined
   /** The number of accepted edits. */
-  readonly asked: number
+  readonly edits: number
+  /** The number of scenarios that were opened after the first. */
+  readonly openings: number
   readonly run: Run | undefined
   /** The run before the last edit or gesture. Undefined if nothing was edited since the scenario was opened. */
   readonly before: Run | undefined
@@ -104,32 +111,13 @@ export type AppState = {
   readonly letters: boolean
 }
 
-const emptyScenario: Scenario = {
-  v: 1,
-  lab: '',
-  title: '',
-  seed: 1,
-  until: 1,
-  world: {
-    nodes: [],
-    kernel: { giveUpAfter: null },
-    latency: 0,
-    service: 0,
-    jitter: false,
-    selectOvershootMs: 1,
-    faults: [],
-    workload: { kind: 'send' },
-  },
-  variants: [],
-}
-
-/** The state before a scenario is loaded. */
-export const initialAppState: AppState = {
-  draft: { scenario: emptyScenario, invalidInputs: {} },
+/** The state before a scenario is opened. Nothing reads the store until `openInitialUrl` has added the draft. */
+export const initialAppState: Omit<AppState, 'draft'> = {
   past: [],
   future: [],
   gesture: undefined,
-  asked: 0,
+  edits: 0,
+  openings: 0,
   run: undefined,
   before: undefined,
   spread: undefined,
@@ -162,7 +150,7 @@ export const initialAppState: AppState = {
  * The store, as a React hook. Its actions are plain functions in edits.ts, run.ts, view.ts, addressBar.ts and the other
  * modules of this folder.
  */
-export const useAppState = create<AppState>()(() => initialAppState)
+export const useAppState = create<AppState>()(() => initialAppState as AppState)
 
 export const appState = useAppState.getState
 export const setAppState = useAppState.setState

@@ -1,11 +1,12 @@
 // Switches between labs. Each lab keeps its last scenario.
 
-import { labOf } from '../../labs/lab.ts'
-import { loadLabPage } from '../../labs/loadPage.ts'
+import { labOf } from '../../labs/index.ts'
+import { setUntil } from '../../scenario/edit/edit.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
-import { edit } from './edits.ts'
+import { navigateToScenario, scenarioWithView, withLab } from './addressBar.ts'
+import type { Change } from './edits.ts'
 import { appState } from './state.ts'
+import { commitDraft } from './undo.ts'
 
 const lastScenarioByLab = new Map<string, Scenario>()
 
@@ -13,19 +14,18 @@ const lastScenarioByLab = new Map<string, Scenario>()
 export async function goToLab(name: string): Promise<void> {
   const { scenario } = appState().draft
   if (scenario.lab === name) return
-  try {
-    await loadLabPage(name)
-  } catch (error) {
-    return reportLoadError(error)
-  }
-  const next = lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0]?.scenario
-  if (next === undefined) return
   lastScenarioByLab.set(scenario.lab, scenarioWithView(appState()))
-  navigateToScenario(next)
+  await navigateToScenario(lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0].scenario)
 }
 
-/** Converts the scenario to its lab's sibling, as an edit that can be undone. */
-export async function convertToSibling(): Promise<void> {
-  const { sibling } = labOf(appState().draft.scenario)
-  if (sibling) await loadLabPage(sibling.name).then(() => edit(sibling.convert), reportLoadError)
+/** Opens a lab's scenario without faults. It runs until its outcome is known. */
+export function openNewScenario(name: string): Promise<void> {
+  const { blank, steps } = labOf({ lab: name })
+  return navigateToScenario(steps ? blank : setUntil(blank, 'auto'))
 }
+
+/** Converts the scenario to another lab, as an edit that can be undone. */
+export const editIntoLab = (name: string, convert: Change): Promise<void> =>
+  withLab(name, (page) =>
+    commitDraft({ scenario: convert(appState().draft.scenario), page, invalidInputs: {} }, undefined),
+  )

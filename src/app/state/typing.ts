@@ -2,43 +2,64 @@
 
 import { settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { componentOf } from '../../labs/lab.ts'
+import { componentOf } from '../../labs/index.ts'
+import type { Input } from '../../scenario/inputs/input.ts'
+import { parseInput } from '../../scenario/inputs/input.ts'
 import { type Bounds, type FieldName, type Parsed, parseField, parseSetting } from '../../scenario/parse/fields.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { applyChange, type Change, withoutInvalidInput } from './edits.ts'
+import { applyChange, type Change, withoutInvalidInput, withValidInputs } from './edits.ts'
+import type { Draft } from './state.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
 
-/** Applies a parsed value to the scenario, or stores the text as invalid input. */
-export function applyInput<T>(path: string, text: string, parsed: Parsed<T>, change: (value: T) => Change): void {
+/**
+ * Applies a parsed value to the scenario, or stores the text as invalid input and restores the value from before the
+ * typing began. `read` can be a function of the scenario. It is then tried again after each other edit, because that
+ * can make the text valid.
+ */
+export function applyInput<T>(
+  path: string,
+  text: string,
+  read: Parsed<T> | ((scenario: Scenario) => Parsed<T>),
+  change: (value: T) => Change,
+): void {
   const { draft } = appState()
-  if ('problem' in parsed) {
-    commitDraft(
-      { ...draft, invalidInputs: { ...draft.invalidInputs, [path]: { text, problem: parsed.problem } } },
-      path,
-    )
+  const before = beforeTyping(path)
+  const parsed = typeof read === 'function' ? read(before.scenario) : read
+  if ('value' in parsed) {
+    const next = withValidInputs({
+      ...before,
+      scenario: applyChange(before.scenario, change(parsed.value)),
+      invalidInputs: withoutInvalidInput(before.invalidInputs, path),
+    })
+    const isSame = JSON.stringify(next.scenario) === JSON.stringify(draft.scenario)
+    if (!isSame || path in draft.invalidInputs) commitDraft(isSame ? { ...next, scenario: draft.scenario } : next, path)
     return
   }
-  const scenario = applyToEarlier(beforeTyping(path), change(parsed.value))
-  const invalidInputs = withoutInvalidInput(draft.invalidInputs, path)
-  if (scenario !== draft.scenario || invalidInputs !== draft.invalidInputs)
-    commitDraft({ scenario, invalidInputs }, path)
+  const retry = (scenario: Scenario): Change | undefined => {
+    const again = typeof read === 'function' ? read(scenario) : parsed
+    return 'value' in again ? change(again.value) : undefined
+  }
+  commitDraft(
+    { ...before, invalidInputs: { ...before.invalidInputs, [path]: { text, problem: parsed.problem, retry } } },
+    path,
+  )
 }
 
-/**
- * The scenario before typing in this field began. Each keystroke applies to it, so typing "10" does not lose data at
- * the intermediate "1".
- */
-function beforeTyping(path: string): Scenario {
+/** The draft before typing in this field began. Each text applies to it, so a value that was typed over leaves no trace. */
+function beforeTyping(path: string): Draft {
   const { draft, past, gesture } = appState()
-  return (gesture === path ? past.at(-1) : undefined)?.scenario ?? draft.scenario
+  return (gesture === path ? past.at(-1) : undefined) ?? draft
 }
 
-/** Applies a change to an earlier scenario. Returns the current scenario object if the result equals it. */
-function applyToEarlier(before: Scenario, change: Change): Scenario {
-  const present = appState().draft.scenario
-  const after = applyChange(before, change)
-  return JSON.stringify(after) === JSON.stringify(present) ? present : after
+/** Handles text typed into a named input. Each variant's release has its own bounds. */
+export function applyNamedInput(input: Input, variants: readonly number[], text: string): void {
+  const path = input.path(appState().draft.scenario, variants[0])
+  const read = (scenario: Scenario): Parsed<Value | undefined> => {
+    const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))
+    return results.find((result) => 'problem' in result) ?? results[0]
+  }
+  applyInput(path, text, read, (value) => (scenario) => input.set(scenario, variants, value))
 }
 
 /** Handles text typed into a field of the world. */
@@ -54,11 +75,10 @@ export function applyFieldInput(
 /** Handles text typed into a variant's setting. */
 export function applySettingInput(variant: number, key: string, text: string, change: (value: Value) => Change): void {
   const { variants, world } = appState().draft.scenario
-  const of = variants[variant]
-  if (of === undefined) return
+  if (variants[variant] === undefined) return
   const component = componentOf(world.workload)
   const path = settingPath(variant, key, component)
-  applyInput(path, text, parseSetting(of, key, text, path, component), change)
+  applyInput(path, text, (scenario) => parseSetting(scenario.variants[variant], key, text, path, component), change)
 }
 
 /** The index of the first list item with invalid text, so that the list can open it. `paths` captures the index. */

@@ -1,5 +1,6 @@
 // The undo history. Every change of the scenario starts a run.
 
+import type { LabPage } from '../../labs/page.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
@@ -7,7 +8,7 @@ import { appState, type Draft, setAppState } from './state.ts'
 const MAX_UNDO_STEPS = 200
 
 /** Makes a draft the current one. The edits of one gesture, such as a drag or typing in a field, form one undo step. */
-export function commitDraft(draft: Draft, gesture: string | undefined): void {
+export function commitDraft(draft: Draft, gesture: string | undefined, { isEdit = true } = {}): void {
   const { draft: before, past, gesture: last, notice } = appState()
   const continues = gesture !== undefined && gesture === last
   const remembered = continues ? past : [...past, before].slice(-MAX_UNDO_STEPS)
@@ -18,7 +19,8 @@ export function commitDraft(draft: Draft, gesture: string | undefined): void {
     gesture,
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-  if (draft.scenario !== before.scenario) requestRun()
+  if (draft.scenario !== before.scenario)
+    requestRun({ isEdit: isEdit && draft.scenario.until === before.scenario.until })
 }
 
 export function undo(): void {
@@ -37,16 +39,8 @@ export function redo(): void {
   if (after.scenario !== draft.scenario) requestRun()
 }
 
-/** Replaces the scenario and resets the view. The replacement can be undone. */
-export function replaceScenario(scenario: Scenario): void {
-  setAppState({
-    range: undefined,
-    trail: [],
-    brush: undefined,
-    playhead: undefined,
-    selected: undefined,
-    playing: false,
-    notice: undefined,
-  })
-  commitDraft({ scenario, invalidInputs: {} }, undefined)
+/** Replaces the scenario. The replacement can be undone. */
+export function replaceScenario(scenario: Scenario, page: LabPage): void {
+  setAppState(({ openings }) => ({ notice: undefined, openings: openings + 1 }))
+  commitDraft({ scenario, page, invalidInputs: {} }, undefined, { isEdit: false })
 }

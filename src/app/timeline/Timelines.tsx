@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { Lane } from '../../core/lanes/lane.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { Timeline, type TimelineHandle } from '../../timeline/Timeline.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { registerShortcuts } from '../frame/shortcuts.ts'
@@ -50,7 +51,7 @@ export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly i
   const groups = useMemo(
     () =>
       lanes.map((group, variant) => ({
-        name: run.scenario.variants[variant].name,
+        name: variantName(run.scenario, variant),
         letter: letterOf(variant),
         group,
         header: <VariantBand run={run} variant={variant} />,
@@ -61,7 +62,7 @@ export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly i
     () => [...lanes.keys()].sort((a, b) => Number(compared.includes(b)) - Number(compared.includes(a))),
     [lanes, compared],
   )
-  const stepLabels = useMemo(() => labOf(scenario).events.steps?.labels?.(scenario), [scenario])
+  const stepLabels = useMemo(() => labOf(scenario).steps?.labels(scenario), [scenario])
   return (
     <>
       <div className="timelines-lanes" id="picture">
@@ -71,7 +72,7 @@ export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly i
           order={narrow ? comparedFirst : undefined}
           overlay={overlay}
           stepLabels={stepLabels}
-          until={scenario.until}
+          until={run.until}
           live={liveView}
           tooltip={(group, row) => tooltipOf(run, group, row)}
           spoken={describeCursor}

@@ -54,7 +54,7 @@ export function Toolbar({ run }: { readonly run: Run }) {
 }
 
 export function Legend({ run }: { readonly run: Run }) {
-  const entries = legendOf(run.scenario, useAppState(visibleLaneGroups))
+  const entries = legendOf(run.model, useAppState(visibleLaneGroups))
   return (
     <ul className="timelines-legend" aria-label="Legend">
       {entries.map(([tone, meaning]) => (

@@ -1,11 +1,12 @@
 import type { MouseEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { letterOf } from '../../core/text/letter.ts'
-import { labOf } from '../../labs/lab.ts'
+import { measureOf } from '../../results/measures.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useChanges } from '../results/useChanges.ts'
-import { comparedIn, shortResultsOf, tracesOf, variantResultsOf } from '../state/results.ts'
+import { bandResultsOf, comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { includeInCompared } from '../state/view/compared.ts'
 import { selectEvent } from '../state/view/view.ts'
@@ -20,8 +21,8 @@ const withCountsJoined = (name: string): string => name.replace(/ (\d+) /g, ' $1
 /** The band above a variant's lanes: its name and its result. */
 export function VariantBand({ run, variant }: { readonly run: Run; readonly variant: number }) {
   const compared = useAppState((state) => comparedIn(run, state.compared).includes(variant))
-  const { name } = run.scenario.variants[variant]
-  const { outcome, figure, tone } = shortResultsOf(run)[variant]
+  const name = variantName(run.scenario, variant)
+  const { outcome, figure, tone } = bandResultsOf(run)[variant]
   const previous = useChanges()?.results[variant]
   const isLong = name.length + Math.max(figure.length, previous?.length ?? 0) > LONG_TEXT
   const onClick = ({ currentTarget }: MouseEvent): void => {
@@ -50,8 +51,8 @@ export function VariantBand({ run, variant }: { readonly run: Run; readonly vari
 
 /** Selects the event of a variant's result. If that event never occurred, selects the one that explains why. */
 function selectResult(run: Run, variant: number): void {
-  const { row } = variantResultsOf(run)[variant]
+  const row = run.readings[variant][measureOf(run)]?.row ?? -1
   if (row >= 0) return selectEvent(variant, row)
-  const event = labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), [variant])
-  selectEvent(variant, event?.variant === variant ? event.row : tracesOf(run)[variant].rows - 1)
+  const event = run.model.firstEvent(run, measureOf(run), [{ index: variant, name: '' }])
+  selectEvent(variant, event?.variant === variant ? event.row : run.traces[variant].rows - 1)
 }

@@ -78,7 +78,7 @@ const lettersOf = (pair: readonly number[]): string => pair.map(letterOf).join('
 function ComparisonOptions({ run, close }: Props) {
   const comparison = useComparison(run)
   if (!comparison) return null
-  const variants = [...run.answers.keys()]
+  const variants = [...run.variants.keys()]
   const pairs = variants.flatMap((first) => variants.slice(first + 1).map((second) => [first, second] as const))
   const letters = lettersOf(comparison.pair)
   const equal = comparison.isDone && !comparison.firstDifference

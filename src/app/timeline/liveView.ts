@@ -12,10 +12,10 @@ const chainsOf = memoizePerRun(() => new WeakMap<EventRef, Chain>())
 
 function cachedChain(run: Run, event: EventRef): Chain {
   const { variant, row } = event
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   if (!trace || row < 0 || row >= trace.rows) return undefined
   const chains = chainsOf(run)
-  if (!chains.has(event)) chains.set(event, chainOf(run.scenario, trace, event))
+  if (!chains.has(event)) chains.set(event, chainOf(run, event))
   return chains.get(event)
 }
 

@@ -3,21 +3,20 @@
 import { formatNumber } from '../../core/text/number.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
 import type { TooltipContent } from '../../timeline/overlay/overlay.ts'
 import { appState, type Run } from '../state/state.ts'
 import { lastEvent } from '../state/view/view.ts'
 import { formatExactInstant, isStepBased } from './cursor/instantText.ts'
 
 export function tooltipOf(run: Run, variant: number, row: number): TooltipContent {
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   if (trace === undefined || row < 0 || row >= trace.rows) return { title: '', lines: [] }
   const at = timeOfRow(trace, row)
   const before = at > 0 ? lastEvent(trace, at - 1) : undefined
   const fault = lastFault(trace, row)
   const marked = appState().brush?.from
   if (isStepBased(run.scenario))
-    return { title: labOf(trace).events.sentence(trace, row), lines: [formatExactInstant(run.scenario, at)] }
+    return { title: run.model.events.sentence(trace, row), lines: [formatExactInstant(run.scenario, at)] }
   const lines = [
     `At ${formatNumber(at)} ms`,
     ...(before === undefined ? [] : [`${formatNumber(at - timeOfRow(trace, before))} ms after the previous event`]),
@@ -28,7 +27,7 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
       ? []
       : [`${formatNumber(Math.abs(at - marked))} ms ${at < marked ? 'before' : 'after'} the marked range starts`]),
   ]
-  return { title: labOf(trace).events.sentence(trace, row), lines }
+  return { title: run.model.events.sentence(trace, row), lines }
 }
 
 /** Only this many rows from the start of a trace are scanned for faults. */

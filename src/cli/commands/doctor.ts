@@ -11,7 +11,7 @@ import { readInput } from '../../doctor/input/read.ts'
 import type { Input } from '../../doctor/input/types.ts'
 import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
 import { exactVersions, kafkaVersionIn, patchesOf } from '../../kafka/versions.ts'
-import { runDirectly } from '../../labs/loadEngine.ts'
+import { runScenario } from '../../runs/runScenario.ts'
 import { choiceOf, describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from '../command.ts'
 import { DEFAULT_BASE } from '../pageAddress.ts'
@@ -69,7 +69,7 @@ Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage, unreadabl
     if (!kafka) terminal.warn(`Assuming Kafka ${input.guess.kafka}. ${input.guess.reason} Use --kafka to change it.`)
     const report = await fullReport(input, { kafka, to, assumed }, (scenario) => {
       terminal.progress(`Simulating: ${scenario.title}`)
-      return runDirectly(scenario)
+      return Promise.resolve(runScenario(scenario, { extend: false }))
     })
     if (report.sections.length === 0) throw new InputError(report.failures.join('\n'))
     terminal.write(format(report, values.base ?? DEFAULT_BASE, uriOf(file)))

@@ -27,7 +27,7 @@ export const open: Command = {
     const named = positionals.length > 0 ? await readOnlyScenario(positionals, terminal) : undefined
     const hasScenario = named || Object.keys(scenarioOptions).some((name) => name in values)
     const fragment = hasScenario
-      ? `#${fragmentOf(applyOptions(named ?? allPresets()[0], values, terminal), terminal)}`
+      ? `#${fragmentOf(applyOptions(named ?? allPresets[0], values, terminal), terminal)}`
       : ''
     const server = await serve(pageFolder(), port)
     const address = addressAt((server.address() as AddressInfo).port) + fragment

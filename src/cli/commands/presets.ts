@@ -26,15 +26,15 @@ export const presets: Command = {
 }
 
 function listAsText(): string {
-  const idWidth = Math.max(...allPresets().map(({ id }) => id.length))
+  const idWidth = Math.max(...allPresets.map(({ id }) => id.length))
   const labWidth = Math.max(...labs.map(({ name }) => name.length))
-  return allPresets()
+  return allPresets
     .map(({ id, title, scenario }) => `${id.padEnd(idWidth)}  ${scenario.lab.padEnd(labWidth)}  ${title}`)
     .join('\n')
 }
 
 function listAsJson(): string {
-  const rows = allPresets().map(({ id, scenario, title, question }) => ({
+  const rows = allPresets.map(({ id, scenario, title, question }) => ({
     name: id,
     lab: scenario.lab,
     title,

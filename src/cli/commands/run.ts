@@ -20,9 +20,9 @@ export const run: Command = {
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, terminal.warn)
     const { scenario, check, source } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const traces = await simulate(scenario, format.rowLimit, terminal)
-    await writeParts(await format.write(scenario, traces, settings), terminal)
-    if (check !== undefined) terminal.warn(compareCheck(check, scenario, traces, source).text)
+    const result = simulate(scenario, format.rowLimit, terminal)
+    await writeParts(format.write(result, settings), terminal)
+    if (check !== undefined) terminal.warn(compareCheck(check, result, source).text)
     return EXIT.fine
   },
 }

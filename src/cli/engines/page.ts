@@ -1,28 +1,29 @@
 // Runs every preset in the app's worker, in the browser that opens this page, and posts the digests back to the server.
 
-import { loadAllLabs } from '../../labs/loadLabs.ts'
-import { runInputsOf } from '../../scenario/compile.ts'
+import { loadPage } from '../../labs/loadPage.ts'
+import { planOf } from '../../scenario/compile.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerClient, type WorkerResponse } from '../../worker/client.ts'
+import { digestOf } from './digest.ts'
 
 let resolveReply: (reply: WorkerResponse) => void
 const workerClient = createWorkerClient((reply) => resolveReply(reply))
 
-async function digestOf(scenario: Scenario, id: number): Promise<number> {
+async function runInWorker(scenario: Scenario, id: number): Promise<number> {
+  const { model } = await loadPage(scenario.lab)
   const reply = await new Promise<WorkerResponse>((resolve) => {
     resolveReply = resolve
-    workerClient.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
+    workerClient.ask({ kind: 'run', id, plan: planOf(model, scenario) })
   })
   if (reply.kind !== 'ran')
     throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker sent an unexpected response.')
-  return reply.digest
+  return digestOf(reply.outcome.traces)
 }
 
 async function allDigests(): Promise<readonly (readonly [id: string, digest: number])[]> {
-  await loadAllLabs()
   const digests: [string, number][] = []
-  for (const [n, { id, scenario }] of allPresets().entries()) digests.push([id, await digestOf(scenario, n + 1)])
+  for (const [n, { id, scenario }] of allPresets.entries()) digests.push([id, await runInWorker(scenario, n + 1)])
   return digests
 }
 

@@ -68,6 +68,8 @@ export type Trace = {
   /** The last instant that the run covers. */
   readonly until: number
   readonly ended: RunEndReason
+  /** Figures that the simulation counts without events. They are not part of the digest. */
+  readonly totals?: { readonly [name: string]: number }
   /** FNV-1a 32 over the columns in little-endian order, the pool and the words. */
   readonly digest: number
 }

@@ -1,8 +1,9 @@
 // The behavior that an upgrade changes for a configuration, with runs of both releases.
 
-import { reportOf } from '../../export/report.ts'
 import { verdictOf } from '../../kafka/verdicts/verdict.ts'
-import { labOf } from '../../labs/lab.ts'
+import { headlineOf, headlineText } from '../../results/headline.ts'
+import { differenceOf, measureOf } from '../../results/measures.ts'
+import { endOf } from '../../scenario/scenario.ts'
 import type { Configuration, Finding, Runner, Setup, Severity } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'
 import { repair } from '../repair.ts'
@@ -24,15 +25,11 @@ async function compareRuns(
   const names = [`Kafka ${from.kafka}`, `Kafka ${to.kafka}${isFixed ? ' with the fix' : ''}`]
   const scenario = scenarioOf(setup, { [names[0]]: from, [names[1]]: to })
   if (!scenario) return []
-  const traces = await run(scenario)
-  const { results } = labOf(scenario)
-  const [before, after] = results.shortResults(scenario, traces).map(({ kind }, index) => ({
-    kind,
-    figure: results.resultOf(traces[index], scenario, index).headline ?? 0,
-  }))
-  const isSimilar =
-    before.kind === after.kind && Math.abs(after.figure - before.figure) <= TOLERANCE * Math.abs(before.figure)
-  const sentence = [`${setup.title}. ${reportOf(scenario, traces).headline}.`]
+  const result = await run(scenario)
+  const [before, after] = result.readings.map((readings) => readings[measureOf(result)])
+  const [was, is] = [before?.value ?? 0, after?.value ?? 0]
+  const isSimilar = differenceOf(before, after) < 2 && Math.abs(is - was) <= TOLERANCE * was
+  const sentence = [`${setup.title}. ${headlineText(headlineOf(result, [0, 1]))}.`]
   return [{ kind: 'behavior', severity: isSimilar ? 'fine' : 'notable', sentence, scenario }]
 }
 
@@ -63,7 +60,7 @@ async function firstReleaseWith(
   return since
 }
 
-/** Kafka must accept `config`, and `findings` are those of its checks. The details of all labs must be loaded. */
+/** Kafka must accept `config`, and `findings` are those of its checks.  */
 export async function behaviorChanges(
   config: Configuration,
   to: string,
@@ -87,7 +84,7 @@ export async function behaviorChanges(
     }
     const newSetups = baselinesOf(upgraded, context)
     for (const setup of setups) {
-      const until = Math.max(setup.until, newSetups.find(({ lab }) => lab === setup.lab)?.until ?? 0)
+      const until = Math.max(endOf(setup), endOf(newSetups.find(({ lab }) => lab === setup.lab) ?? setup))
       const compared = compareRuns({ ...setup, until }, config, upgraded, context.run)
       changes.push(...((await compared.catch((error) => context.fail('Upgrade', error))) ?? []))
     }

@@ -1,7 +1,8 @@
 // The release notes of a lab that concern a configuration.
 
 import { listedRelease } from '../../kafka/releases.ts'
-import { detailsOf, labOf } from '../../labs/lab.ts'
+import { releaseNotesByLab } from '../../labs/doctors.ts'
+import { labOf } from '../../labs/index.ts'
 import type { Configuration, Setup } from '../check.ts'
 import { isNewer } from './releases.ts'
 
@@ -24,13 +25,13 @@ const subjects: readonly (readonly [words: RegExp, applies: (config: Configurati
 const concerns = (sentence: string, config: Configuration): boolean =>
   subjects.every(([words, applies]) => !words.test(sentence) || applies(config))
 
-/** A line for each release after that of `config`, up to `to`. The details of the lab must be loaded. */
+/** A line for each release after that of `config`, up to `to`.  */
 export function releaseNotesOf(setup: Setup, config: Configuration, to: string): readonly string[] {
-  const releases = labOf(setup).form.releases.filter(({ draft }) => !draft)
+  const releases = labOf(setup).releases.filter(({ draft }) => !draft)
   const [first, last] = [config.kafka, to].map((kafka) => listedRelease(releases, kafka)?.id ?? kafka)
   return releases.flatMap(({ id, name }) => {
     if (!isNewer(id, first) || isNewer(id, last)) return []
-    const sentences = detailsOf(setup).releaseNotes[id].split(/(?<=\.) /)
+    const sentences = releaseNotesByLab[setup.lab][id].split(/(?<=\.) /)
     const changes = sentences.filter((sentence) => !NOT_A_CHANGE.test(sentence) && concerns(sentence, config))
     return changes.length > 0 ? `${name}: ${changes.join(' ')}` : []
   })

@@ -1,19 +1,21 @@
 // The worker's entry point for simulating a client and building the lanes of its runs.
 
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
+import { instant } from '../../core/time.ts'
 import type { Trace } from '../../core/trace/trace.ts'
-import type { LabEngine } from '../lab.ts'
+import type { LabEngine } from '../engine.ts'
 import type { ClientInput, ClientWorld } from './compile/world.ts'
 import { clientLanes } from './lanes/client.ts'
-import { headlineOf } from './results/headlineEvent.ts'
+import { progressOf, readingsOf } from './results/readings.ts'
 import { simulate } from './simulation/simulation.ts'
 
 export const engine: LabEngine = {
-  begin: ({ world, seed, jitter }: ClientInput) => simulate(world, seededRandomSource(seed, jitter)),
-  lanes: (trace: Trace, { world }: ClientInput) => ({
-    builder: clientLanes(trace, latencyOf(world)),
-  }),
-  headline: (trace: Trace, { world }: ClientInput) => headlineOf(trace, leaderOf(world)),
+  begin: ({ world, seed, jitter }: ClientInput, until) =>
+    simulate({ ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
+  measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
+  progress: (trace, { world }: ClientInput, faultsEndAt) =>
+    progressOf(trace, world, readingsOf(trace, leaderOf(world)), faultsEndAt),
+  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, latencyOf(world)) }),
 }
 
 /** The one-way latency in ms. It is the same for every broker without a slow link. */

@@ -1,50 +1,240 @@
-// The faults of a client's broker, and their descriptions.
+// The faults of a client's broker.
 
-import { formatDuration } from '../../core/text/duration.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault, messageLabel } from '../../scenario/faults.ts'
-import type { LabFaults } from '../lab.ts'
-import { clientFaultRemarks } from './scenario/faultRemarks.ts'
+import type { FaultField, FaultKindRecord } from '../../scenario/faultKind.ts'
+import { asChoices, extraLatency, formatExtraLatency, messageNumber } from '../../scenario/faultKind.ts'
+import type { Fault } from '../../scenario/faults.ts'
+import { linkDirections, messageLabel, produceErrors, stillServedRequests } from '../../scenario/faults.ts'
+import type { TcpMessage } from './scenario/types.ts'
 import { losableMessages } from './scenario/types.ts'
 
-/** Formats a fault's parameters, to follow its label: ` (no ARP response)`, ` (partition 1)`, ` (address 2)`. */
-function details({ kind, way, by, slower, message, nth, resets, address, answers, partition, error }: Fault): string {
-  const direction = way && (way === 'to broker' ? 'inbound' : 'outbound')
-  const byKind: { readonly [kind: string]: string | false | undefined } = {
-    'cut link': direction,
-    'slow link': [`+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)}`, direction].filter(Boolean).join(' '),
-    unreachable: by && (by === 'ARP' ? 'no ARP response' : `${by} error`),
-    'lose message': `${messageLabel(message ?? 'request')}${(nth ?? 1) > 1 ? ` ${nth}` : ''}`,
-    'forget connections': resets && 'with RST',
-    mute: answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
-    'take over': partition !== undefined && `partition ${partition}`,
-    'answer error': error ?? 'NOT_ENOUGH_REPLICAS',
-  }
-  const parts = [byKind[kind], address !== undefined && `address ${address}`].filter(Boolean)
-  return parts.length > 0 ? ` (${parts.join(', ')})` : ''
+const way: FaultField = {
+  name: 'way',
+  label: 'Direction',
+  choices: [[undefined, 'both'], ...asChoices(linkDirections)],
+}
+const by: FaultField = {
+  name: 'by',
+  label: 'Reported by',
+  usual: 'ICMP host',
+  choices: [
+    ['ARP', 'ARP timeout'],
+    ['ICMP net', 'ICMP: network unreachable'],
+    ['ICMP host', 'ICMP: host unreachable'],
+    ['ICMP port', 'ICMP: port unreachable'],
+  ],
+}
+const message: FaultField = {
+  name: 'message',
+  label: 'Message',
+  usual: 'request',
+  choices: asChoices(losableMessages, messageLabel),
+}
+const resets: FaultField = {
+  name: 'resets',
+  label: 'Next segment',
+  choices: [
+    [undefined, 'dropped (firewall)'],
+    [true, 'gets RST (crash)'],
+  ],
+}
+const answers: FaultField = {
+  name: 'answers',
+  label: 'Still responds to',
+  choices: [[undefined, 'nothing'], ...asChoices(stillServedRequests)],
+}
+const partition: FaultField = {
+  name: 'partition',
+  label: 'Leads partition',
+  bounds: 'faultPartition',
+  placeholder: 'all',
+}
+const error: FaultField = {
+  name: 'error',
+  label: 'Error',
+  usual: 'NOT_ENOUGH_REPLICAS',
+  choices: asChoices(produceErrors, (name) => `${name} (${name === 'INVALID_TOPIC_EXCEPTION' ? 'not ' : ''}retriable)`),
 }
 
-export const faults: LabFaults = {
-  kinds: {
-    'black hole': [],
-    unreachable: ['by'],
-    'backlog full': [],
-    refuse: [],
-    stop: [],
-    pause: [],
-    mute: ['answers'],
-    stall: [],
-    'cut link': ['way'],
-    'slow link': ['way', 'slower'],
-    'lose message': ['message', 'nth'],
-    'forget connections': ['resets'],
-    'take over': ['partition'],
-    'no leader': [],
-    'answer error': ['error'],
+const direction = ({ way }: Fault): string | undefined => way && (way === 'to broker' ? 'inbound' : 'outbound')
+
+const unaffected = 'Not affected.'
+const retransmitted = 'Lost. Retransmitted until it arrives or the kernel times out.'
+
+export type BrokerFaultKind = FaultKindRecord & {
+  /** What happens to a SYN, an open connection, a request in flight and a response in flight. */
+  readonly effects: readonly [syn: string, connection: string, request: string, response: string]
+}
+
+const kinds = {
+  'black hole': {
+    label: 'drops all packets',
+    help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
+    effects: [
+      'Dropped. A retransmission after the fault gets through.',
+      'Receives nothing.',
+      retransmitted,
+      retransmitted,
+    ],
   },
-  momentary: ['forget connections'],
-  messages: losableMessages,
-  usual: 'black hole',
-  host: 'broker',
-  details,
-  remarks: clientFaultRemarks,
+  unreachable: {
+    label: 'is unreachable',
+    help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
+    fields: [by],
+    details: ({ by }) => by && (by === 'ARP' ? 'no ARP response' : `${by} error`),
+    effects: [
+      'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
+      'Receives nothing. ICMP errors undo the doubling of its retransmission timeout.',
+      retransmitted,
+      retransmitted,
+    ],
+    leavesOut: 'ICMP errors other than net, host and port. The errno with which an established connection ends.',
+  },
+  'backlog full': {
+    label: 'has a full listen backlog',
+    help: 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
+    effects: ['Ignored by the broker’s kernel, like a lost SYN.', unaffected, unaffected, unaffected],
+    leavesOut: 'A queue that overflows after the SYN-ACK.',
+  },
+  refuse: {
+    label: 'refuses connections',
+    help: 'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
+    effects: [
+      'Gets RST after a round trip.',
+      'Reset. The client detects this after the one-way latency.',
+      'Lost with the connection.',
+      'Lost, unless it was already sent.',
+    ],
+  },
+  stop: {
+    label: 'stops',
+    help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
+    effects: [
+      'Gets RST after a round trip.',
+      'Reset. The broker restarts when the fault ends, without its old connections.',
+      'Lost with the connection.',
+      'Lost, unless it was already sent.',
+    ],
+    leavesOut: 'FIN before RST. A clean shutdown is modeled like a crash.',
+  },
+  pause: {
+    label: 'pauses',
+    help: 'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
+    effects: [
+      'Accepted, because the kernel keeps running.',
+      'Stays open.',
+      'Acknowledged by TCP. The broker responds after the pause.',
+      'Arrives if it was already sent.',
+    ],
+    leavesOut: 'A backlog that fills up during the pause.',
+  },
+  mute: {
+    label: 'stops responding',
+    help: 'The broker accepts connections and reads requests. It responds only to the requests selected below.',
+    fields: [answers],
+    details: ({ answers }) =>
+      answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
+    effects: [
+      'Accepted.',
+      'Stays open.',
+      'Gets no response and blocks all later requests on its connection. Exempt request types get a response unless they are blocked in this way.',
+      'Arrives.',
+    ],
+  },
+  stall: {
+    label: 'stalls the handshake',
+    help: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
+    effects: [
+      'Accepted. TCP connects.',
+      'A connection that opens during the fault never completes TLS or SASL. Others are not affected.',
+      'Not sent on a stalled connection.',
+      unaffected,
+    ],
+  },
+  'cut link': {
+    label: 'has a cut link',
+    help: 'Packets are lost in one or both directions. Connections are not closed.',
+    fields: [way],
+    details: direction,
+    effects: [
+      'The SYN or its SYN-ACK is lost, depending on the direction of the cut.',
+      'Carries nothing in that direction.',
+      'Lost and retransmitted if its direction is cut when it is sent or arrives.',
+      'Same as a request. Data is also retransmitted if only its acknowledgment is lost.',
+    ],
+  },
+  'slow link': {
+    label: 'has a slow link',
+    help: 'Packets take longer in one or both directions.',
+    fields: [way, extraLatency],
+    details: (fault) => [formatExtraLatency(fault), direction(fault)].filter(Boolean).join(' '),
+    effects: [
+      'Delayed in each slow direction.',
+      'Stays open.',
+      'Delayed. The order is preserved.',
+      'Delayed. The order is preserved.',
+    ],
+  },
+  'lose message': {
+    label: 'loses a message',
+    help: 'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
+    fields: [message, messageNumber],
+    details: ({ message = 'request', nth = 1 }) => `${messageLabel(message)}${nth > 1 ? ` ${nth}` : ''}`,
+    effects: [
+      'The chosen SYN or SYN-ACK is lost. Retransmissions are counted.',
+      'Stays open.',
+      'The chosen request is lost and retransmitted. Later ones wait for it.',
+      'The chosen response is lost and retransmitted. Later ones wait for it.',
+    ],
+  },
+  'forget connections': {
+    label: 'loses its connections',
+    help: 'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
+    isMomentary: true,
+    fields: [resets],
+    details: ({ resets }) => (resets ? 'with RST' : undefined),
+    effects: [
+      unaffected,
+      'The network drops all its packets from then on. With the reset option, the host responds to the next segment with RST instead.',
+      'Retransmitted without success, or gets RST.',
+      'Lost. With the reset option, it arrives if it was already sent.',
+    ],
+  },
+  'take over': {
+    label: 'becomes the leader',
+    help: 'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
+    needsWorkload: 'produce',
+    fields: [partition],
+    details: ({ partition }) => (partition === undefined ? undefined : `partition ${partition}`),
+    effects: [
+      unaffected,
+      unaffected,
+      'The previous leader responds to PRODUCE with NOT_LEADER_OR_FOLLOWER.',
+      unaffected,
+    ],
+    leavesOut: 'The election. The broker leads from the start of the fault until its end.',
+  },
+  'no leader': {
+    label: 'loses leadership',
+    help: 'The partitions of this broker have no leader. Their records wait in the producer.',
+    needsWorkload: 'produce',
+    effects: [unaffected, unaffected, 'PRODUCE gets NOT_LEADER_OR_FOLLOWER. Metadata lists no leader.', unaffected],
+  },
+  'answer error': {
+    label: 'returns an error',
+    help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
+    needsWorkload: 'produce',
+    fields: [error],
+    details: ({ error = 'NOT_ENOUGH_REPLICAS' }) => error,
+    effects: [unaffected, unaffected, 'PRODUCE gets the chosen error. Its records are not appended.', unaffected],
+  },
+} satisfies { readonly [kind: string]: BrokerFaultKind }
+
+export type ClientFaultKind = keyof typeof kinds
+
+export const brokerFaults: { readonly [kind in ClientFaultKind]: BrokerFaultKind } = kinds
+
+/** A fault of a client's broker. */
+export type ClientFault = Omit<Fault, 'kind' | 'message'> & {
+  readonly kind: ClientFaultKind
+  readonly message?: TcpMessage
 }

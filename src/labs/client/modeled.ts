@@ -3,7 +3,6 @@
 
 import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
 import type { ModeledFact } from '../../results/modeled.ts'
-import type { ClientFaultKind } from './scenario/types.ts'
 
 /** How the client's simulated kernel uses each sysctl or socket option. */
 export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
@@ -18,118 +17,6 @@ export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
   keepaliveIdle: 'The time from the last byte received to the first keepalive probe.',
   keepaliveInterval: 'The interval between probes that get no response.',
   keepaliveProbes: 'The number of probes without a response after which the kernel closes the connection.',
-}
-
-/** A fault's effect on SYNs, connections, requests and responses, and what its model leaves out. */
-export type FaultEffect = {
-  readonly syn: string
-  readonly connection: string
-  readonly request: string
-  readonly answer: string
-  readonly leavesOut?: string
-}
-
-const unaffected = 'Not affected.'
-const retransmitted = 'Lost. Retransmitted until it arrives or the kernel times out.'
-
-export const modeledFaults: { readonly [kind in ClientFaultKind]: FaultEffect } = {
-  'black hole': {
-    syn: 'Dropped. A retransmission after the fault gets through.',
-    connection: 'Receives nothing.',
-    request: retransmitted,
-    answer: retransmitted,
-  },
-  unreachable: {
-    syn: 'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
-    connection: 'Receives nothing. ICMP errors undo the doubling of its retransmission timeout.',
-    request: retransmitted,
-    answer: retransmitted,
-    leavesOut: 'ICMP errors other than net, host and port. The errno with which an established connection ends.',
-  },
-  'backlog full': {
-    syn: 'Ignored by the broker’s kernel, like a lost SYN.',
-    connection: unaffected,
-    request: unaffected,
-    answer: unaffected,
-    leavesOut: 'A queue that overflows after the SYN-ACK.',
-  },
-  refuse: {
-    syn: 'Gets RST after a round trip.',
-    connection: 'Reset. The client detects this after the one-way latency.',
-    request: 'Lost with the connection.',
-    answer: 'Lost, unless it was already sent.',
-  },
-  stop: {
-    syn: 'Gets RST after a round trip.',
-    connection: 'Reset. The broker restarts when the fault ends, without its old connections.',
-    request: 'Lost with the connection.',
-    answer: 'Lost, unless it was already sent.',
-    leavesOut: 'FIN before RST. A clean shutdown is modeled like a crash.',
-  },
-  pause: {
-    syn: 'Accepted, because the kernel keeps running.',
-    connection: 'Stays open.',
-    request: 'Acknowledged by TCP. The broker responds after the pause.',
-    answer: 'Arrives if it was already sent.',
-    leavesOut: 'A backlog that fills up during the pause.',
-  },
-  mute: {
-    syn: 'Accepted.',
-    connection: 'Stays open.',
-    request:
-      'Gets no response and blocks all later requests on its connection. Exempt request types get a response unless they are blocked in this way.',
-    answer: 'Arrives.',
-  },
-  stall: {
-    syn: 'Accepted. TCP connects.',
-    connection: 'A connection that opens during the fault never completes TLS or SASL. Others are not affected.',
-    request: 'Not sent on a stalled connection.',
-    answer: unaffected,
-  },
-  'cut link': {
-    syn: 'The SYN or its SYN-ACK is lost, depending on the direction of the cut.',
-    connection: 'Carries nothing in that direction.',
-    request: 'Lost and retransmitted if its direction is cut when it is sent or arrives.',
-    answer: 'Same as a request. Data is also retransmitted if only its acknowledgment is lost.',
-  },
-  'slow link': {
-    syn: 'Delayed in each slow direction.',
-    connection: 'Stays open.',
-    request: 'Delayed. The order is preserved.',
-    answer: 'Delayed. The order is preserved.',
-  },
-  'lose message': {
-    syn: 'The chosen SYN or SYN-ACK is lost. Retransmissions are counted.',
-    connection: 'Stays open.',
-    request: 'The chosen request is lost and retransmitted. Later ones wait for it.',
-    answer: 'The chosen response is lost and retransmitted. Later ones wait for it.',
-  },
-  'take over': {
-    syn: unaffected,
-    connection: unaffected,
-    request: 'The previous leader responds to PRODUCE with NOT_LEADER_OR_FOLLOWER.',
-    answer: unaffected,
-    leavesOut: 'The election. The broker leads from the start of the fault until its end.',
-  },
-  'no leader': {
-    syn: unaffected,
-    connection: unaffected,
-    request: 'PRODUCE gets NOT_LEADER_OR_FOLLOWER. Metadata lists no leader.',
-    answer: unaffected,
-  },
-  'answer error': {
-    syn: unaffected,
-    connection: unaffected,
-    request: 'PRODUCE gets the chosen error. Its records are not appended.',
-    answer: unaffected,
-  },
-  'forget connections': {
-    syn: unaffected,
-    connection:
-      'The network drops all its packets from then on. With the reset option, the host responds to the next segment with RST instead.',
-    request: 'Retransmitted without success, or gets RST.',
-    answer: 'Lost. With the reset option, it arrives if it was already sent.',
-  },
 }
 
 /** The TCP model of the client's kernel (Linux only). */

@@ -1,19 +1,15 @@
-// The worker's entry point: simulates a consumer group and builds the lanes of a run.
+// The worker's entry point: simulates a consumer group, measures a run and builds its lanes.
 
-import type { Trace } from '../../core/trace/trace.ts'
-import type { LabEngine } from '../lab.ts'
+import type { LabEngine } from '../engine.ts'
 import { groupLanes } from './lanes/group.ts'
-import { analyzeRun } from './results/analysis.ts'
-import { lengthOf } from './results/gaps.ts'
+import { measureGroup } from './results/groupRun.ts'
+import { progressOf, readingsOf } from './results/readings.ts'
 import type { GroupWorld } from './scenario/world.ts'
 import { simulateGroup } from './simulation/group.ts'
 
 export const engine: LabEngine = {
-  begin: simulateGroup,
+  begin: (world: GroupWorld, until) => simulateGroup({ ...world, until }),
+  measure: (trace, world: GroupWorld) => readingsOf(measureGroup(trace, world)),
+  progress: (trace, world: GroupWorld, faultsEndAt) => progressOf(measureGroup(trace, world), faultsEndAt),
   lanes: groupLanes,
-  // The longest time in which nobody reads a partition.
-  headline(trace: Trace, world: GroupWorld) {
-    const gap = analyzeRun(trace, world).longestGap
-    return gap ? lengthOf(gap) : 0
-  },
 }

@@ -1,45 +1,65 @@
-// The fault kinds of the consumer group lab and their wording.
+// The faults of a group's consumers and of its coordinator.
 
-import { formatDuration } from '../../core/text/duration.ts'
-import { DEFAULT_EXTRA_LATENCY, type FaultWording, faultLabel } from '../../scenario/faults.ts'
-import type { LabFaults } from '../lab.ts'
-import { faultRemarks } from './advice/faultRemarks.ts'
+import type { FaultKindRecord, FaultKinds, FaultWording } from '../../scenario/faultKind.ts'
+import { extraLatency, formatExtraLatency } from '../../scenario/faultKind.ts'
 
-const restart: FaultWording = {
+const restart = (verb: string): FaultWording => ({
   end: 'Restarts at',
-  phrase: ({ kind, at, until }, format) =>
-    `${faultLabel(kind)} at ${format(at)}${until === undefined ? '' : ` and restarts at ${format(until)}`}`,
-}
-
-const slowBatch: FaultWording = {
-  end: 'Done at',
   phrase: ({ at, until }, format) =>
-    `${until === undefined ? 'hangs in a batch' : `needs ${format(until - at)} for one batch`} at ${format(at)}`,
-}
+    `${verb} at ${format(at)}${until === undefined ? '' : ` and restarts at ${format(until)}`}`,
+})
 
-const coordinatorMove: FaultWording = {
-  target: 'coordinator',
-  end: 'Ready at',
-  phrase: ({ at, until }, format) =>
-    `moves to another broker at ${format(at)} and ${until === undefined ? 'stays unavailable' : `is ready at ${format(until)}`}`,
-}
-
-export const faults: LabFaults = {
-  kinds: {
-    crash: [],
-    close: [],
-    start: [],
-    pause: [],
-    'slow batch': [],
-    'cut link': [],
-    'slow link': ['slower'],
-    'move coordinator': [],
+const kinds = {
+  crash: {
+    label: 'crashes',
+    help: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
+    wording: restart('crashes'),
   },
-  momentary: ['start'],
-  messages: [],
-  usual: 'crash',
-  host: 'consumer',
-  wording: { crash: restart, close: restart, 'slow batch': slowBatch, 'move coordinator': coordinatorMove },
-  details: ({ kind, slower = DEFAULT_EXTRA_LATENCY }) => (kind === 'slow link' ? ` (+${formatDuration(slower)})` : ''),
-  remarks: faultRemarks,
-}
+  close: {
+    label: 'closes',
+    help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
+    wording: restart('closes'),
+  },
+  start: {
+    label: 'starts',
+    help: 'The consumer does not run before this time. Then it joins the group.',
+    isMomentary: true,
+  },
+  pause: {
+    label: 'pauses',
+    help: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',
+  },
+  'slow batch': {
+    label: 'has a slow batch',
+    help: 'The next batch takes as long as the fault lasts, regardless of its size. Without an end, the application hangs. To slow down every batch, raise the time per record.',
+    wording: {
+      end: 'Done at',
+      phrase: ({ at, until }, format) =>
+        `${until === undefined ? 'hangs in a batch' : `needs ${format(until - at)} for one batch`} at ${format(at)}`,
+    },
+  },
+  'cut link': {
+    label: 'has a cut link',
+    help: 'The consumer reaches no broker. Its requests and their responses arrive when the fault ends.',
+  },
+  'slow link': {
+    label: 'has a slow link',
+    help: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
+    fields: [extraLatency],
+    details: formatExtraLatency,
+  },
+  'move coordinator': {
+    label: 'coordinator moves',
+    help: 'The whole group has no coordinator, but continues to read. When the fault ends, another broker has loaded the group, and all session timers restart.',
+    wording: {
+      target: 'coordinator',
+      end: 'Ready at',
+      phrase: ({ at, until }, format) =>
+        `moves to another broker at ${format(at)} and ${until === undefined ? 'stays unavailable' : `is ready at ${format(until)}`}`,
+    },
+  },
+} satisfies FaultKinds
+
+export type GroupFaultKind = keyof typeof kinds
+
+export const groupFaults: { readonly [kind in GroupFaultKind]: FaultKindRecord } = kinds

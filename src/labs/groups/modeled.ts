@@ -1,7 +1,6 @@
 // The texts that tell the user what the group model covers and what it leaves out.
 
 import type { ModeledFact } from '../../results/modeled.ts'
-import type { GroupFaultKind } from './scenario/world.ts'
 
 export const modeledGroup: readonly ModeledFact[] = [
   {
@@ -33,44 +32,6 @@ export const modeledGroup: readonly ModeledFact[] = [
     held: 'tables',
   },
 ]
-
-export const modeledGroupFaults: { readonly [kind in GroupFaultKind]: Pick<ModeledFact, 'title' | 'models'> } = {
-  crash: {
-    title: 'A consumer crashes',
-    models: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
-  },
-  close: {
-    title: 'A consumer is closed',
-    models:
-      'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
-  },
-  start: {
-    title: 'A new consumer starts',
-    models: 'The consumer does not run before this time. Then it joins the group.',
-  },
-  pause: {
-    title: 'A consumer pauses',
-    models: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',
-  },
-  'slow batch': {
-    title: 'A batch is slow',
-    models:
-      'The next batch takes as long as the fault lasts, regardless of its size. Without an end, the application hangs. To slow down every batch, raise the time per record.',
-  },
-  'cut link': {
-    title: 'A consumer’s link is cut',
-    models: 'The consumer reaches no broker. Its requests and their responses arrive when the fault ends.',
-  },
-  'slow link': {
-    title: 'A consumer’s link is slow',
-    models: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
-  },
-  'move coordinator': {
-    title: 'The coordinator moves',
-    models:
-      'The whole group has no coordinator, but continues to read. When the fault ends, another broker has loaded the group, and all session timers restart.',
-  },
-}
 
 export const groupLimitations: readonly string[] = [
   'Consumer groups have no FindCoordinator requests, request timeouts or TCP backoff. A real consumer can take longer to recover from a cut link or a coordinator move. No recording covers these faults or slow links.',

@@ -1,12 +1,12 @@
-// The preset scenarios of the consumer groups lab. results/measures.ts says which figure each of them is about.
+// The preset scenarios of the consumer groups lab.
 
 import type { Value } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { type Preset, preset } from '../../scenario/preset.ts'
 import type { Variant } from '../../scenario/scenario.ts'
+import type { GroupFaultKind } from './faults.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { settingKeys as keys } from './scenario/settingKeys.ts'
-import type { GroupFaultKind } from './scenario/world.ts'
 
 // The headings of the preset menu.
 const SLOW_PROCESSING = 'Processing takes too long'
@@ -47,10 +47,12 @@ export const groupPresets: readonly Preset[] = [
     link: 'slow-batch',
     title: 'One batch takes longer than max.poll.interval.ms',
     question: 'A consumer does not call poll() in time. What happens to its partitions and to its batch?',
+    background:
+      'If the application does not call poll() within max.poll.interval.ms, the consumer logs "consumer poll timeout has expired" and leaves the group. The application still finishes its batch, but commitSync() throws CommitFailedException. The next owner processes the same records again.',
     next: 'Set max.poll.interval.ms=6000. The consumer stays in the group and no record is processed twice, but its partitions wait for the whole batch.',
     problem: SLOW_PROCESSING,
     keywords: [...pollTimeoutLogs, 'kicked out of the group', 'KIP-62', 'KIP-848'],
-    inputs: ['nodes', 'partitions', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
+    inputs: ['nodes', 'partitions', 'recordEvery', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
     seed: 205,
     until: 13_000,
     world: worldWithGroup(3, { partitions: 4 }, [fault('slow batch', 1, 6000, 5000)]),
@@ -75,6 +77,8 @@ export const groupPresets: readonly Preset[] = [
     link: 'crash',
     title: 'A consumer crashes',
     question: 'A consumer crashes without leaving the group. How long does it take until others read its partitions?',
+    background:
+      'A crashed consumer keeps its partitions until its session times out. Kafka 3.0 raised the default of session.timeout.ms from 10 s to 45 s (KIP-735). The consumer protocol uses the broker setting group.consumer.session.timeout.ms instead, which is also 45 s by default.',
     next: 'Set session.timeout.ms=10000 in variant B. It then recovers as fast as A. Or restart the consumer at 15 s. The others then stop in A and B, because the rebalance waits for the old member.',
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'consumer lag', 'KIP-735', 'KIP-848'],
@@ -94,6 +98,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'slow-member',
     title: 'One slow consumer stops the whole group',
     question: 'A consumer joins while another one processes a long batch. Do the others have to wait?',
+    background:
+      'A classic rebalance waits until every member calls poll(), for up to max.poll.interval.ms. Eager consumers revoke all their partitions before this wait. Cooperative consumers keep reading during it (KIP-429). They cannot commit meanwhile, so a partition that moves repeats those records unless onPartitionsRevoked commits. In the consumer protocol, a partition that moves waits only for its old and new owner (KIP-848).',
+    measure: 'stopped',
     next: 'Set max.poll.interval.ms=20000. The slow consumer leaves the group and the rebalance ends sooner, but records are processed twice.',
     problem: SLOW_PROCESSING,
     keywords: [...rebalanceLogs, 'CooperativeStickyAssignor', 'KIP-429', 'KIP-848'],
@@ -113,6 +120,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'restart',
     title: 'A rolling restart of 6 consumers',
     question: 'Each consumer closes and returns 10 s later. What does static membership save, and what does it cost?',
+    background:
+      'A dynamic member causes a rebalance when it closes and another when it returns. A member with a group.instance.id causes none if it returns within the session timeout (KIP-345). In exchange, nobody reads its partitions while it is down.',
+    measure: 'rebalances',
     next: 'Set session.timeout.ms=6000. The static members return too late, and their group rebalances too.',
     problem: DEPLOYMENT,
     keywords: [...rebalanceLogs, 'static membership', 'group.instance.id', 'Kubernetes', 'KIP-345'],
@@ -134,6 +144,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'gc-pause',
     title: 'Garbage collection pauses a consumer',
     question: 'A consumer pauses twice for 15 s, and so do its heartbeats. Does it stay in the group?',
+    background:
+      'A pause stops the heartbeat thread too, so the coordinator cannot tell it from a crash. A longer session.timeout.ms tolerates longer pauses, but detects a crash later.',
+    measure: 'rebalances',
     next: 'Set session.timeout.ms=19000 in variant A. The session timeout must be longer than the pause plus 1 heartbeat interval.',
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'GC pause', 'KIP-735'],
@@ -148,6 +161,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'kip62',
     title: 'The same slow batch in Kafka 0.9 and 0.10.1',
     question: 'A batch takes longer than the session timeout. What does the heartbeat thread change?',
+    background:
+      'Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(), so each batch must fit into session.timeout.ms. KIP-62 moved heartbeats to a background thread and added max.poll.interval.ms as a separate limit for processing.',
+    measure: 'removals',
     next: 'Set max.poll.interval.ms=30000 in variant B. The consumer is then removed in both releases.',
     problem: SLOW_PROCESSING,
     keywords: [
@@ -156,7 +172,7 @@ export const groupPresets: readonly Preset[] = [
       'heartbeat thread',
       'KIP-62',
     ],
-    inputs: ['nodes', 'partitions', 'timePerRecord', keys.sessionTimeout, keys.maxPollInterval],
+    inputs: ['nodes', 'partitions', 'recordEvery', 'timePerRecord', keys.sessionTimeout, keys.maxPollInterval],
     seed: 2,
     until: 65_000,
     world: worldWithGroup(3, { partitions: 6 }, [fault('slow batch', 1, 10_000, 40_000)]),
@@ -167,6 +183,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'heartbeat',
     title: 'The heartbeat interval is too close to the session timeout',
     question: 'Can a pause that is much shorter than the session timeout remove a consumer?',
+    background:
+      'The session timer is already running when a pause starts. A pause is only safe if it is shorter than session.timeout.ms minus heartbeat.interval.ms. Kafka recommends an interval of at most a third of the session timeout.',
+    measure: 'removals',
     next: 'Set auto.commit.interval.ms=5000. A commit also restarts the session timer, so frequent commits hide the problem.',
     problem: CONSUMER_FAILS,
     keywords: sessionTimeoutLogs,
@@ -185,10 +204,13 @@ export const groupPresets: readonly Preset[] = [
     link: 'endless',
     title: 'Endless rebalances after a backlog',
     question: 'A backlog fills every batch, and full batches take too long. What ends the rebalances?',
+    background:
+      'With a backlog, each poll() returns max.poll.records records. If they take longer than max.poll.interval.ms, the consumer leaves the group and its commit fails. The next owner gets the same records and fails in the same way. A smaller batch or a longer interval ends this loop.',
+    measure: 'rebalances',
     next: 'Set max.poll.records=428 in variant A. At 700 ms per record, this is the largest batch that fits into 300 s.',
     problem: SLOW_PROCESSING,
     keywords: [...pollTimeoutLogs, ...rebalanceLogs, 'rebalance loop', 'rebalance storm', 'consumer lag'],
-    inputs: ['nodes', 'recordEvery', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
+    inputs: ['nodes', 'recordEvery', 'recordEvery', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
     compare: [0, 1],
     seed: 1,
     until: 1_800_000,
@@ -207,6 +229,9 @@ export const groupPresets: readonly Preset[] = [
     link: 'deploy',
     title: 'A deployment starts 10 consumers one after another',
     question: 'A new consumer starts every 5 s. How often does the group rebalance?',
+    background:
+      'The first rebalance of an empty classic group waits for group.initial.rebalance.delay.ms, and waits again as long as new members arrive (KIP-134). Nobody reads during this wait. A consumer that arrives later causes another rebalance.',
+    measure: 'rebalances',
     next: 'Set group.protocol=consumer in variant A. Each new consumer still changes the assignment, but the others never stop.',
     problem: DEPLOYMENT,
     keywords: [...rebalanceLogs, 'scale out', 'Kubernetes', 'KIP-134', 'KIP-848'],
@@ -228,10 +253,13 @@ export const groupPresets: readonly Preset[] = [
     link: 'reread',
     title: 'Records are processed twice after a crash',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
+    background:
+      'The next owner of a partition starts at the last committed offset. With auto-commit, a crash repeats the work of up to about auto.commit.interval.ms. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
+    measure: 'duplicates',
     next: 'Change the fault so that the consumer closes. It commits before it leaves, and no record is processed twice.',
     problem: CONSUMER_FAILS,
     keywords: ['duplicates', 'duplicate messages', 'at least once', 'enable.auto.commit', 'commitSync'],
-    inputs: ['partitions', 'recordEvery', 'timePerRecord', keys.autoCommitInterval],
+    inputs: ['partitions', 'recordEvery', 'recordEvery', 'timePerRecord', keys.autoCommitInterval],
     compare: [0, 2],
     seed: 4,
     until: 75_000,

@@ -1,7 +1,7 @@
 // What changed for consumer groups in each release.
 
 import type { ClientReleaseId } from '../../kafka/releases.ts'
-import type { LabDetails } from '../lab.ts'
+import type { LabModel } from '../model.ts'
 import { groupReleases } from './behavior/releases.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
@@ -23,7 +23,7 @@ const changes: { readonly [id: string]: string | undefined } = {
 } satisfies { readonly [id in ClientReleaseId]?: string }
 
 /** The changes since the previous release in the list. */
-export const releaseNotes: LabDetails['releaseNotes'] = Object.fromEntries(
+export const releaseNotes: LabModel['releaseNotes'] = Object.fromEntries(
   groupReleases.map(({ id }, index) => {
     const lastChange = groupReleases.slice(0, index).findLast((release) => changes[release.id])
     return [id, changes[id] ?? `The simulated group behaves as in ${lastChange?.name}.`]

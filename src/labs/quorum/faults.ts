@@ -1,45 +1,127 @@
-// The fault kinds of the quorum lab and their labels.
+// The faults of a quorum's nodes and links.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { formatOrdinal } from '../../core/text/grammar.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault, messageLabel } from '../../scenario/faults.ts'
-import type { LabFaults } from '../lab.ts'
-import { quorumFaultRemarks } from './scenario/advice.ts'
-import { type MessageKind, messageKinds } from './scenario/world.ts'
+import type { FaultField, FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
+import { asChoices, extraLatency, formatExtraLatency, messageNumber } from '../../scenario/faultKind.ts'
+import type { Fault } from '../../scenario/faults.ts'
+import { messageLabel } from '../../scenario/faults.ts'
+import { messageKinds } from './scenario/world.ts'
 
-/** The part of a fault's label after its kind: `(2nd Fetch response to n2)`, `from n1`, `to n3 (+100 ms)`. */
-function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: Fault): string {
-  const other = peer === undefined ? '' : `n${peer + 1}`
-  const ways = { 'to broker': `from ${other || 'all nodes'}`, 'from broker': `to ${other || 'all nodes'}` }
-  const link = way ? ways[way] : other && `to and from ${other}`
+const peer: FaultField = { name: 'peer', label: 'Link to', isNode: true }
+const way: FaultField = {
+  name: 'way',
+  label: 'Direction',
+  choices: [
+    [undefined, 'both'],
+    ['to broker', 'to this node'],
+    ['from broker', 'from this node'],
+  ],
+}
+const message: FaultField = {
+  name: 'message',
+  label: 'Message',
+  usual: 'Fetch',
+  choices: asChoices(
+    messageKinds.flatMap((kind) => [kind, `${kind} answer`]),
+    messageLabel,
+  ),
+}
+const toldAfter: FaultField = {
+  name: 'toldAfter',
+  label: 'The sender gets an error after',
+  bounds: 'toldAfter',
+  placeholder: 'never',
+  appliesTo: ({ message }) => !message?.endsWith(' answer'),
+}
+const resumes: FaultField = {
+  name: 'resumes',
+  label: 'Handles first',
+  choices: [
+    [undefined, 'timers'],
+    ['inbox', 'messages'],
+  ],
+}
+
+const peerName = ({ peer }: Fault): string => (peer === undefined ? '' : `n${peer + 1}`)
+
+/** `from n1`, `to and from n3`. Empty for all links in both directions. */
+function link(fault: Fault): string {
+  const other = peerName(fault)
+  if (fault.way === undefined) return other && `to and from ${other}`
+  return `${fault.way === 'to broker' ? 'from' : 'to'} ${other || 'all nodes'}`
+}
+
+/** `(2nd Fetch response to n2)`. */
+function lostMessage(fault: Fault): string {
+  const { message = 'Fetch', nth = 1, toldAfter } = fault
+  const other = peerName(fault)
   const reset = toldAfter === undefined ? '' : `, connection reset after ${formatDuration(toldAfter)}`
-  const said: { readonly [kind in Fault['kind']]?: string } = {
-    'cut link': link,
-    'slow link': `${link} (+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)})`,
-    'lose message': `(${nth && nth > 1 ? `${formatOrdinal(nth)} ` : ''}${messageLabel(message ?? 'Fetch')}${other && ` to ${other}`}${reset})`,
-    pause: resumes === 'inbox' ? '(resumes with queued messages)' : '',
-  }
-  const own = said[kind]?.trim()
-  return own ? ` ${own}` : ''
+  return `(${nth > 1 ? `${formatOrdinal(nth)} ` : ''}${messageLabel(message)}${other && ` to ${other}`}${reset})`
 }
 
-const messages: readonly MessageKind[] = messageKinds.flatMap((kind) => [kind, `${kind} answer`] as const)
-
-export const faults: LabFaults = {
-  kinds: {
-    'lose message': ['peer', 'message', 'nth', 'toldAfter'],
-    'cut link': ['peer', 'way'],
-    'slow link': ['peer', 'way', 'slower'],
-    pause: ['resumes'],
-    stop: [],
-    'shut down': [],
-    resign: [],
-    append: [],
+const kinds = {
+  'cut link': {
+    label: 'has a cut link',
+    help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
+    fields: [peer, way],
+    details: link,
+    modeled: 'Messages sent in a cut direction during the fault are lost. Messages that are already in transit arrive.',
   },
-  momentary: ['resign', 'append', 'shut down'],
-  messages,
-  usual: 'cut link',
-  host: 'node',
-  details,
-  remarks: quorumFaultRemarks,
-}
+  'slow link': {
+    label: 'has a slow link',
+    help: 'Messages on these links take longer in one or both directions.',
+    fields: [peer, way, extraLatency],
+    details: (fault) => `${link(fault)} (${formatExtraLatency(fault)})`.trim(),
+    modeled:
+      'Messages sent during the fault have extra latency. Overlapping faults add up. A message can overtake a slower one.',
+  },
+  'lose message': {
+    label: 'loses a message',
+    help: 'One message from this node is lost, counted from the start of the fault. The sender gets no error, or BROKER_NOT_AVAILABLE as after a connection reset. For a lost TCP packet, use a slow link, because TCP retransmits it.',
+    fields: [message, { ...peer, label: 'To' }, messageNumber, toldAfter],
+    details: lostMessage,
+    modeled:
+      'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
+  },
+  pause: {
+    label: 'pauses',
+    help: 'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
+    fields: [resumes],
+    details: ({ resumes }) => (resumes === 'inbox' ? '(resumes with queued messages)' : undefined),
+    modeled:
+      'The whole process is suspended. It handles no messages and completes no waiting Fetch. When it resumes, it first completes the overdue Fetch requests. Then it handles its timers or its queued messages.',
+  },
+  stop: {
+    label: 'stops',
+    help: 'The process exits and loses its timers and its waiting and in-flight requests. After a restart, it still has its log and its vote.',
+    modeled:
+      'The node loses its waiting Fetch requests, timers, in-flight requests and high watermark. It restarts with its log and its vote when the fault ends. Responses to its earlier requests are lost.',
+    leavesOut: 'The loss of unflushed data. The whole log is on disk.',
+  },
+  'shut down': {
+    label: 'shuts down',
+    help: 'The node shuts down gracefully and does not restart. A leader resigns first.',
+    isMomentary: true,
+    modeled:
+      'A leader resigns first. The node exits when it has notified the other voters or knows the next leader, after 5 s at most.',
+  },
+  resign: {
+    label: 'resigns',
+    help: 'The leader resigns and sends EndQuorumEpoch. This has no effect if the node is not the leader.',
+    isMomentary: true,
+    modeled: 'The leader fails all waiting Fetch requests and sends its preferred successors to the other voters.',
+  },
+  append: {
+    label: 'appends a record',
+    help: 'The leader appends a record and responds to the waiting Fetch requests. This has no effect if the node is not the leader.',
+    isMomentary: true,
+    modeled:
+      'The leader appends the record after controller.quorum.append.linger.ms. That completes every waiting Fetch.',
+    leavesOut: 'Transactions, and batches larger than one record.',
+  },
+} satisfies FaultKinds
+
+export type QuorumFaultKind = keyof typeof kinds
+
+export const quorumFaults: { readonly [kind in QuorumFaultKind]: FaultKindRecord } = kinds

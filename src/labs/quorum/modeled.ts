@@ -1,7 +1,6 @@
 // The texts that tell the user what the quorum model covers and what it leaves out.
 
 import type { ModeledFact } from '../../results/modeled.ts'
-import type { QuorumFaultKind } from './scenario/world.ts'
 
 export const modeledQuorum: readonly ModeledFact[] = [
   {
@@ -42,57 +41,6 @@ export const modeledQuorum: readonly ModeledFact[] = [
     held: 'recordings of KafkaRaftClient',
   },
 ]
-
-export const modeledQuorumFaults: {
-  readonly [kind in QuorumFaultKind]: Pick<ModeledFact, 'title' | 'models' | 'leavesOut'>
-} = {
-  'lose message': {
-    title: 'A message is lost',
-    models:
-      'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
-    leavesOut: '',
-  },
-  'cut link': {
-    title: 'A link between nodes is cut',
-    models: 'Messages sent in a cut direction during the fault are lost. Messages that are already in transit arrive.',
-    leavesOut: '',
-  },
-  'slow link': {
-    title: 'A link between nodes is slow',
-    models:
-      'Messages sent during the fault have extra latency. Overlapping faults add up. A message can overtake a slower one.',
-    leavesOut: '',
-  },
-  pause: {
-    title: 'A node pauses',
-    models:
-      'The whole process is suspended. It handles no messages and completes no waiting Fetch. When it resumes, it first completes the overdue Fetch requests. Then it handles its timers or its queued messages.',
-    leavesOut: '',
-  },
-  stop: {
-    title: 'A node stops',
-    models:
-      'The node loses its waiting Fetch requests, timers, in-flight requests and high watermark. It restarts with its log and its vote when the fault ends. Responses to its earlier requests are lost.',
-    leavesOut: 'The loss of unflushed data. The whole log is on disk.',
-  },
-  'shut down': {
-    title: 'A node shuts down',
-    models:
-      'A leader resigns first. The node exits when it has notified the other voters or knows the next leader, after 5 s at most.',
-    leavesOut: '',
-  },
-  resign: {
-    title: 'A leader resigns',
-    models: 'The leader fails all waiting Fetch requests and sends its preferred successors to the other voters.',
-    leavesOut: '',
-  },
-  append: {
-    title: 'A record is appended',
-    models:
-      'The leader appends the record after controller.quorum.append.linger.ms. That completes every waiting Fetch.',
-    leavesOut: 'Transactions, and batches larger than one record.',
-  },
-}
 
 export const quorumLimitations: readonly string[] = [
   'A fetch timeout of 0 and durations of more than 1 day follow Kafka’s source code. No recording covers them.',

@@ -29,6 +29,8 @@ export const quorumPresets: readonly Preset[] = [
     link: 'enough',
     title: 'One lost response',
     question: 'Is a 1000 ms fetch timeout enough?',
+    background:
+      'Only a Fetch response resets a follower’s fetch timer. An idle Fetch waits 500 ms at the leader, so each one takes that long plus a round trip. The margin is what is left of the timeout.',
     next: 'Set controller.quorum.fetch.timeout.ms=2000. The election still happens, because the request timeout is just as long. This response is lost permanently, as when a connection fails without a reset. A lost packet only delays the response, because TCP retransmits it. Use a slow link to simulate that.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996', 'KIP-1236'],
@@ -52,6 +54,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A follower times out in the KIP-1236 example',
     question:
       'KIP-1236 describes a follower that times out 800 ms after an election. Which fetch timeout or lost message causes a timeout?',
+    background:
+      'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example can be read in several ways, and each variant is one of them.',
     next: 'Variant B matches the times in the KIP, and C uses its 500 ms timer literally. Set controller.quorum.fetch.timeout.ms=701 in B. With 1 ms more, the quorum is stable.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [CANDIDATE_LOG, 'KIP-1236'],
@@ -75,6 +79,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'Pre-vote keeps the leader in the KIP-1236 example',
     question:
       'In Kafka 4.4, a follower asks for pre-votes first. Do the 4 interpretations of the KIP-1236 example still cause elections?',
+    background:
+      'With pre-vote, a follower whose timer expires first asks the others without raising the epoch (KIP-996). The leader, and followers that have fetched from it, refuse.',
     next: 'Open Behavior for variant D and turn off Pre-vote. The quorum skips epochs again.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, 'KIP-996', 'KIP-1236'],
@@ -96,6 +102,8 @@ export const quorumPresets: readonly Preset[] = [
     link: 'answer',
     title: 'A shorter request timeout prevents an election',
     question: 'One Fetch response is lost without an error. Does that cause an election, and what prevents it?',
+    background:
+      'A follower has 1 Fetch in flight. If the response is lost, it sends the next one only after controller.quorum.request.timeout.ms. That helps only if the retry completes before the fetch timeout.',
     next: 'Set controller.quorum.request.timeout.ms=1480 in variant C. The retry is then 1 ms too late.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
@@ -118,6 +126,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'BeginQuorumEpoch does not reset the fetch timer',
     question:
       'The leader announces itself with BeginQuorumEpoch every second. Does that prevent a fetch timeout, and does a lost announcement matter?',
+    background:
+      'Since Kafka 3.9, the leader repeats BeginQuorumEpoch, so that a voter can find it. A follower that already knows the leader does not reset its fetch timer for it.',
     next: 'Turn off both faults in every variant. All fetch timers then run as in variant A.',
     problem: FOLLOWER_PROBLEM,
     keywords: [...fetchTimeoutLogs, 'heartbeat', 'KAFKA-16536', 'KAFKA-16926'],
@@ -142,6 +152,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A voter misses the new leader’s first BeginQuorumEpoch',
     question:
       'The first BeginQuorumEpoch request of a new leader is lost. How does the voter find the leader in each release?',
+    background:
+      'A voter learns of a new leader through BeginQuorumEpoch. In newer releases, a voter without a leader also sends Fetch requests, whose responses name the leader.',
     next: 'Set controller.quorum.request.timeout.ms=600. The older releases then retry the request in time.',
     problem: FOLLOWER_PROBLEM,
     keywords: ['Completed transition to Unattached', 'KAFKA-17030'],
@@ -160,6 +172,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A returning voter replaces a healthy leader',
     question:
       'A voter is cut off for 8 s and then returns. Why does the leader step down, and what does pre-vote change?',
+    background:
+      'Without pre-vote, a voter that is cut off raises its epoch with each election that it starts. When it returns, the higher epoch makes the leader step down. With pre-vote, its epoch stays the same (KIP-996).',
     next: 'Open Behavior for Kafka 3.9.1 and turn on Pre-vote. This change alone keeps the leader.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [CANDIDATE_LOG, 'FENCED_LEADER_EPOCH', 'network partition', 'KIP-996'],
@@ -177,6 +191,9 @@ export const quorumPresets: readonly Preset[] = [
     title: 'The leader is cut off from all voters',
     question:
       'All links of the leader are cut. How long is the quorum without a leader, and when does the old leader resign?',
+    background:
+      'The followers start an election after the fetch timeout. The old leader resigns when no majority has fetched from it for 1.5 times the fetch timeout.',
+    measure: 'leaderless',
     next: 'Try other random seeds. Both followers time out together, and their random timers decide the election.',
     problem: LEADER_UNAVAILABLE,
     keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'network partition', 'failover', 'KAFKA-15489'],
@@ -194,6 +211,8 @@ export const quorumPresets: readonly Preset[] = [
     title: '1 ms more latency causes repeated elections',
     question:
       'The fetch timeout is 1000 ms and nothing fails. What changes when the latency grows from 249 ms to 250 ms?',
+    background:
+      'An idle Fetch takes a round trip plus 500 ms at the leader. If that reaches the fetch timeout, the followers time out although nothing has failed.',
     next: 'Check the proposed minimum of KIP-1236 in All settings. It accepts all 4 variants.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'KIP-1236'],
@@ -216,6 +235,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'The KIP-1236 minimum rejects a stable fetch timeout',
     question:
       'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that separate stable quorums from unstable ones?',
+    background:
+      'An idle Fetch takes a round trip plus 500 ms at the leader. So the smallest stable fetch timeout depends on the latency, which a fixed minimum does not know.',
     next: 'In variant A, set controller.quorum.fetch.timeout.ms=501 and a latency of 0 ms. This is the smallest timeout that works.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, CHECK_QUORUM_LOG, 'lower bound'],
@@ -235,6 +256,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A slow return path makes a follower time out',
     question:
       'A Fetch reaches the leader in 50 ms, but the response takes longer. Does one direction matter, or the round trip?',
+    background:
+      'The fetch timer runs from one Fetch response to the next. That time contains both directions of the link and the wait at the leader.',
     next: 'Swap the latencies of variant B: 450 ms to the leader and 50 ms back. Each response arrives at the same time as before.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, 'asymmetric latency'],
@@ -256,6 +279,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A 1490 ms leader pause causes an election',
     question:
       'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
+    background:
+      'A follower’s fetch timer is already running when a pause starts. The pause that it tolerates is the fetch timeout minus the time since its last Fetch response.',
     next: 'Let the pause last from 540 ms to 2500 ms. The fetch timers were just reset, so the followers tolerate a longer pause.',
     problem: LEADER_UNAVAILABLE,
     keywords: [...fetchTimeoutLogs, 'GC pause'],
@@ -283,6 +308,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'The leader resigns and a successor takes over',
     question:
       'The leader resigns and names its preferred successors. Which one is elected, and how long is the quorum without a leader?',
+    background:
+      'A leader that resigns sends EndQuorumEpoch with its preferred successors. The first one starts an election at once, so no fetch timeout has to expire.',
     next: 'Add 2 voters. Each successor waits longer than the previous one, and its Fetch requests fail in the meantime.',
     problem: LEADER_UNAVAILABLE,
     keywords: ['Completed transition to ResignedState', 'NOT_LEADER_OR_FOLLOWER', 'EndQuorumEpoch'],
@@ -300,6 +327,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A link cut in one direction causes elections',
     question:
       'The link between the leader n1 and n2 is cut in one direction. Does the leader change, and can there be 2 leaders?',
+    background:
+      'A Fetch needs both directions of a link, so a cut in either one makes the follower time out. Whether it disrupts the leader depends on which voters receive its Vote requests, and on pre-vote.',
     next: 'Let the cut end at 5 s, and check which variants become stable again.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'asymmetric network partition', 'split brain', 'KIP-996'],
@@ -321,6 +350,8 @@ export const quorumPresets: readonly Preset[] = [
     link: 'five',
     title: 'A leader without a majority of 5 voters resigns',
     question: 'In a quorum of 5, either 2 or 3 voters are cut off. When does the leader resign?',
+    background:
+      'A leader checks that a majority of voters, counting itself, has fetched within 1.5 times the fetch timeout. Otherwise it resigns.',
     next: 'Turn off the fault of n3 in variant C. With 1 more follower, the leader keeps its majority.',
     problem: LEADER_UNAVAILABLE,
     keywords: [CHECK_QUORUM_LOG, 'check-quorum', 'KAFKA-15489'],
@@ -341,6 +372,8 @@ export const quorumPresets: readonly Preset[] = [
     link: 'churn',
     title: 'The leader keeps changing despite pre-vote',
     question: 'Nothing fails, but all followers time out at the same time. Does pre-vote keep the leader?',
+    background:
+      'A follower refuses a pre-vote only while it follows a leader that it has fetched from. If all followers time out together, they grant each other’s requests.',
     next: 'Set controller.quorum.fetch.timeout.ms=701 in variant C. The quorum becomes stable.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'leader churn', 'KIP-996'],
@@ -358,6 +391,8 @@ export const quorumPresets: readonly Preset[] = [
     title: 'One distant follower causes repeated elections',
     question:
       'One of 3 voters has a latency of 100 ms, and the fetch timeout is 700 ms. How does that affect the others?',
+    background:
+      'Without pre-vote, a single follower that times out raises the epoch and makes the leader step down. With pre-vote, the other voters refuse it (KIP-996).',
     next: 'Set controller.quorum.fetch.timeout.ms=701. The distant follower then gets its responses in time.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],

@@ -1,7 +1,7 @@
 // What changed in each release, and why some releases are not supported.
 
 import type { ControllerReleaseId } from '../../kafka/releases.ts'
-import type { LabForm } from '../lab.ts'
+import type { Lab } from '../lab.ts'
 
 /** The changes since the previous release in the list. */
 export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
@@ -23,7 +23,7 @@ export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
 }
 
 /** Releases that are listed but cannot be selected, oldest first. */
-export const notOffered: LabForm['notOffered'] = [
+export const notOffered: NonNullable<Lab['notOffered']> = [
   { label: '2.8 to 3.2', reason: 'There are no recordings. KRaft is not ready for production in these releases.' },
   {
     label: '3.3 to 3.6',

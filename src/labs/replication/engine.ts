@@ -1,6 +1,7 @@
-// The part of the replication lab that runs in a worker: the simulation and its lanes.
+// The part of the replication lab that runs in a worker: the simulation, its measures and its lanes.
 
-import type { LabEngine } from '../lab.ts'
+import type { LabEngine } from '../engine.ts'
+import { readingsOf } from './headline/readings.ts'
 import { partitionLanes } from './lanes.ts'
 import type { PartitionInput } from './scenario/world.ts'
 import { simulatePartition } from './simulation/run.ts'
@@ -8,8 +9,11 @@ import { snapshotsOf } from './simulation/snapshots.ts'
 
 export const engine: LabEngine = {
   begin: ({ partition }: PartitionInput) => simulatePartition(partition),
-  panelData: ({ partition }: PartitionInput) => snapshotsOf(partition.question, partition.steps),
-  lanes: (trace) => ({ builder: partitionLanes(trace) }),
-  // The simulation uses no random numbers, so there is nothing to compare across seeds.
-  headline: () => undefined,
+  measure: readingsOf,
+  // The schedule is the whole run.
+  progress: ({ ended, until }) => (ended === 'until' ? { settledAt: until } : { ongoing: undefined, tryUntil: until }),
+  lanes: (trace, { partition }: PartitionInput) => ({
+    builder: partitionLanes(trace),
+    panelData: snapshotsOf(partition.question, partition.steps),
+  }),
 }

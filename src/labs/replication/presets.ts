@@ -6,7 +6,6 @@ import type { Config } from '../../kafka/settings/types.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { preset } from '../../scenario/preset.ts'
 import { noClientDefaults, type Variant } from '../../scenario/scenario.ts'
-import { presetTexts } from './presetTexts.ts'
 import { setReplication } from './scenario/edit.ts'
 import { endOfSchedule, replicas } from './scenario/read.ts'
 import type { Replication } from './scenario/types.ts'
@@ -14,8 +13,13 @@ import type { Assignment } from './scenario/world.ts'
 
 type Settings = NonNullable<Config['topic']>
 
-type PresetDefinition = Pick<Preset, 'link' | 'inputs' | 'compare'> & {
-  readonly id: keyof typeof presetTexts
+// The headings of the preset menu.
+const LOST = 'Records were lost'
+const TRUNCATED = 'A replica truncated its log'
+const ISR = 'Followers leave or join the ISR'
+const FAILING = 'Writes fail'
+
+type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> & {
   /** Defaults to 1. */
   readonly revision?: number
   readonly schedule: string
@@ -29,7 +33,7 @@ function replicationPreset({ schedule, order = 'ABC', ...definition }: PresetDef
   const workload: Replication = { kind: 'replication', order, schedule }
   return preset({
     ...definition,
-    ...presetTexts[definition.id],
+
     lab: 'replication',
     seed: 1,
     until: endOfSchedule(workload),
@@ -67,9 +71,16 @@ export const partitionPresets: readonly Preset[] = [
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
+    title: 'The leader crashes before followers copy a record',
+    question: 'Which acks value tolerates a leader crash?',
+    background:
+      'With acks=1, the leader acknowledges a record as soon as it has appended it. With acks=all, it waits until every replica in the ISR has the record.',
+    next: 'Let B fetch twice before the crash. Then acks=1 keeps the record.',
+    problem: LOST,
+    keywords: ['KAFKA-1555 case 1', 'data loss', 'NetworkException'],
     link: 'k1555-1',
     schedule: 'p; c A; d A; p; f C; f C',
-    inputs: ['acks', 'nodes'],
+    inputs: ['acks', 'order'],
     compare: [1, 3],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 0 }, 'acks=0'),
@@ -81,9 +92,16 @@ export const partitionPresets: readonly Preset[] = [
   // G4.
   replicationPreset({
     id: 'kafka-1555-case-2',
+    title: 'acks=2 loses a record that 2 replicas have',
+    question: 'A and C have the record, and A crashes. Which replica becomes the leader?',
+    background:
+      'With acks=2, any 2 replicas are enough. The controller elects a member of the ISR without comparing their logs. Kafka 0.9 removed values above 1 (KAFKA-1697).',
+    next: 'Set the replicas to A, C, B. Then C is elected, and it has the record.',
+    problem: LOST,
+    keywords: ['KAFKA-1555 case 2', 'KAFKA-1697', 'data loss'],
     link: 'k1555-2',
     schedule: 'p; f C; f C; c A; d A; f C',
-    inputs: ['acks', 'nodes'],
+    inputs: ['acks', 'order'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, 'acks=2'),
@@ -94,6 +112,14 @@ export const partitionPresets: readonly Preset[] = [
   // G5, the only case in which Kafka's code contradicts the analysis in KAFKA-1555.
   replicationPreset({
     id: 'kafka-1555-case-3-1',
+    title: 'A lagging follower cannot rejoin the ISR',
+    question:
+      'C restarts and lags by no more than replica.lag.max.messages. Can it join the ISR without the missing records?',
+    background:
+      'A follower joins the ISR only when it has reached the leader’s high watermark. replica.lag.max.messages decides only when it leaves.',
+    next: 'Select step 8. C fetches below the high watermark, so it does not join. The lag limit is not checked.',
+    problem: ISR,
+    keywords: ['KAFKA-1555 case 3.1', 'UnderReplicatedPartitions'],
     link: 'k1555-31',
     schedule: 'c C; d C; p; p; f B; f B; r C; fl C; c A; d A',
     inputs: ['acks', MIN_ISR],
@@ -107,6 +133,14 @@ export const partitionPresets: readonly Preset[] = [
   // G6 with one more record. Without it, 0.8.1.1 does not recheck the waiting record and acknowledges nothing.
   replicationPreset({
     id: 'kafka-1555-case-3-2',
+    title: 'Both followers leave the ISR, then the leader crashes',
+    question:
+      'Both followers leave the ISR because they lag by 1 record. The leader crashes. Are records lost, or are writes blocked?',
+    background:
+      'acks=all waits only for the replicas in the ISR. If the leader is the only one left, an acknowledged record has 1 copy.',
+    next: 'Set replica.lag.max.messages=1. The followers stay in the ISR, and no record is acknowledged too early.',
+    problem: ISR,
+    keywords: ['KAFKA-1555 case 3.2', 'Shrinking ISR'],
     link: 'k1555-32',
     revision: 2,
     schedule: 'p; m B; m C; p; c A; d A',
@@ -122,6 +156,14 @@ export const partitionPresets: readonly Preset[] = [
   // G8 with one more record.
   replicationPreset({
     id: 'one-message-behind',
+    title: 'A burst of records shrinks the ISR',
+    question:
+      'With replica.lag.max.messages=1, a burst of 2 records removes both followers from the ISR. Does the partition tolerate a leader crash?',
+    background:
+      'Up to Kafka 0.8.2, a follower leaves the ISR when it lags by more than replica.lag.max.messages, which a burst can cause. Since 0.9, only the time since it last caught up counts (KAFKA-1546).',
+    next: 'Let both followers fetch twice before the second record. They then lag by only 1 record and stay in the ISR.',
+    problem: ISR,
+    keywords: ['KAFKA-1546', 'Shrinking ISR'],
     link: 'lag-one',
     revision: 2,
     schedule: 'p; p; m B; m C; p; c A; d A',
@@ -136,6 +178,14 @@ export const partitionPresets: readonly Preset[] = [
   // G9 with a second record.
   replicationPreset({
     id: 'kafka-1555-two-failures',
+    title: 'acks=all loses records when 2 brokers are down',
+    question:
+      'Both followers are down. One restarts, and then the leader crashes. Are the records that the leader acknowledged safe?',
+    background:
+      'acks=all waits only for the replicas in the ISR. KAFKA-1555 added min.insync.replicas, which rejects writes while the ISR is too small.',
+    next: 'Set min.insync.replicas=1 in variant C. Both records are acknowledged and kept, but writes are blocked until A restarts.',
+    problem: LOST,
+    keywords: ['KAFKA-1555 two failures', 'NotEnoughReplicasException'],
     link: 'k1555-r2',
     revision: 2,
     schedule: 'p; c B; c C; d B; d C; p; r B; c A; d A',
@@ -151,9 +201,16 @@ export const partitionPresets: readonly Preset[] = [
   // G10.
   replicationPreset({
     id: 'acks-three-two-crashes',
+    title: 'A record on all 3 replicas is lost',
+    question: 'With acks=3 in Kafka 0.8, the producer waits for every replica. Can 2 crashes still lose the record?',
+    background:
+      'A follower learns the high watermark 1 fetch later than the leader. Before Kafka 0.11, a replica truncates its log to its own high watermark, which can remove acknowledged records.',
+    next: 'Mark B as failed before A. Then C is elected with its complete log.',
+    problem: TRUNCATED,
+    keywords: ['KIP-101', 'Truncating log'],
     link: 'acks3',
     schedule: 'p; f B; f B; f C; fl C; c A[h=0]; c B; d A; d B',
-    inputs: ['acks', 'nodes'],
+    inputs: ['acks', 'order'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, 'acks=3'),
@@ -163,6 +220,18 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'min-isr-rejects',
+    title: 'min.insync.replicas=2 rejects a write',
+    question:
+      'Only 1 replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
+    background:
+      'With acks=all, the leader rejects a write while the ISR has fewer members than min.insync.replicas. That trades availability for durability.',
+    next: 'Set acks=1 in variant D. Then min.insync.replicas does not apply.',
+    problem: FAILING,
+    keywords: [
+      'NotEnoughReplicasException',
+      'NOT_ENOUGH_REPLICAS',
+      'Messages are rejected since there are fewer in-sync replicas than required',
+    ],
     link: 'min-isr',
     schedule: 'c B; d B; c C; d C; p; r B; c A; d A',
     inputs: [MIN_ISR, 'acks', UNCLEAN],
@@ -177,9 +246,16 @@ export const partitionPresets: readonly Preset[] = [
   // W10.
   replicationPreset({
     id: 'min-isr-is-not-enough',
+    title: 'Unclean election loses a record despite min.insync.replicas=2',
+    question: 'The record is on 2 replicas when it is acknowledged. Can a single crash still lose it?',
+    background:
+      'min.insync.replicas applies only to writes with acks=all. It also does not decide which replica may become the leader.',
+    next: 'Set unclean.leader.election.enable=false in variant A. No record is lost, but writes are blocked.',
+    problem: LOST,
+    keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     link: 'min-only',
     schedule: 'p; f C; p; f C; s B; s C; c A; d A',
-    inputs: [UNCLEAN, MIN_ISR, 'nodes'],
+    inputs: [UNCLEAN, MIN_ISR, 'order'],
     compare: [1, 2],
     variants: [
       releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, 'unclean election'),
@@ -190,6 +266,14 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'not-enough-after-append',
+    title: 'A write fails, and its retry creates a duplicate',
+    question:
+      'The ISR shrinks after m0 is appended. What response does the producer get, and what does the retry m1 leave in the log?',
+    background:
+      'The leader checks min.insync.replicas before it appends a record, and again before it responds. If the ISR shrinks in between, the producer gets an error although the record is in the log.',
+    next: 'Remove step 6, the retry. Kafka 3.7 acknowledges m0 without it. Since 3.0.1, producers are idempotent by default, so a retry creates no duplicate.',
+    problem: FAILING,
+    keywords: ['NotEnoughReplicasAfterAppendException', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'KAFKA-15583'],
     link: 'appended',
     schedule: 'p; s B; s C; f B; f B; p; f B; f B',
     inputs: [MIN_ISR, 'acks'],
@@ -202,6 +286,13 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'unclean-election',
+    title: 'The last in-sync replica crashes',
+    question: 'Only A has the record when it crashes. Does Kafka elect another leader, or wait for A to restart?',
+    background:
+      'If no replica of the ISR is up, an unclean election chooses one that is out of sync. Writes continue, but the records that it lacks are lost.',
+    next: 'Change step 4 to “crash A with log end offset 0”. A loses its log, so waiting for it does not help.',
+    problem: LOST,
+    keywords: ['KIP-106', 'LEADER_NOT_AVAILABLE', 'No broker in ISR is alive'],
     link: 'unclean',
     schedule: 'p; s B; s C; c A; d A; p; f C; f C; r A; f A',
     inputs: [UNCLEAN, MIN_ISR],
@@ -216,9 +307,17 @@ export const partitionPresets: readonly Preset[] = [
   // W1.
   replicationPreset({
     id: 'kip-101-two-crashes',
+    title: 'Truncation to the high watermark loses a record (KIP-101)',
+    question:
+      'All 3 replicas have an acknowledged record. How can 2 crashes lose it with min.insync.replicas=2 and no unclean election?',
+    background:
+      'Before Kafka 0.11, a replica truncates its log to its own high watermark, which lags behind the leader’s. Since then, it asks the leader where its last epoch ended (KIP-101).',
+    next: 'Mark B as failed before A. Then C is elected with its complete log.',
+    problem: TRUNCATED,
+    keywords: ['Truncating log', 'leader epoch'],
     link: 'kip101',
     schedule: `${replicateOneRecord}; c A; c B; d A; d B`,
-    inputs: ['nodes', MIN_ISR],
+    inputs: ['order', MIN_ISR],
     compare: [2, 3],
     variants: [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
@@ -230,10 +329,17 @@ export const partitionPresets: readonly Preset[] = [
   // W2.
   replicationPreset({
     id: 'preferred-leader-move',
+    title: 'A crash after preferred leader election loses a record',
+    question: 'Leadership moves to the preferred leader, which then crashes. Why does this single crash lose a record?',
+    background:
+      'When the leader changes, the followers truncate their logs. Before Kafka 0.11, they truncate to their own high watermark (KIP-101), even if nothing has failed.',
+    next: 'Let C fetch once more before leadership moves. It then knows the high watermark and truncates nothing.',
+    problem: TRUNCATED,
+    keywords: ['KIP-101', 'Truncating log', 'auto.leader.rebalance.enable'],
     link: 'prefer',
     order: 'BCA',
     schedule: `${replicateOneRecord}; pl B; c B; d B`,
-    inputs: ['nodes', MIN_ISR],
+    inputs: ['order', MIN_ISR],
     compare: [2, 3],
     variants: [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
@@ -245,9 +351,17 @@ export const partitionPresets: readonly Preset[] = [
   // W3.
   replicationPreset({
     id: 'rejoins-below-commit',
+    title: 'A restarted leader is reelected with an empty log',
+    question:
+      'A restarts, joins the ISR immediately and becomes the leader again. Does it still have the record that it acknowledged?',
+    background:
+      'A follower may join the ISR when it reaches the leader’s high watermark. A new leader’s high watermark can be lower than what the old leader had committed.',
+    next: 'Let B fetch once more before the crash. Its high watermark is then 1, so A must catch up before it joins.',
+    problem: TRUNCATED,
+    keywords: ['KIP-101', 'Truncating log', 'Expanding ISR'],
     link: 'rejoin',
     schedule: `${replicateOneRecord}; c A[h=0]; d A; r A; fl A; pl A`,
-    inputs: ['nodes', MIN_ISR],
+    inputs: ['order', MIN_ISR],
     compare: [2, 3],
     variants: [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
@@ -259,9 +373,17 @@ export const partitionPresets: readonly Preset[] = [
   // W4.
   replicationPreset({
     id: 'kip-279-fast-failover',
+    title: 'Fast leader changes truncate an acknowledged record (KIP-279)',
+    question:
+      'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
+    background:
+      'KIP-101 asks the leader once where an epoch ended. After several quick leader changes, the logs can diverge earlier than that. KIP-279 repeats the question until it finds an epoch that both have.',
+    next: 'Open Behavior for variant A and set “Log truncation” to “common prefix”. This alone prevents the loss.',
+    problem: TRUNCATED,
+    keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],
     link: 'kip279',
     schedule: `${replicateOneRecord}; c A[h=0]; d A; p; r A; fl A; pl A; f B; c A; d A`,
-    inputs: ['nodes', MIN_ISR],
+    inputs: ['order', MIN_ISR],
     compare: [0, 1],
     variants: [
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
@@ -273,10 +395,17 @@ export const partitionPresets: readonly Preset[] = [
   // W5.
   replicationPreset({
     id: 'stale-watermark-join',
+    title: 'A follower joins the ISR too early (KAFKA-7128)',
+    question: 'The new leader has a stale high watermark. Can a follower join the ISR without an acknowledged record?',
+    background:
+      'A new leader’s high watermark can be lower than what the old leader had committed. Since KAFKA-7128, a follower must also reach the start of the leader’s epoch to join the ISR.',
+    next: 'Open Behavior for variant A and set “Offset needed to join the ISR” to “high watermark and epoch start”.',
+    problem: ISR,
+    keywords: ['Expanding ISR', 'data loss'],
     link: 'k7128',
     order: 'BCA',
     schedule: 'p; f B; f B; c C; d C; pl B; r C; fl C; c B; d B',
-    inputs: ['nodes', MIN_ISR],
+    inputs: ['order', MIN_ISR],
     compare: [0, 1],
     variants: [
       releaseVariant('0.11', recommendedSince011, 'min ISR 2'),
@@ -288,6 +417,13 @@ export const partitionPresets: readonly Preset[] = [
   // W6.
   replicationPreset({
     id: 'last-replica-standing',
+    title: 'The last in-sync replica restarts without its log',
+    question: 'B has the acknowledged record, but only A is in the ISR. Which replica is elected when A loses its log?',
+    background:
+      'Kafka does not flush each record to disk, and relies on replication instead. If the last member of the ISR loses its unflushed log and is elected again, the others truncate to match it (KIP-966).',
+    next: 'Set eligible.leader.replicas.version=0 in variant D. It then loses the record too.',
+    problem: LOST,
+    keywords: ['KIP-966', 'last replica standing', 'unclean shutdown', 'power loss'],
     link: 'last-one',
     schedule: 'p; f B; p; f B; s C; s B; c A[k=0]; d A; r A',
     inputs: [ELR, MIN_ISR, UNCLEAN],
@@ -302,6 +438,14 @@ export const partitionPresets: readonly Preset[] = [
   // W7.
   replicationPreset({
     id: 'eligible-leader-replicas',
+    title: 'Eligible leader replicas keep a partition online (KIP-966)',
+    question:
+      'Both followers are slow and leave the ISR. Then the leader crashes. Can a follower be elected and accept writes?',
+    background:
+      'The high watermark does not move while the ISR is smaller than min.insync.replicas. A replica that leaves the ISR then has all committed records, so it can be elected safely (KIP-966).',
+    next: 'Set eligible.leader.replicas.version=0 in variant D. Writes are blocked until A restarts.',
+    problem: FAILING,
+    keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount'],
     link: 'elr',
     schedule: 'p; s B; s C; c A; d A; f B; p; f B; f B',
     inputs: [ELR, MIN_ISR, UNCLEAN],
@@ -316,6 +460,14 @@ export const partitionPresets: readonly Preset[] = [
   // W8.
   replicationPreset({
     id: 'rolling-crashes',
+    title: 'Rolling crashes leave the partition without a leader',
+    question:
+      'Only 1 broker is down at a time. Each restarts before the next one crashes. Why can no leader be elected?',
+    background:
+      'Without unclean elections, only a member of the ISR can become the leader. A replica that restarts has to fetch from a leader before it is a member again.',
+    next: 'Let each restarted broker fetch twice before the next crash.',
+    problem: FAILING,
+    keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount', 'rolling restart'],
     link: 'crashes',
     schedule: 'c A; d A; r A; c B; d B; r B; c C; d C',
     inputs: [UNCLEAN, MIN_ISR],
@@ -329,6 +481,13 @@ export const partitionPresets: readonly Preset[] = [
   // W9.
   replicationPreset({
     id: 'elr-tolerance',
+    title: '2 brokers lose their logs despite eligible leader replicas',
+    question: 'A and B crash and lose their logs, one after the other. Which replica is the leader at the end?',
+    background:
+      'With eligible leader replicas, a partition tolerates 1 fewer unclean shutdown with data loss than min.insync.replicas (KIP-966).',
+    next: 'Let C fetch twice before step 4. It then has the record, and no variant loses it.',
+    problem: LOST,
+    keywords: ['KIP-966', 'unclean shutdown', 'power loss'],
     link: 'elr-max',
     schedule: 'p; f B; f B; s C; c A[k=0]; d A; r A; c B[k=0]; d B; r B',
     inputs: [MIN_ISR, 'acks'],
@@ -342,6 +501,13 @@ export const partitionPresets: readonly Preset[] = [
   // W11.
   replicationPreset({
     id: 'unclean-two-failures',
+    title: 'Unclean election after 2 failures loses a record',
+    question: 'With min.insync.replicas=2, A and B have the record. What happens when both are down and only C is up?',
+    background:
+      'acks=all and min.insync.replicas decide how many replicas have an acknowledged record. An unclean election can still choose one that lacks it.',
+    next: 'Set unclean.leader.election.enable=false in variant A. The partition has no leader until A restarts.',
+    problem: LOST,
+    keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     link: 'unclean2',
     schedule: 'p; f B; f B; c B; c C; d C; d B; r C; c A; d A',
     inputs: [UNCLEAN, MIN_ISR],
@@ -354,6 +520,14 @@ export const partitionPresets: readonly Preset[] = [
   }),
   replicationPreset({
     id: 'zombie-leader',
+    title: 'An isolated leader accepts a record and loses it',
+    question:
+      'A is isolated and accepts one more record. The simulator models this as a crash after the write. Is the record safe?',
+    background:
+      'A leader that has been replaced may not know that yet. With acks=1, it still acknowledges writes, and truncates them when it becomes a follower.',
+    next: 'Let B fetch once after the second record. The new leader then has it in every variant.',
+    problem: LOST,
+    keywords: ['zombie leader', 'network partition', 'split brain'],
     link: 'zombie',
     schedule: `${replicateOneRecord}; f B; f C; p; c A; d A; r A; f A; f A`,
     inputs: ['acks', MIN_ISR],

@@ -1,7 +1,7 @@
 // What changed in each release, and why some releases are not offered.
 
 import type { PartitionReleaseId } from '../../kafka/releases.ts'
-import type { LabForm } from '../lab.ts'
+import type { Lab } from '../lab.ts'
 
 /** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
@@ -47,7 +47,7 @@ export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
 }
 
 /** Releases that are listed but cannot be selected, oldest first. */
-export const notOffered: LabForm['notOffered'] = [
+export const notOffered: NonNullable<Lab['notOffered']> = [
   {
     label: '0.8.0',
     reason: 'This release was not recorded. It flushes every 3 s, and the simulator does not know its settings.',

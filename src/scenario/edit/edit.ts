@@ -5,13 +5,12 @@
 import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { componentOf, type LabForm, labOf } from '../../labs/lab.ts'
+import { componentOf, labOf } from '../../labs/index.ts'
+import { type LabFormat } from '../../labs/lab.ts'
 import { withApplicableFields } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
-import { limits, type Node, type Scenario, type Variant, type View, type World } from '../scenario.ts'
-
-/** Fields to set. Undefined removes a field. */
-export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }
+import type { Change } from '../scenario.ts'
+import { endOf, limits, type Node, type Scenario, type Variant, type View, type World } from '../scenario.ts'
 
 /** A copy with the change applied and undefined fields removed. */
 function withChange<T extends object>(of: T, change: Change<T>): T {
@@ -42,10 +41,14 @@ export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
 }
 
 export const setTitle = (scenario: Scenario, title: string): Scenario => ({ ...scenario, title })
+/** Chooses the measure that variants are compared on. Undefined leaves the choice to the results. */
+export const setMeasure = (scenario: Scenario, measure: string | undefined): Scenario =>
+  withChange(scenario, { measure })
+
 export const setSeed = (scenario: Scenario, seed: number): Scenario => ({ ...scenario, seed })
 
 /** Sets the last instant of the run, and drops view state beyond it. */
-export const setUntil = (scenario: Scenario, until: number): Scenario => fitView({ ...scenario, until })
+export const setUntil = (scenario: Scenario, until: Scenario['until']): Scenario => fitView({ ...scenario, until })
 
 /** Sets the view state. Undefined clears it. */
 export function setView(scenario: Scenario, view: View | undefined): Scenario {
@@ -56,7 +59,8 @@ export function setView(scenario: Scenario, view: View | undefined): Scenario {
 
 /** Drops the parts of the view that are beyond the end of the run. */
 function fitView(scenario: Scenario): Scenario {
-  const { view, until } = scenario
+  const { view } = scenario
+  const until = endOf(scenario)
   if (!view) return scenario
   const inside = (at: number | undefined) => (at !== undefined && at <= until ? at : undefined)
   const cut = view.to !== undefined && view.to > until
@@ -150,7 +154,7 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
 
 /** The variant with only the switches that the release has. */
 function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
-  const there: readonly string[] = labOf(scenario).behavior.switchesOf(kafka)
+  const there: readonly string[] = Object.keys(labOf(scenario).behaviorOf(kafka))
   const kept = Object.entries(variant.knobs ?? {}).filter(([name]) => there.includes(name))
   return withChange(variant, {
     knobs: kept.length > 0 ? (Object.fromEntries(kept) as NonNullable<Variant['knobs']>) : undefined,
@@ -222,22 +226,23 @@ export function setNode(scenario: Scenario, index: number, change: Change<Node>)
 export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
   const wanted = Math.max(1, Math.min(limits.nodes, Math.trunc(count) || 1))
-  if (wanted >= nodes.length) return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).form) })
+  if (wanted >= nodes.length)
+    return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).format) })
   let edited = scenario
   for (let last = nodes.length - 1; last >= wanted; last--) edited = removeNode(edited, last)
   return edited
 }
 
-function withAddedNodes(nodes: readonly Node[], count: number, form: LabForm): readonly Node[] {
+function withAddedNodes(nodes: readonly Node[], count: number, format: LabFormat): readonly Node[] {
   const all = [...nodes]
-  while (all.length < count) all.push(form.freshNode(unusedNodeNumber(all, form)))
+  while (all.length < count) all.push(format.freshNode(unusedNodeNumber(all, format)))
   return all
 }
 
 /** The number for a new broker's name: its position, or the next number that is not in use. */
-function unusedNodeNumber(nodes: readonly Node[], form: LabForm): number {
+function unusedNodeNumber(nodes: readonly Node[], format: LabFormat): number {
   let n = nodes.length + 1
-  while (nodes.some(({ name }) => name === form.freshNode(n).name)) n++
+  while (nodes.some(({ name }) => name === format.freshNode(n).name)) n++
   return n
 }
 
@@ -258,7 +263,7 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
   return setWorld(scenario, {
     nodes: rest,
     faults: faults.map((fault) => ({ ...fault, node: moved(fault.node) })),
-    workload: labOf(scenario).form.withNodesMoved?.(workload, moved, rest) ?? workload,
+    workload: labOf(scenario).format.withNodesMoved?.(workload, moved, rest) ?? workload,
   })
 }
 

@@ -9,8 +9,9 @@ import { settingKeys } from '../../kafka/settings/form.ts'
 import { formerNames, settingOf } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
-import { componentOf } from '../../labs/lab.ts'
+import { componentOf } from '../../labs/index.ts'
 import type { Scenario } from '../scenario.ts'
+import { endOf } from '../scenario.ts'
 import { seedOf, worldOf } from '../variantWorld.ts'
 
 /** Phrases by the fact and form that they state. False or undefined if the variant gives no reason to say it. */
@@ -79,7 +80,7 @@ function settingParts(scenario: Scenario, index: number): NameParts {
     growth:
       constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
     blocking: String(given['block.on.buffer.full']) === 'false' && 'non-blocking',
-    setup: Math.min(...setupTimeouts) > scenario.until && 'no setup timeout',
+    setup: Math.min(...setupTimeouts) > endOf(scenario) && 'no setup timeout',
     ...(component === 'group' && groupParts(value)),
   }
 }

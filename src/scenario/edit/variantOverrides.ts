@@ -2,8 +2,8 @@
 
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
-import type { Scenario, Variant } from '../scenario.ts'
-import { type Change, setVariantFault, setVariantWorld, updateFault } from './edit.ts'
+import type { Change, Scenario, Variant } from '../scenario.ts'
+import { setVariantFault, setVariantWorld, updateFault } from './edit.ts'
 
 type WorldOverrides = NonNullable<Variant['world']>
 

@@ -8,8 +8,8 @@ import { fieldIn } from '../parse/reader.ts'
 export type Defaults = (path: string, key: string) => unknown
 
 /** The defaults of a lab. A workload of another `kind` than the new scenario's inherits nothing from it. */
-export function defaultsOf({ form }: Lab, kind: string | undefined): Defaults {
-  const { world, ...fresh } = form.newScenario()
+export function defaultsOf({ blank }: Lab, kind: string | undefined): Defaults {
+  const { world, ...fresh } = blank
   const workload = kind === undefined || kind === world.workload.kind ? world.workload : {}
   const scenario = { ...fresh, title: '', world: { ...world, workload } }
   // Items of a list do not inherit from the new scenario's items. These fields have the same default everywhere.

@@ -3,16 +3,18 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { matchWord } from '../../core/text/spelling.ts'
-import { parseTypedNumber, unitOfSetting } from '../../core/text/typedNumber.ts'
+import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { labs } from '../../labs/index.ts'
-import { type Lab, loadedLabs } from '../../labs/lab.ts'
-import { faultLabel, messageLabel } from '../faults.ts'
+import { type Lab } from '../../labs/lab.ts'
+import { faultLabel } from '../faultFields.ts'
+import { messageLabel } from '../faults.ts'
 import type { Bounds } from '../parse/fields.ts'
+import { parseSettingNumber } from '../parse/fields.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
-import { asSimulatedChoice, isIgnoredIn, sectionsOf } from './groupSettings.ts'
+import { asSimulatedChoice, isIgnoredIn, misplacedSetting, sectionsOf } from './groupSettings.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */
@@ -40,6 +42,7 @@ export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
 export class ForgivingReader extends Reader {
   override readonly ignoresCase = true
   private readonly objects: KeysRead[] = []
+  private readonly ignored: Problem[] = []
   private readonly repeatedPaths = new Set<string>()
   /** Where the file has each setting, by its path under the component. */
   private readonly writtenPaths = new Map<string, string>()
@@ -57,7 +60,7 @@ export class ForgivingReader extends Reader {
   warnings(): readonly Problem[] {
     const what = 'This field is given more than once. The last value is used.'
     const repeated = [...this.repeatedPaths].map((path) => ({ path, what, hint: 'Keep 1 value.' }))
-    return [...repeated, ...warningsOf(this.objects)]
+    return [...repeated, ...this.ignored, ...warningsOf(this.objects)]
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
@@ -72,7 +75,7 @@ export class ForgivingReader extends Reader {
       return undefined
     }
     const isKnobs = path.endsWith('.knobs')
-    const given = this.known(Object.entries(input), path, isKnobs ? Object.keys(this.lab.behavior.switches) : keys)
+    const given = this.known(Object.entries(input), path, isKnobs ? Object.keys(this.lab.switches) : keys)
     for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
       this.add(childPath(path, key), 'This release has no such switch.', 'Remove it, or choose a release that has it.')
     return { has: (key) => given.has(key), get: (key) => given.get(key) ?? this.defaults(path, key) }
@@ -127,6 +130,11 @@ export class ForgivingReader extends Reader {
     for (const [section, entries] of this.sections(input, path, component))
       for (const [key, value] of this.known(entries, section, settingKeys)) {
         const at = childPath(section, key)
+        const misplaced = misplacedSetting(section.slice(path.length + 1), key, component)
+        if (misplaced) {
+          this.ignored.push({ path: at, ...misplaced })
+          continue
+        }
         this.writtenPaths.set(super.settingPath(path, component, key), at)
         if (given.has(key) && given.get(key) !== value) this.repeatedPaths.add(at)
         if (isIgnoredIn(component, key)) this.objects.push({ path: section, known: settingKeys, unknown: [key] })
@@ -138,9 +146,7 @@ export class ForgivingReader extends Reader {
   /** A workload has only one component, so its settings may also be written without it. */
   override settings(input: unknown, path: string, component: Component): Entry[] {
     const given = this.givenSettings(input, path, component)
-    const components = new Set(
-      loadedLabs().flatMap(({ form }) => form.workloads.map((kind) => form.componentOf({ kind }))),
-    )
+    const components = new Set(labs.flatMap(({ workloads }) => Object.values(workloads)))
     return [...given].flatMap(([key, written]): Entry[] => {
       const value = asSimulatedChoice(key, written)
       if (typeof value !== 'string') return [[key, value]]
@@ -149,7 +155,7 @@ export class ForgivingReader extends Reader {
       if (row === undefined) return [[key, value]]
       if (row.words) return [[key, asOneOf(value, row.words)]]
       const at = this.settingPath(path, component, key)
-      const number = this.take(parseTypedNumber(value, { name: key, unit: unitOfSetting(key) }, at))
+      const number = this.take(parseSettingNumber(value, key, key, at))
       return number === undefined ? [] : [[key, number]]
     })
   }
@@ -158,7 +164,7 @@ export class ForgivingReader extends Reader {
   override list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
     if (path !== 'world.nodes' || !isScalar(input)) return super.list(input, path, least, most, of)
     const bounds = { name: `The number of ${of}`, min: least, max: most, unit: '' } as const
-    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.form.freshNode(i + 1))
+    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.format.freshNode(i + 1))
   }
 
   override integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {

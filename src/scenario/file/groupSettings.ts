@@ -1,7 +1,8 @@
 // The settings of a consumer group as people write them in the configuration of a real consumer or broker.
 
+import type { Problem } from '../../core/problem.ts'
 import { matchWord } from '../../core/text/spelling.ts'
-import { settingInAnyRelease } from '../../kafka/settings/form.ts'
+import { declaredSetting, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../kafka/settings/settings.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 
@@ -27,4 +28,21 @@ export function asSimulatedChoice<Written>(key: string, value: Written): Written
   if (key !== ASSIGNOR_KEY) return value
   const names = String(value).replace(/org\.apache\.kafka\.clients\.consumer\.|\bclass |[[\]\s]/gi, '')
   return matchWord('RangeAssignor', names.split(',')) ?? names
+}
+
+/** The warning for a setting in the configuration of the wrong process, which ignores it. Otherwise undefined. */
+export function misplacedSetting(
+  section: string,
+  key: string,
+  component: Component,
+): Omit<Problem, 'path'> | undefined {
+  const owner = declaredSetting(key).ofBroker ? 'broker' : 'consumer'
+  if (
+    component !== 'group' ||
+    isIgnoredIn(component, key) ||
+    !['broker', 'consumer'].includes(section) ||
+    section === owner
+  )
+    return undefined
+  return { what: `A ${section} ignores this ${owner} setting, so the run does too.`, hint: `Move it to "${owner}".` }
 }

@@ -9,11 +9,8 @@
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import type { Problem } from '../../core/problem.ts'
-import { labOfPreset, labs } from '../../labs/index.ts'
 import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
-import { presetFormerlyTitled } from '../formerWording.ts'
-import { stringFieldIn } from '../parse/optional.ts'
 import { parse, salvage } from '../parse/parse.ts'
 import { describeProblem } from '../parse/reader.ts'
 import type { Preset } from '../preset.ts'
@@ -21,7 +18,7 @@ import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { checksum, percentDecode } from './checksum.ts'
 import { dictionaryText } from './dictionary.ts'
-import { DEFAULT_LAB, diffParams, inputFromParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
+import { diffParams, inputFromParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
 import { linksIn, MAX_PASTED_LENGTH } from './pasted.ts'
 
 /**
@@ -98,27 +95,6 @@ const escapeValue = (value: string): string =>
 const percent = (letter: string): string => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`
 
 // Decoding.
-
-/** The labs that must be loaded to decode a link: that of its preset, and that of its scenario. */
-export function labsInLink(pasted: string): readonly string[] {
-  const [link = ''] = linksIn(pasted)
-  const named = link.length > MAX_DECODE_LENGTH ? [] : labNamesIn(link)
-  return labs.map(({ name }) => name).filter((name) => named.includes(name))
-}
-
-function labNamesIn(text: string): readonly (string | undefined)[] {
-  const [, packed] = /^c1\.z\.([^.]*)\./.exec(text) ?? []
-  if (packed !== undefined) {
-    const bytes = fromBase64url(packed)
-    const stored = tryParseJson((bytes && inflated(bytes)) ?? '')
-    // A scenario that was converted from another lab has the title of a preset there.
-    const former = presetFormerlyTitled(stringFieldIn(stored, 'title') ?? '')
-    return [stringFieldIn(stored, 'lab'), former && labOfPreset(former)]
-  }
-  const [, preset = ''] = /^c1\.(?:e\.)?([a-z0-9-]{1,32})\./.exec(text) ?? []
-  const [, lab] = /&lab=([a-z]*)/.exec(text) ?? []
-  return [labOfPreset(preset), lab === '' ? DEFAULT_LAB : lab]
-}
 
 /** Decodes the link in a text: a URL, its fragment, or a message that contains either. Never throws. */
 export function decode(pasted: string): Decoded {

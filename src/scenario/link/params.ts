@@ -8,6 +8,7 @@
 //
 // Extensions use their own keys:
 //
+//   until=auto  measure=elections  preset=two-dead
 //   kernel.wheel=250-17  kernel.keepalive=7200000-75000-9  v1.kernel.rtoMax=60000
 //   n2.membership=left  f1.address=2  f1.message=SYN  f1.nth=2  f1.resets=yes  v1.faults=1-off,2-on
 //   brush=100,200  overlay=1,2  only=differences  opened=partition+0,51  compared=2,4  allLanes=yes  allMessages=yes
@@ -26,8 +27,10 @@ import type { Kernel } from '../../kafka/kernel/types.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
-import { componentOf, type LabForm, labOf, labOfInput } from '../../labs/lab.ts'
+import { componentOf, labOf, labOfInput } from '../../labs/index.ts'
+import type { Lab } from '../../labs/lab.ts'
 import type { Fault } from '../faults.ts'
+import { isLongText } from '../parse/fields.ts'
 import { limits, noClientDefaults, type Scenario, type Variant, type Workload, type World } from '../scenario.ts'
 import {
   definedFields,
@@ -44,7 +47,7 @@ import {
 export type LinkParams = ReadonlyMap<string, string>
 
 /** The lab of a scenario without a `lab` parameter. */
-export const DEFAULT_LAB = 'client'
+const DEFAULT_LAB = 'client'
 
 type Input = { [key: string]: unknown }
 
@@ -103,13 +106,15 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
   if (lab !== DEFAULT_LAB) put('lab', lab)
   put('title', title)
   put('seed', seed)
-  const { form } = labOf(scenario)
-  if (form.world !== 'none') {
+  const own = labOf(scenario)
+  if (own.world !== 'none') {
     put('until', until)
-    putWorld(world, form, put)
-  } else form.putWorkload(world.workload, put)
+    putWorld(world, own, put)
+  } else own.format.putWorkload(world.workload, put)
   put('variants', variants.length)
   variants.forEach((variant, i) => putVariant(variant, `v${i + 1}.`, put))
+  put('measure', scenario.measure)
+  put('preset', scenario.preset)
   put('from', view?.from)
   put('to', view?.to)
   put('playhead', view?.playhead)
@@ -125,20 +130,20 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
   return pieces
 }
 
-function putWorld(world: World, form: LabForm, put: PutParam): void {
+function putWorld(world: World, { format, world: used }: Lab, put: PutParam): void {
   put('nodes', world.nodes.length)
   world.nodes.forEach(({ name, bootstrap, addresses, membership, observer }, i) => {
-    if (name !== form.freshNode(i + 1).name) put(`n${i + 1}.name`, name)
+    if (name !== format.freshNode(i + 1).name) put(`n${i + 1}.name`, name)
     if (!bootstrap) put(`n${i + 1}.boot`, 'no')
     if (addresses !== 1) put(`n${i + 1}.addresses`, addresses)
     put(`n${i + 1}.membership`, membership)
     if (observer) put(`n${i + 1}.observer`, 'yes')
   })
-  const client = form.world === 'all' || !hasDefaultClientFields(world)
+  const client = used === 'all' || !hasDefaultClientFields(world)
   if (client) putKernel(world.kernel, 'kernel', put)
   put('latency', world.latency)
   if (client) putClient(world, put)
-  form.putWorkload(world.workload, put)
+  format.putWorkload(world.workload, put)
   put('faults', world.faults.length)
   world.faults.forEach((fault, i) => putFault(fault, `f${i + 1}`, put))
 }
@@ -296,20 +301,21 @@ export function inputFromParams(pieces: LinkParams): { readonly input: unknown; 
     seed: numberOrText(take('seed')),
     until: numberOrText(take('until')),
   }
-  const input = { ...head, world, variants, ...(Object.keys(view).length > 0 && { view }) }
+  const chosen = definedFields({ measure: take('measure'), preset: take('preset') })
+  const input = { ...head, world, variants, ...chosen, ...(Object.keys(view).length > 0 && { view }) }
   return { input, strange: [...left.keys()] }
 }
 
 function worldIn(lab: string, take: TakeParam): Input {
   const [kind = '', named] = take('workload')?.split(',') ?? []
-  const { form } = labOfInput(lab, kind)
-  const workload = form.takeWorkload(kind, named, take)
-  if (form.world === 'none') return { workload }
+  const { format, world: used } = labOfInput(lab, kind)
+  const workload = format.takeWorkload(kind, named, take)
+  if (used === 'none') return { workload }
   const node = (n: number) => {
     const boot = take(`n${n}.boot`)
     const addresses = numberOrText(take(`n${n}.addresses`) ?? '1')
     return definedFields({
-      name: take(`n${n}.name`) ?? form.freshNode(n).name,
+      name: take(`n${n}.name`) ?? format.freshNode(n).name,
       bootstrap: boot === undefined ? true : boot === 'no' ? false : boot,
       addresses,
       membership: take(`n${n}.membership`),
@@ -347,7 +353,7 @@ function variantIn(left: Map<string, string>, at: string, component: Component):
   const under = (prefix: string) =>
     own.filter(([key]) => key.startsWith(prefix)).map(([key, value]) => [key.slice(prefix.length), value] as const)
   const settings = (of: readonly (readonly [string, string])[]) =>
-    of.map(([key, value]) => [key, numberOrText(value)] as const)
+    of.map(([key, value]) => [key, isLongText(value) ? value : numberOrText(value)] as const)
   const knobs = under('knob.').map(
     ([knob, value]) => [knob, value === 'true' ? true : value === 'false' ? false : value] as const,
   )

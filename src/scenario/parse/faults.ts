@@ -1,6 +1,6 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
 import {
   faultHasDuration,
   faultKindsIn,
@@ -12,7 +12,6 @@ import {
 } from '../faultFields.ts'
 import {
   type Fault,
-  type FaultKind,
   faultFields,
   linkDirections,
   produceErrors,
@@ -52,7 +51,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
     const field = (key: string) => childPath(path, key)
     const at = reader.integer(fields.get('at'), field('at'), fieldBounds.faultAt, 0)
     const until = optionalField(fields, path, 'until', (value, where) => readUntil(value, where, at, reader))
-    const kind = reader.oneOf<FaultKind>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
+    const kind = reader.oneOf<string>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
     if (kind) reportInapplicableFields(fields, path, kind, lab, reader)
     const hasNode = !(kind && faultWordingOf({ lab }, kind)?.target)
     const node = hasNode ? reader.integer(fields.get('node'), field('node'), fieldBounds.faultNode, 0) : 0
@@ -113,10 +112,10 @@ function readToldAfter(input: unknown, path: string, message: unknown, reader: R
 }
 
 /** Reports the fields that the fault's kind does not have. */
-function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
+function reportInapplicableFields(fields: Fields, path: string, kind: string, lab: Lab, reader: Reader): void {
   if (!faultHasDuration({ lab }, kind) && fields.has('until'))
     reader.add(childPath(path, 'until'), `A fault of kind "${kind}" has no duration.`, 'Remove this field.')
-  const { host } = labOf({ lab }).faults
+  const { host } = labOf({ lab })
   if (host !== 'broker' && fields.has('address'))
     reader.add(childPath(path, 'address'), `A ${host} has only 1 address.`, 'Remove this field.')
   for (const field of faultFields.filter((each) => fields.has(each) && !hasField({ lab }, kind, each))) {

@@ -111,11 +111,14 @@ export function parseField(
   return problem ? { problem } : parsed
 }
 
+/** The smallest number that both Kafka and the lab accept. Undefined if only the type limits it. */
+export const smallestValueOf = (row: SettingRow): number | undefined => labMinimumOf(row)?.value ?? row.min
+
 /** The values that both Kafka and the lab accept: `Use a whole number of at least 0.` */
 export function rangeHint(row: SettingRow): string {
   if (row.words)
     return `Use ${formatList(row.orInteger && row.component === 'topic' ? [...row.words, 'a number of replicas'] : row.words, 'or')}.`
-  const min = labMinimumOf(row)?.value ?? row.min
+  const min = smallestValueOf(row)
   if (row.max !== undefined) return `Use a whole number from ${min ?? -row.max - 1} to ${row.max}.`
   return min === undefined ? 'Use a whole number.' : `Use a whole number of at least ${min}.`
 }
@@ -186,13 +189,7 @@ function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefin
 }
 
 function unsafeIntegerProblem(path: string): Problem {
-  const what = 'Kafka accepts this value, but the simulator supports numbers only up to 9007199254740991.'
-  return {
-    path,
-    what,
-    hint: 'Use a smaller number. A timeout of more than 1 day never expires in a run.',
-    kafka: 'accepts',
-  }
+  return { path, what: 'This number is too large to be read exactly.', hint: 'Write it in quotes.', kafka: 'accepts' }
 }
 
 /** The problem of a setting that a release does not have. */
@@ -220,13 +217,11 @@ export function parseSetting(
 ): Parsed<Value> {
   const row = settingOf(variant.kafka, key, component)
   if (!row) return { problem: notInRelease(variant.kafka, key, path, component) }
-  const parsed = row.words
-    ? { value: wordIn(row, text) }
-    : parseTypedNumber(text, { name: key, unit: unitOfSetting(key) }, path)
+  const parsed = row.words ? { value: wordIn(row, text) } : parseSettingNumber(text, key, key, path)
   // Kafka also rejects text that is not a number (ConfigDef.parseType).
   if ('problem' in parsed) return { problem: { ...parsed.problem, kafka: 'refuses' } }
   const { value } = parsed
-  const problem = settingProblem(row, exact(text, value), path)
+  const problem = settingProblem(row, value, path)
   if (problem) return { problem }
   const given = { ...propertiesOf(variant.config, component), [key]: value }
   const { fields } = validateWithMessages(variant.kafka, given, component)
@@ -252,15 +247,22 @@ function wordIn(row: SettingRow, text: string): string {
   return row.words?.find((word) => word === trimmed || (row.anyCase && word === trimmed.toLowerCase())) ?? trimmed
 }
 
-/** A number that a double cannot represent exactly is validated as text. */
-function exact(text: string, value: Value): Value {
-  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value
+/**
+ * Reads the number of a setting, with a problem about `name`. A number that a double cannot hold exactly, such as
+ * Long.MAX_VALUE, stays text.
+ */
+export function parseSettingNumber(text: string, name: string, key: string, path: string): Parsed<Value> {
+  const parsed = parseTypedNumber(text, { name, unit: unitOfSetting(key) }, path)
+  if ('problem' in parsed || Number.isSafeInteger(parsed.value)) return parsed
   const digits = text.replace(/[^\d-]/g, '')
-  return Number(digits) === value ? digits : String(BigInt(value))
+  return { value: Number(digits) === parsed.value ? digits : String(BigInt(parsed.value)) }
 }
 
+/** Whether a value is a number that is kept as text. */
+export const isLongText = (value: Value): boolean =>
+  typeof value === 'string' && /^\d+$/.test(value) && !Number.isSafeInteger(Number(value))
+
 function withNote(key: string, value: Value, fields: readonly ExplainedField[], path: string): Parsed<Value> {
-  if (typeof value === 'number' && !Number.isSafeInteger(value)) return { problem: unsafeIntegerProblem(path) }
   const own = fields.filter((field) => field.key === key && field.says !== '')
   const rejected = own.find((field) => field.verdict === 'rejected')
   if (rejected) return { problem: { path, what: rejected.says, hint: rejectionHint(rejected), kafka: 'refuses' } }

@@ -6,11 +6,12 @@ import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { componentOf, labOf, labOfInput, loadedLabs } from '../../labs/lab.ts'
-import { limits, type Scenario, type Variant } from '../scenario.ts'
-import { switchNamed } from '../switches.ts'
+import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../../labs/index.ts'
+import { endOf, limits, type Scenario, type Variant } from '../scenario.ts'
+import { switchesOf, switchNamed } from '../switches.ts'
 import type { FaultIndexMap } from './faults.ts'
-import { fieldBounds, notInRelease, rangeHint, rejectionHint, settingProblem } from './fields.ts'
+import { fieldBounds, isLongText, notInRelease, rangeHint, rejectionHint, settingProblem } from './fields.ts'
+import { enumReader, optionalField } from './optional.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
 import { parseKafkaVersion } from './versions.ts'
 import { readView } from './view.ts'
@@ -36,40 +37,61 @@ export function salvage(input: unknown): Scenario | undefined {
 }
 
 function readScenario(input: unknown, reader: Reader): Scenario {
-  const fields = reader.fields(input, '', ['v', 'lab', 'title', 'seed', 'until', 'world', 'variants', 'view'])
+  const fields = reader.fields(input, '', [
+    'v',
+    'lab',
+    'title',
+    'seed',
+    'until',
+    'world',
+    'variants',
+    'measure',
+    'preset',
+    'view',
+  ])
   if (!fields) return readScenario({}, new Reader())
   const { get } = fields
   readVersion(reader.peek(input, '', 'v', [1]), reader)
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
   const seed = reader.integer(get('seed'), 'seed', fieldBounds.seed, 1)
   const kind = workloadKindIn(get('world'), reader)
-  const lab = labOfInput(reader.peek(input, '', 'lab', labNames()), kind).name
+  const lab = labOfInput(reader.peek(input, '', 'lab', labNames), kind).name
   const { world, places } = readWorld(get('world'), 'world', lab, reader)
   const { workload } = world
-  const { untilOf } = labOf({ lab }).form
-  const until = untilOf?.(workload) ?? reader.integer(get('until'), 'until', fieldBounds.until, 150_000)
+  const { steps, measures } = labOf({ lab })
+  const until = steps?.untilOf(workload) ?? readUntil(input, get('until'), reader)
   checkLab(get('lab'), lab, kind, reader)
   const variants = reader
     .list(get('variants'), 'variants', 1, limits.variants, 'variants')
     .flatMap((variant, i) => readVariant(variant, `variants.${i}`, componentOf(workload), places, lab, reader) ?? [])
-  const view = fields.has('view') ? readView(get('view'), 'view', until, variants.length, reader) : undefined
-  return { v: 1, lab, title, seed, until, world, variants, ...(view && { view }) }
+  const view = fields.has('view') ? readView(get('view'), 'view', endOf({ until }), variants.length, reader) : undefined
+  const measure = optionalField(fields, '', 'measure', enumReader(reader, Object.keys(measures)))
+  // A later release can have presets that this one lacks, so any name is accepted.
+  const preset = optionalField(
+    fields,
+    '',
+    'preset',
+    (value, path) => reader.text(value, path, limits.nameLength, '') || undefined,
+  )
+  return { v: 1, lab, title, seed, until, world, variants, ...measure, ...preset, ...(view && { view }) }
 }
 
-const labNames = (): readonly string[] => loadedLabs().map(({ name }) => name)
+function readUntil(scenario: unknown, until: unknown, reader: Reader): Scenario['until'] {
+  if (reader.peek(scenario, '', 'until', ['auto']) === 'auto') return 'auto'
+  return reader.integer(until, 'until', fieldBounds.until, 150_000)
+}
 
 /** The workload kind of an unvalidated world, if it has one. */
 function workloadKindIn(world: unknown, reader: Reader): string | undefined {
-  const kinds = loadedLabs().flatMap(({ form }) => form.workloads)
-  const kind = reader.peek(reader.peek(world, 'world', 'workload'), 'world.workload', 'kind', kinds)
+  const kind = reader.peek(reader.peek(world, 'world', 'workload'), 'world.workload', 'kind', workloadKinds)
   return typeof kind === 'string' ? kind : undefined
 }
 
 /** Reports a lab that does not exist or does not support the workload. */
 function checkLab(input: unknown, lab: string, kind: string | undefined, reader: Reader): void {
-  const named = reader.oneOf(input, 'lab', labNames())
+  const named = reader.oneOf(input, 'lab', labNames)
   if (named === undefined || named === lab) return
-  const { workloads } = labOf({ lab: named }).form
+  const workloads = Object.keys(labOf({ lab: named }).workloads)
   reader.add(
     'world.workload.kind',
     `The "${named}" lab has no workload of kind "${kind}".`,
@@ -95,7 +117,7 @@ function readVariant(
   const fields = reader.fields(input, path, ['name', 'kafka', 'knobs', 'config', 'parked', 'world'])
   if (!fields) return undefined
   const part = (key: string) => childPath(path, key)
-  const kafka = reader.take(parseKafkaVersion(fields.get('kafka'), part('kafka'), labOf({ lab }).form))
+  const kafka = reader.take(parseKafkaVersion(fields.get('kafka'), part('kafka'), labOf({ lab })))
   if (kafka === undefined || !checkClientExists(kafka, component, part('kafka'), reader)) {
     if (fields.has('config')) checkWithoutRelease(fields.get('config'), part('config'), component, reader)
     return undefined
@@ -135,7 +157,7 @@ function readSwitchOverrides(
   lab: string,
   reader: Reader,
 ): Variant['knobs'] {
-  const names = labOf({ lab }).behavior.switchesOf(kafka)
+  const names = switchesOf({ lab }, kafka)
   const fields = reader.fields(input, path, names)
   const set = names
     .filter((name) => fields?.has(name))
@@ -177,7 +199,7 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
   const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
     const row = settingOf(kafka, key, component)
     if (!row) reader.problems.push(notInRelease(kafka, key, at, component))
-    else if (!row.words && typeof value !== 'number')
+    else if (!row.words && typeof value !== 'number' && !isLongText(value))
       reader.add(
         at,
         `${key} must be a number.`,
@@ -186,7 +208,7 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
     else {
       const problem = settingProblem(row, value, at)
       // A number or boolean in a file may be a string in Kafka, as in acks=1.
-      if (!problem) return [[key, row.words ? String(value) : Number(value) + 0]]
+      if (!problem) return [[key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
       reader.problems.push(problem)
     }
     return []

@@ -4,7 +4,7 @@ import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
 import { listedRelease } from '../../kafka/releases.ts'
 import { compareVersions, kafkaVersionIn, minorOf, patchesOf } from '../../kafka/versions.ts'
-import type { LabForm } from '../../labs/lab.ts'
+import type { Lab } from '../../labs/lab.ts'
 import type { Parsed } from './fields.ts'
 import { describeUnknown } from './reader.ts'
 
@@ -20,7 +20,7 @@ function textOf(input: unknown): string {
 export function parseKafkaVersion(
   input: unknown,
   path: string,
-  { releases, notOffered }: Pick<LabForm, 'releases' | 'notOffered'>,
+  { releases, notOffered = [] }: Pick<Lab, 'releases' | 'notOffered'>,
 ): Parsed<string> {
   // As a number, 0.10 is 0.1.
   const text = input === 0.1 ? '0.10' : textOf(input)

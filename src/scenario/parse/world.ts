@@ -1,9 +1,9 @@
 // Parses a scenario's world from untrusted input. Each lab parses its own fields.
 
 import { defaultKernel, type Kernel } from '../../kafka/kernel/types.ts'
-import type { LabForm } from '../../labs/lab.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/index.ts'
 import { noClientDefaults, type Variant, type Workload, type World } from '../scenario.ts'
+import { variantWorldOf } from '../variantWorld.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
 import { fieldBounds } from './fields.ts'
 import { readKernel } from './kernel.ts'
@@ -19,29 +19,29 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
   const fields = reader.fields(input, path, worldFields)
   if (!fields) return readWorld({}, path, lab, new Reader())
   const { get } = fields
-  const { form } = labOf({ lab })
+  const { format, world: used, workloads } = labOf({ lab })
   const at = (key: string) => childPath(path, key)
-  const nodes = form.readNodes(get('nodes'), at('nodes'), reader)
-  const hasWorld = form.world !== 'none'
+  const nodes = format.readNodes(get('nodes'), at('nodes'), reader)
+  const hasWorld = used !== 'none'
   const latency =
     hasWorld || fields.has('latency') ? reader.integer(get('latency'), at('latency'), fieldBounds.latency, 1) : 0
-  const { kernel, ...client } = readClient(fields, path, form.world === 'all', reader)
+  const { kernel, ...client } = readClient(fields, path, used === 'all', reader)
   const { faults, places } = readFaults(hasWorld ? get('faults') : (get('faults') ?? []), at('faults'), lab, reader)
   const read =
-    hasKindOf(form, get('workload'), at('workload'), reader) &&
-    form.readWorkload(get('workload'), at('workload'), nodes, reader)
+    hasKindOf(Object.keys(workloads), get('workload'), at('workload'), reader) &&
+    format.readWorkload(get('workload'), at('workload'), nodes, reader)
   const workload = read || fallbackWorkload(lab)
   return { world: { nodes, kernel, latency, ...client, faults, workload }, places }
 }
 
 /** Reports a workload whose kind the lab does not have. Input that is no object is left to the lab's parser. */
-function hasKindOf(form: LabForm, input: unknown, path: string, reader: Reader): boolean {
+function hasKindOf(kinds: readonly string[], input: unknown, path: string, reader: Reader): boolean {
   if (!isObject(input)) return true
-  return reader.oneOf(reader.peek(input, path, 'kind'), childPath(path, 'kind'), form.workloads) !== undefined
+  return reader.oneOf(reader.peek(input, path, 'kind'), childPath(path, 'kind'), kinds) !== undefined
 }
 
 /** Replaces a workload that cannot be parsed. */
-const fallbackWorkload = (lab: string): Workload => labOf({ lab }).form.newScenario().world.workload
+const fallbackWorkload = (lab: string): Workload => labOf({ lab }).blank.world.workload
 
 /** Reads the client-only fields. They are optional in a world without a client. */
 function readClient(
@@ -71,7 +71,7 @@ export function readVariantWorld(
   lab: string,
   reader: Reader,
 ): Variant['world'] {
-  const fields = reader.fields(input, path, labOf({ lab }).form.variantWorld)
+  const fields = reader.fields(input, path, variantWorldOf(labOf({ lab })))
   if (!fields) return undefined
   const world = {
     ...optionalField(fields, path, 'kernel', (value, where) => readKernel(value, where, reader)),

@@ -1,12 +1,18 @@
 // The schema of a lab's faults.
 
 import type { Lab } from '../../labs/lab.ts'
-import { faultHasDuration, faultKindsIn, faultKindsWith, faultWordingOf } from '../faultFields.ts'
+import {
+  faultHasDuration,
+  faultKindsIn,
+  faultKindsWith,
+  faultLabel,
+  faultWordingOf,
+  losableMessagesIn,
+} from '../faultFields.ts'
+import type { FaultFieldName } from '../faults.ts'
 import {
   DEFAULT_EXTRA_LATENCY,
-  type FaultField,
   faultFields,
-  faultLabel,
   linkDirections,
   produceErrors,
   resumeOrders,
@@ -17,12 +23,12 @@ import { fieldBounds } from '../parse/fields.ts'
 import { limits } from '../scenario.ts'
 import { choice, describedChoice, flag, having, integer, list, object, type Schema, when } from './parts.ts'
 
-const specificFields = ({ faults }: Lab): { readonly [field in FaultField]: Schema } => ({
+const specificFields = ({ name, host }: Lab): { readonly [field in FaultFieldName]: Schema } => ({
   peer: integer(fieldBounds.peer, 'The index of the node at the other end. Default: all other nodes.'),
-  way: choice(`The direction, relative to the ${faults.host}. Default: both.`, linkDirections),
+  way: choice(`The direction, relative to the ${host}. Default: both.`, linkDirections),
   by: choice('How the client finds that the host is unreachable. Default: ICMP host.', unreachableBy),
   slower: { ...integer(fieldBounds.slower, 'The extra one-way latency.'), default: DEFAULT_EXTRA_LATENCY },
-  message: choice('The type of the lost message. An "answer" is a response.', faults.messages),
+  message: choice('The type of the lost message. An "answer" is a response.', losableMessagesIn({ lab: name })),
   nth: integer(fieldBounds.nth, 'Which message of this type is lost, counted from "at". Default: the first.'),
   toldAfter: integer(
     fieldBounds.toldAfter,
@@ -42,7 +48,7 @@ export function faultsSchema(lab: Lab): Schema {
   const inLab = { lab: lab.name }
   const kinds = faultKindsIn(inLab)
   if (kinds.length === 0) return list('This lab has no faults.', {}, 0, 0)
-  const { host } = lab.faults
+  const { host } = lab
   const used = faultFields.filter((field) => faultKindsWith(inLab, field).length > 0)
   const onHost = kinds.filter((kind) => !faultWordingOf(inLab, kind)?.target)
   const labels = kinds.map(

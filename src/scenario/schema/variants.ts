@@ -1,10 +1,11 @@
 // The schema of a lab's variants.
 
 import { minorOf, patchesOf } from '../../kafka/versions.ts'
-import type { Lab, LabForm } from '../../labs/lab.ts'
+import type { Lab } from '../../labs/lab.ts'
 import { fieldBounds } from '../parse/fields.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
 import { limits, type Variant } from '../scenario.ts'
+import { variantWorldOf } from '../variantWorld.ts'
 import { choice, definition, flag, integer, type LabSchema, list, object, pair, type Schema, text } from './parts.ts'
 import { configSchema } from './settings.ts'
 
@@ -23,29 +24,29 @@ const faultOverride = pair(
 )
 const overrides = { ...overridable, faults: list('Enables or disables faults.', faultOverride, 0, limits.faults) }
 
-function versionsOf(form: LabForm): string[] {
-  const versions = form.releases.flatMap(({ id, draft }) =>
+function versionsOf(lab: Lab): string[] {
+  const versions = lab.releases.flatMap(({ id, draft }) =>
     draft ? [id] : [minorOf(id), id, ...patchesOf(minorOf(id))],
   )
-  return [...new Set(versions)].filter((version) => 'value' in parseKafkaVersion(version, '', form))
+  return [...new Set(versions)].filter((version) => 'value' in parseKafkaVersion(version, '', lab))
 }
 
-export function variantsSchema({ form, behavior }: Lab, own: LabSchema): Schema {
-  const switches = Object.entries(behavior.switches).map(([name, { values }]) => [
+export function variantsSchema(lab: Lab, own: LabSchema): Schema {
+  const switches = Object.entries(lab.switches).map(([name, { values }]) => [
     name,
     choice(own.switches[name].help, values),
   ])
   const fields: { readonly [field in keyof Variant]-?: Schema } = {
     name: text('The name in results.', limits.nameLength),
     kafka: {
-      ...choice('The Kafka release or draft.', versionsOf(form)),
-      default: form.newScenario().variants[0].kafka,
+      ...choice('The Kafka release or draft.', versionsOf(lab)),
+      default: lab.blank.variants[0].kafka,
     },
-    config: configSchema([...new Set(form.workloads.map((kind) => form.componentOf({ kind })))]),
+    config: configSchema([...new Set(Object.values(lab.workloads))]),
     knobs: object('The behavior switches that differ from the release.', Object.fromEntries(switches)),
     world: object(
       'A different cluster or network for this variant.',
-      Object.fromEntries(form.variantWorld.map((field) => [field, overrides[field]])),
+      Object.fromEntries(variantWorldOf(lab).map((field) => [field, overrides[field]])),
     ),
     parked: { description: 'Settings that the page keeps for other releases. They have no effect.', type: 'object' },
   }

@@ -27,7 +27,7 @@ function open(scenario: Scenario): void {
 
 const labels = () => screen.getAllByRole('textbox').map((each) => each.getAttribute('aria-label'))
 
-test.each(allPresets())('each input of $link resolves and edits only its variants', ({ scenario, inputs = [] }) => {
+test.each(allPresets)('each input of $link resolves and edits only its variants', ({ scenario, inputs = [] }) => {
   const { rows } = layOutInputs(scenario)
   expect(rows.map(({ name }) => name)).toEqual(inputs)
   for (const { name, groups } of rows.filter((row) => !panelsOf(scenario)?.inputs?.[row.name]))
@@ -104,7 +104,7 @@ test('shows the rejection that an input causes in another setting', async () => 
 })
 
 test('a custom scenario lists its changed values first, and keeps the row after a reset', async () => {
-  open(setSetting(labOf({ lab: 'client' }).form.newScenario(), 0, 'max.block.ms', 7000))
+  open(setSetting(labOf({ lab: 'client' }).blank, 0, 'max.block.ms', 7000))
   const before = labels()
   expect(before).toEqual(['Max block time', 'Brokers', 'Latency', 'Setup timeout', 'SYN retries'])
   await retype('Max block time', '60 s')

@@ -9,7 +9,7 @@ import { CompleteForm } from '../../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
-import { retryRun } from '../../../src/app/state/run.ts'
+import { runCurrentScenario } from '../../../src/app/state/run.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
@@ -30,7 +30,7 @@ import { presetScenario } from '../../support/run.ts'
 
 beforeAll(loadForms, 60_000)
 
-const presets = allPresets()
+const presets = allPresets
 
 const title = () => screen.getByRole('textbox', { name: 'Title' })
 
@@ -52,7 +52,7 @@ test('the releases identify a renamed preset', () => {
   for (const preset of presets) expect(basePresetOf({ ...preset.scenario, title: 'Mine' })).toBe(preset)
   for (const {
     presets: [preset],
-  } of loadedLabs()) {
+  } of labs) {
     openLab({ ...preset.scenario, title: 'Mine' })
     const { unmount } = render(<ScenarioPanel />)
     expect(screen.getByText(preset.question), preset.id).toBeVisible()
@@ -187,6 +187,6 @@ test('shows a status during a long run', () => {
   quiet()
   act(() => void vi.advanceTimersByTime(300))
   expect(screen.getByRole('status')).toHaveTextContent('Computing')
-  act(() => retryRun())
+  act(() => runCurrentScenario())
   quiet()
 })

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'
 
-const presets = allPresets()
+const presets = allPresets
 
 const answer = (id: string, scenario: Scenario, headlines?: (number | undefined)[][]): string[] =>
   answerOf(id, scenario, tracesOf(scenario), headlines).map((richText) => toPlainText(richText))

@@ -27,7 +27,7 @@ const fault = (kind: Fault['kind'], at: number, until?: number, node = 1): Fault
 /** The newest release with default settings. */
 function worldOf(faults: readonly Fault[], { consumers = 3, partitions = 3, until = 500_000 } = {}): GroupWorld {
   const world = worldWithGroup(consumers, { partitions, recordEvery: 1000 }, faults)
-  return groupWorldOf({ ...labOf({ lab: 'groups' }).form.newScenario(), until, world }, 0)
+  return groupWorldOf({ ...labOf({ lab: 'groups' }).blank, until, world }, 0)
 }
 
 function draw(world: GroupWorld) {

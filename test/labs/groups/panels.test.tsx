@@ -16,7 +16,7 @@ import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { openLab, shown } from '../../support/page.ts'
 
 function type(label: string, value: string): void {
-  openLab(lab.form.newScenario())
+  openLab(lab.blank)
   render(<World />)
   fireEvent.change(screen.getByLabelText(label), { target: { value } })
 }
@@ -44,7 +44,7 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
 })
 
 test('selecting an event opens a lane that the worker has left out', () => {
-  openLab(lab.form.newScenario())
+  openLab(lab.blank)
   const ids = ({ lanes }: LaneGroup) => lanes.map(({ id }) => id)
   expect(ids(shown().answers[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
@@ -52,6 +52,6 @@ test('selecting an event opens a lane that the worker has left out', () => {
 })
 
 test('a scenario without a preset has one field for the number of consumers', () => {
-  const { rows } = layOutInputs(setNodeCount(lab.form.newScenario(), 2))
+  const { rows } = layOutInputs(setNodeCount(lab.blank, 2))
   expect(rows.map(({ name }) => name).slice(0, 2)).toEqual(['nodes', 'partitions'])
 })

@@ -130,5 +130,5 @@ test.each([
   ['it is above the maximum that is set', { 'group.max.session.timeout.ms': 4999 }, true],
 ])('whether the broker rejects a session of 5 s if %s', (_, limits, rejects) => {
   const variants = [{ name: 'A', kafka: '4.0', config: { group: { 'session.timeout.ms': 5000, ...limits } } }]
-  expect(groupWorldOf({ ...lab.form.newScenario(), variants }, 0).rejectsSession).toBe(rejects)
+  expect(groupWorldOf({ ...lab.blank, variants }, 0).rejectsSession).toBe(rejects)
 })

@@ -108,7 +108,7 @@ describe('what a person can pick', () => {
   test('each with a note, the others with a reason', () => {
     for (const { id } of controllerReleases)
       expect(detailsOf({ lab: 'quorum' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
-    for (const { label, reason } of labOf({ lab: 'quorum' }).form.notOffered) {
+    for (const { label, reason } of labOf({ lab: 'quorum' }).notOffered) {
       expect(reason).toMatch(/\.$/)
       expect(controllerReleases.map(({ id }) => id)).not.toContain(label)
     }

@@ -10,7 +10,7 @@ import { traceOf } from '../../support/run.ts'
 
 function play(kafka: string, topic: Record<string, string | number>, schedule: string) {
   const scenario = setReplication(
-    { ...lab.form.newScenario(), variants: [{ name: kafka, kafka, config: { topic } }] },
+    { ...lab.blank, variants: [{ name: kafka, kafka, config: { topic } }] },
     { schedule },
   )
   return { scenario, trace: traceOf(scenario) }

@@ -27,7 +27,7 @@ test('a schedule is shown in words', () => {
 })
 
 test('the axis has a label for each step', () => {
-  expect(lab.events.steps?.labels?.(scenario)).toEqual([
+  expect(lab.steps?.labels?.(scenario)).toEqual([
     'produce',
     'A crashes',
     'detect A',

@@ -87,7 +87,7 @@ describe('validation matches the recordings of each release', () => {
 test('each release has a note, the others a reason', () => {
   for (const { id } of partitionReleases)
     expect(detailsOf({ lab: 'replication' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
-  for (const { label, reason } of labOf({ lab: 'replication' }).form.notOffered) {
+  for (const { label, reason } of labOf({ lab: 'replication' }).notOffered) {
     expect(reason).toMatch(/\.$/)
     expect(partitionReleases.map(({ id }) => id)).not.toContain(label)
   }

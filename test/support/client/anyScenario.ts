@@ -159,7 +159,7 @@ const variantOf = (kafka: string, faults: number) =>
         .subarray([...settingKeysIn({ lab: 'requests' })])
         .chain((keys) => fc.tuple(...keys.map((key) => fc.tuple(fc.constant(key), settingValue(key))))),
       turned: fc
-        .subarray([...labOf(LAB).behavior.switchesOf(kafka)], { maxLength: 3 })
+        .subarray([...switchesOf(LAB, kafka)], { maxLength: 3 })
         .chain((keys) =>
           fc.tuple(...keys.map((knob) => fc.tuple(fc.constant(knob), fc.constantFrom(...switchNamed(knob).values)))),
         ),

@@ -1,7 +1,5 @@
 import { useEffect } from 'react'
-import { labs } from '../../../labs/index.ts'
-import { labOf } from '../../../labs/lab.ts'
-import { panelsOf } from '../../../labs/loadPage.ts'
+import { labOf } from '../../../labs/index.ts'
 import { setTitle } from '../../../scenario/edit/edit.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
 import { limits } from '../../../scenario/scenario.ts'
@@ -9,7 +7,6 @@ import { focusRequestedField } from '../../controls/focus.ts'
 import { edit, endGesture } from '../../state/edits.ts'
 import { usePanels } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
-import { convertToSibling } from '../../state/switchLab.ts'
 import { Faults } from '../Faults.tsx'
 import { FormDialog } from './FormDialog.tsx'
 import { Settings } from './Settings.tsx'
@@ -30,18 +27,18 @@ const close = (): void => usePanels.setState({ allSettings: false })
 /** What the variants share is in the first column, and what they compare in the second. */
 export function CompleteForm() {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const panels = panelsOf({ lab })
+  const { World, Advice } = useAppState((state) => state.draft.page)
   return (
     <div className="form-columns">
       <div>
         <Title />
-        {panels && <panels.World />}
-        {labOf({ lab }).form.world !== 'none' && <Faults isComplete />}
+        <World />
+        {labOf({ lab }).world !== 'none' && <Faults isComplete />}
       </div>
       <div>
         <Settings key={lab} />
         <VariantForms />
-        {panels?.Advice && <panels.Advice />}
+        {Advice && <Advice />}
       </div>
     </div>
   )
@@ -49,7 +46,7 @@ export function CompleteForm() {
 
 function Title() {
   const scenario = useAppState((state) => state.draft.scenario)
-  const sibling = labs.find(({ name }) => name === labOf(scenario).sibling?.name)
+
   return (
     <div className="part">
       <h3>Title</h3>
@@ -70,18 +67,6 @@ function Title() {
           endGesture()
         }}
       />
-      {sibling && (
-        <button
-          type="button"
-          className="link"
-          onClick={(event) => {
-            event.currentTarget.closest('dialog')?.close?.()
-            void convertToSibling()
-          }}
-        >
-          Show this in {sibling.title}
-        </button>
-      )}
     </div>
   )
 }

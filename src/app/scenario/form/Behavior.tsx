@@ -1,8 +1,9 @@
+import { labOf } from '../../../labs/index.ts'
+import { switchesOf } from '../../../scenario/switches.ts'
 import './behavior.css'
 import { useRef, useState } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
-import { labOf } from '../../../labs/lab.ts'
 import { allSwitchTexts } from '../../../labs/modeled.ts'
 import type { Scenario, SwitchName, Variant } from '../../../scenario/scenario.ts'
 import {
@@ -44,13 +45,12 @@ export default function Behavior({ first, onClose }: Props) {
   )
   const rows = only ? all.filter((name) => differs(name, variants, lab)) : all
   const groups = groupsOf(lab, rows)
-  const example = useAppState(({ draft }) => labOf(draft.scenario).behavior.example)
+
   return (
     <FormDialog title="Behavior" kind="rules" onClose={onClose}>
       <p>
         Each release is modeled as a set of behavior switches and default settings. You can change one switch and keep
-        the others. {example && `For example, try ${example}. `}The option with a release in parentheses is what that
-        release does.
+        the others. The option with a release in parentheses is what that release does.
       </p>
       <div className="rules-tools">
         {narrow && variants.length > 1 && <VariantPicker variants={variants} shown={there} onShow={setShown} />}
@@ -95,18 +95,18 @@ export default function Behavior({ first, onClose }: Props) {
 
 /** The distinct switches of the variants' releases that are relevant to the lab or overridden. */
 function relevantSwitches(lab: string, variants: readonly Variant[]): readonly SwitchName[] {
-  const { switchesOf, counts } = labOf({ lab }).behavior
+  const { switches } = labOf({ lab })
   const changed = variants.flatMap(changedSwitches)
-  const all = new Set(variants.flatMap(({ kafka }) => switchesOf(kafka)))
-  return [...all].filter((name) => (counts?.(name) ?? true) || changed.includes(name))
+  const all = new Set(variants.flatMap(({ kafka }) => switchesOf({ lab }, kafka)))
+  return [...all].filter((name) => !switches[name].isUnused || changed.includes(name))
 }
 
 type Group = { readonly title: string; readonly names: readonly SwitchName[] }
 
 function groupsOf(lab: string, names: readonly SwitchName[]): readonly Group[] {
-  const { groupOf } = labOf({ lab }).behavior
-  const titles = [...new Set(names.map((name) => groupOf?.(name) ?? ''))].sort().reverse()
-  return titles.map((title) => ({ title, names: names.filter((name) => (groupOf?.(name) ?? '') === title) }))
+  const groupOf = (name: SwitchName): string => labOf({ lab }).switches[name].group ?? ''
+  const titles = [...new Set(names.map((name) => groupOf(name)))].sort().reverse()
+  return titles.map((title) => ({ title, names: names.filter((name) => groupOf(name) === title) }))
 }
 
 type LineProps = {
@@ -138,7 +138,7 @@ function Line({ name, columns }: LineProps) {
 /** Whether a switch differs between variants or is overridden in any of them. */
 function differs(name: SwitchName, variants: readonly Variant[], lab: Scenario['lab']): boolean {
   const values = variants
-    .filter(({ kafka }) => labOf({ lab }).behavior.switchesOf(kafka).includes(name))
+    .filter(({ kafka }) => switchesOf({ lab }, kafka).includes(name))
     .map((variant) => switchValue(variant, name))
   return new Set(values).size > 1 || variants.some((variant) => changedSwitches(variant).includes(name))
 }
@@ -190,8 +190,7 @@ function Cell({ name, variant, index }: CellProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const release = releaseName(variant.kafka)
   const select = useRef<HTMLSelectElement>(null)
-  if (!labOf({ lab }).behavior.switchesOf(variant.kafka).includes(name))
-    return <span className="not-there">not in {release}</span>
+  if (!switchesOf({ lab }, variant.kafka).includes(name)) return <span className="not-there">not in {release}</span>
   const [value, own] = [switchValue(variant, name), releaseSwitchValue(variant.kafka, name)]
   const choose = (chosen: string) => {
     const next = switchNamed(name).values.find((each) => String(each) === chosen)

@@ -1,22 +1,22 @@
+import { type ReactNode } from 'react'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
-import { labOf } from '../../../labs/lab.ts'
-import { panelsOf } from '../../../labs/loadPage.ts'
+import { labOf } from '../../../labs/index.ts'
 import { updateFault } from '../../../scenario/edit/edit.ts'
 import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
-import { faultHasDuration, faultKindsIn, faultWordingOf, hostName } from '../../../scenario/faultFields.ts'
+import { hostName } from '../../../scenario/faultFields.ts'
+import type { FaultField } from '../../../scenario/faultKind.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { faultLabel } from '../../../scenario/faults.ts'
 import { isFaultEnabledIn } from '../../../scenario/faultTexts.ts'
-import { type Parsed, parseField } from '../../../scenario/parse/fields.ts'
+import { inputsOfFault } from '../../../scenario/inputs/faults.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
 import type { Node, Variant } from '../../../scenario/scenario.ts'
 import { Choice } from '../../controls/Choice.tsx'
-import { Field } from '../../controls/Field.tsx'
+import { InputField } from '../../controls/InputField.tsx'
+import { OptionalField } from '../../controls/OptionalField.tsx'
 import { Row } from '../../controls/Row.tsx'
-import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
-import { applyInput } from '../../state/typing.ts'
 
 type Props = {
   readonly fault: Fault
@@ -35,13 +35,25 @@ export default function FaultFields({
   onCopy,
 }: Props & { readonly onCopy: () => void }) {
   const { kind } = fault
-  const lab = useAppState((state) => state.draft.scenario.lab)
-  const { offered, host } = labOf({ lab }).faults
-  const wording = faultWordingOf({ lab }, kind)
-  const start = faultHasDuration({ lab }, kind) && !wording ? 'From' : 'At'
-  const end = wording?.end ?? 'Until'
-  const kinds = faultKindsIn({ lab }).filter((each) => each === kind || (offered?.(each) ?? true))
-  const Own = panelsOf({ lab })?.FaultFields
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { host, faults } = labOf(scenario)
+  const { wording, help, fields = [], isMomentary } = faults[kind]
+  const kinds = Object.entries(faults).filter(
+    ([each, { needsWorkload = scenario.world.workload.kind }]) =>
+      each === kind || needsWorkload === scenario.world.workload.kind,
+  )
+  const inputs = inputsOfFault(scenario, index)
+  const row = (name: string, label: string, adapt = (input: Input): Input => input): ReactNode => {
+    const input = inputs.find(({ id }) => id.endsWith(`.${name}`))
+    const placeholder = name === 'end' && wording ? { placeholder: 'never' } : {}
+    return (
+      input && (
+        <Row key={name} name={label}>
+          <InputField input={adapt(input)} label={label} isPlain {...placeholder} />
+        </Row>
+      )
+    )
+  }
   const change = (part: FaultUpdate) => edit((scenario) => updateFault(scenario, index, part))
   return (
     <div className="fault-parts">
@@ -51,18 +63,20 @@ export default function FaultFields({
       <Choice
         name="Fault"
         value={kind}
-        choices={kinds.map((each) => [each, faultLabel(each)])}
+        choices={kinds.map(([each, { label }]) => [each, label])}
         onChoose={(next) => change({ kind: next })}
       />
-      {Own && <Own fault={fault} index={index} nodes={nodes} onChange={change} />}
-      <Row name={start}>
-        <FromField label={start} fault={fault} index={index} />
-      </Row>
-      {faultHasDuration({ lab }, kind) && (
-        <Row name={end}>
-          <UntilField label={end} fault={fault} index={index} />
-        </Row>
+      <p className="quiet kind-help">{help}</p>
+      {fields.map((field) =>
+        'bounds' in field ? (
+          row(field.name, field.label)
+        ) : (
+          <FieldChoice key={field.name} {...{ field, fault, nodes }} onChange={change} />
+        ),
       )}
+      {host === 'broker' && <AddressRow fault={fault} index={index} nodes={nodes} />}
+      {row('start', isMomentary || wording ? 'At' : 'From', (input) => keepingEnd(input, index))}
+      {row('end', wording?.end ?? 'Until')}
       <VariantsRow fault={fault} index={index} variants={variants} />
       <button type="button" className="link" onClick={onCopy}>
         Duplicate this fault
@@ -112,64 +126,54 @@ function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
   )
 }
 
-type TimeProps = Pick<Props, 'fault' | 'index'> & { readonly label: string }
+/** The form shows both times, so a new start leaves the end alone. The end follows only if the start passes it. */
+const keepingEnd = (start: Input, index: number): Input => ({
+  ...start,
+  set(scenario, variants, value) {
+    const at = Number(value)
+    const { until = Infinity } = scenario.world.faults[index]
+    return at < until ? updateFault(scenario, index, { at }) : start.set(scenario, variants, at)
+  },
+})
 
-function FromField({ fault, index, label }: TimeProps) {
-  const path = `world.faults.${index}.at`
+type FieldProps = Pick<Props, 'fault' | 'nodes'> & {
+  readonly field: FaultField
+  readonly onChange: (part: FaultUpdate) => void
+}
+
+function FieldChoice({ field, fault, nodes, onChange }: FieldProps) {
+  const choices: readonly (readonly [unknown, string])[] = 'choices' in field ? field.choices : peersOf(fault, nodes)
   return (
-    <Field
-      label={label}
-      path={path}
-      unit="ms"
-      shown={formatFieldValue(fault.at)}
-      plain={String(fault.at)}
-      onText={(text) =>
-        applyInput(
-          path,
-          text,
-          parseStart(text, path, fault.until),
-          (at) => (scenario) => updateFault(scenario, index, { at }),
-        )
-      }
+    <Choice
+      name={field.label}
+      value={String(fault[field.name] ?? field.usual ?? '')}
+      choices={choices.map(([value, label]) => [String(value ?? ''), label])}
+      onChoose={(next) => onChange({ [field.name]: choices.find(([value]) => String(value ?? '') === next)?.[0] })}
     />
   )
 }
 
-function parseStart(text: string, path: string, until: number | undefined): Parsed<number> {
-  const parsed = parseField('faultAt', text, path)
-  if ('problem' in parsed || until === undefined || parsed.value < until) return parsed
-  const what = 'A fault must start before it ends.'
-  return { problem: { path, what, hint: `Use a time before ${until} ms, or change the end first.` } }
-}
+/** A node that was removed is listed as missing while the fault refers to it. */
+const peersOf = ({ node, peer }: Fault, nodes: readonly Node[]): (readonly [number | undefined, string])[] => [
+  [undefined, 'all others'],
+  ...nodes.flatMap(({ name }, index) => (index === node ? [] : [[index, name] as const])),
+  ...(peer === undefined || nodes[peer] ? [] : [[peer, `missing node ${peer + 1}`] as const]),
+]
 
-/** An empty field means that the fault never ends. */
-function UntilField({ fault, index, label }: TimeProps) {
-  const path = `world.faults.${index}.until`
-  const { until } = fault
+/** Limits the fault to one of the broker's addresses. Empty means all addresses. */
+function AddressRow({ fault, index, nodes }: Omit<Props, 'variants'>) {
+  const addresses = nodes[fault.node]?.addresses ?? 1
+  if (addresses === 1 && fault.address === undefined) return null
   return (
-    <Field
-      label={label}
-      path={path}
-      unit="ms"
-      placeholder={label === 'Until' ? 'no end' : 'never'}
-      shown={until === undefined ? '' : formatFieldValue(until)}
-      plain={until === undefined ? '' : String(until)}
-      onText={(text) =>
-        applyInput(
-          path,
-          text,
-          parseEnd(text, path, fault.at),
-          (next) => (scenario) => updateFault(scenario, index, { until: next }),
-        )
-      }
-    />
+    <Row name={`Address (1 to ${addresses})`}>
+      <OptionalField
+        path={`world.faults.${index}.address`}
+        field="faultAddress"
+        label="Address"
+        placeholder="all"
+        value={fault.address}
+        change={(address) => (scenario) => updateFault(scenario, index, { address })}
+      />
+    </Row>
   )
-}
-
-function parseEnd(text: string, path: string, at: number): Parsed<number | undefined> {
-  if (text.trim() === '') return { value: undefined }
-  const parsed = parseField('faultUntil', text, path)
-  if ('problem' in parsed || parsed.value > at) return parsed
-  const what = 'A fault must end after it starts.'
-  return { problem: { path, what, hint: `Use a time after ${at} ms, or leave the field empty.` } }
 }

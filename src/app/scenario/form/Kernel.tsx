@@ -8,6 +8,7 @@ import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../.
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
 import { type Kernel, wheelHz } from '../../../kafka/kernel/types.ts'
+import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../../../scenario/inputs/kernelOptions.ts'
 import type { FieldName } from '../../../scenario/parse/fields.ts'
 import { parseKernelVersion } from '../../../scenario/parse/versions.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -16,7 +17,6 @@ import { Row } from '../../controls/Row.tsx'
 import { type Change, edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { undo } from '../../state/undo.ts'
-import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../kernelOptions.ts'
 import { VersionField } from '../VersionField.tsx'
 
 /** Binds the form to a kernel in the scenario: its path, its defaults, and how to edit it. */

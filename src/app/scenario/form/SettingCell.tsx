@@ -4,15 +4,16 @@ import { describeAvailability, hasEffectWhenSet } from '../../../kafka/settings/
 import { type SettingRow, settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../../kafka/settings/types.ts'
 import { type EffectiveValue, effectiveValueOf } from '../../../kafka/settings/validation.ts'
-import { componentOf, labOf, type SettingMark } from '../../../labs/lab.ts'
+import { componentOf } from '../../../labs/index.ts'
+import type { SettingMark } from '../../../labs/model.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
+import { optionsFor, unlessDefault } from '../../../scenario/inputs/settingValues.ts'
 import type { Variant } from '../../../scenario/scenario.ts'
 import { Field, useProblem } from '../../controls/Field.tsx'
 import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { applySettingInput } from '../../state/typing.ts'
-import { optionsFor, unlessDefault } from '../settingValues.ts'
 
 /** The Kafka component whose settings the scenario uses. */
 export const useComponent = (): Component => useAppState(({ draft }) => componentOf(draft.scenario.world.workload))
@@ -50,7 +51,7 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
         shown={String(value)}
         plain={String(value)}
         changed={given !== undefined}
-        tellsProblem={false}
+        showsProblem={false}
         errorId={problem && `problem-${problem.path}`}
         onFocus={onFocus}
         onText={(text) =>
@@ -73,21 +74,18 @@ function SettingNote({ name, index }: { readonly name: string; readonly index: n
   const mark = useSettingNote(name, index)
   if (mark === undefined) return null
   return (
-    <span className="in-force" title={mark.says}>
-      {mark.text}
+    <span className="in-force" title={mark.text}>
+      {mark.label}
     </span>
   )
 }
 
 /** The lab's note on a setting in a variant, or undefined if there is none. */
 export function useSettingNote(name: string, index: number): SettingMark | undefined {
-  const scenario = useAppState((state) => state.draft.scenario)
+  const { scenario, page } = useAppState((state) => state.draft)
   return useMemo(
-    () =>
-      labOf(scenario)
-        .form.settingMarks?.(scenario, index)
-        .find(({ key }) => key === name),
-    [scenario, name, index],
+    () => page.model.settingMarks?.(scenario, index).find(({ key }) => key === name),
+    [page, scenario, name, index],
   )
 }
 

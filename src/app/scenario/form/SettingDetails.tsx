@@ -5,6 +5,7 @@ import { validateWithMessages } from '../../../kafka/settings/messages.ts'
 import { type SettingRow, settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
 import { resetSetting, setSetting } from '../../../scenario/edit/edit.ts'
+import { mentionsSetting, unlessDefault } from '../../../scenario/inputs/settingValues.ts'
 import { rangeHint } from '../../../scenario/parse/fields.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 import { focusField } from '../../controls/focus.ts'
@@ -13,7 +14,6 @@ import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { openModeledDialog } from '../../state/modeledDialog.ts'
 import { useAppState } from '../../state/state.ts'
-import { mentionsSetting, unlessDefault } from '../settingValues.ts'
 import { useComponent, useSettingNote } from './SettingCell.tsx'
 
 type SettingDetailsProps = {
@@ -55,7 +55,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
         </button>
       </p>
       <ValidationMessages variant={variant} name={name} />
-      {bound && <p className={'ruling'}>{bound.says}</p>}
+      {bound && <p className={'ruling'}>{bound.text}</p>}
       <p className="setting-actions">
         {given !== undefined && (
           <button

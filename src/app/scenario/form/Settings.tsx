@@ -1,14 +1,14 @@
 import { useEffect } from 'react'
 import { settingKeysIn } from '../../../kafka/settings/form.ts'
+import { componentOf } from '../../../labs/index.ts'
 import './settings.css'
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../../core/problem.ts'
 import { declaredSetting } from '../../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Component } from '../../../kafka/settings/types.ts'
-import { componentOf } from '../../../labs/lab.ts'
-import { panelsOf } from '../../../labs/loadPage.ts'
 import { resetSettings } from '../../../scenario/edit/edit.ts'
+import { mentionsSetting } from '../../../scenario/inputs/settingValues.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 import { Badge } from '../../controls/Badge.tsx'
 import { FieldError } from '../../controls/Field.tsx'
@@ -16,7 +16,6 @@ import { focusField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
-import { mentionsSetting } from '../settingValues.ts'
 import { SettingCell, shortReleaseLabel, useComponent } from './SettingCell.tsx'
 import { SettingDetails } from './SettingDetails.tsx'
 import { useGridKeys } from './useGridKeys.ts'
@@ -143,7 +142,6 @@ type RowsProps = {
 }
 
 function Rows({ name, variants, inHand, onChoose }: RowsProps) {
-  const Note = useAppState(({ draft }) => panelsOf(draft.scenario)?.SettingNote)
   const here = inHand?.key === name ? inHand : undefined
 
   return (
@@ -153,7 +151,6 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
           <code>
             <DottedName text={name} />
           </code>
-          {Note && <Note name={name} />}
         </th>
         {variants.map((each, index) => (
           <td key={index}>

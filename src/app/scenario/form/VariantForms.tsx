@@ -1,8 +1,9 @@
 import { lazy, type RefObject, useRef, useState } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
-import { labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/index.ts'
 import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
 import { limits } from '../../../scenario/scenario.ts'
+import { variantWorldOf } from '../../../scenario/variantWorld.ts'
 import { Badge } from '../../controls/Badge.tsx'
 import { FieldError } from '../../controls/Field.tsx'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
@@ -80,7 +81,7 @@ export function VariantForms() {
 /** Buttons that open a variant's behavior and network forms, and chips for its overrides. */
 function Tools({ variant, index }: VariantProps) {
   const letter = letterOf(index)
-  const { variantWorld } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const variantWorld = variantWorldOf(useAppState(({ draft }) => labOf(draft.scenario)))
   const [showsBehavior, showBehavior] = useState(false)
   const [showsWorld, showWorld] = useState(() => invalidIndexUnder(/^variants\.(\d+)\.world/) === index)
   const part = useRef<HTMLDivElement>(null)
@@ -175,7 +176,7 @@ function OverrideChips({ variant, index, part }: OverrideChipsProps) {
 function addNextVariant(): void {
   edit((scenario) => {
     const taken = scenario.variants.map((variant) => variant.kafka)
-    const next = labOf(scenario).form.releases.findLast((release) => !release.draft && !taken.includes(release.id))
+    const next = labOf(scenario).releases.findLast((release) => !release.draft && !taken.includes(release.id))
     return addVariant(scenario, next?.id ?? scenario.variants[0]?.kafka ?? '')
   })
 }

@@ -1,7 +1,7 @@
 import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/index.ts'
 import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
 import { describeFault } from '../../../scenario/faultTexts.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
@@ -27,7 +27,7 @@ export default function VariantWorldDialog({ variant, index, onClose }: Props & 
 export function VariantWorld({ variant, index }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world: common, seed } = scenario
-  const ofClient = labOf(scenario).form.variantWorld.includes('kernel')
+  const ofClient = labOf(scenario).world === 'all'
   const { world: own = {} } = variant
   const path = `variants.${index}.world`
   const letter = letterOf(index)
@@ -47,7 +47,7 @@ export function VariantWorld({ variant, index }: Props) {
             value={own.latency ?? common.latency}
             range={[0, 1000]}
             help={
-              labOf(scenario).faults.host !== 'node'
+              labOf(scenario).host !== 'node'
                 ? `The time that a packet takes between the client and a broker in variant ${letter}.`
                 : `The time that a message takes between two nodes in variant ${letter}, unless that direction has its own latency.`
             }

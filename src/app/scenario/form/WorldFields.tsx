@@ -1,7 +1,6 @@
 // The parts of the "Cluster and network" form that several labs use.
 
-import { labOf } from '../../../labs/lab.ts'
-import { setUntil } from '../../../scenario/edit/edit.ts'
+import { labOf } from '../../../labs/index.ts'
 import { limits, type World as WorldData } from '../../../scenario/scenario.ts'
 import { focusField } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
@@ -14,7 +13,7 @@ import { undo } from '../../state/undo.ts'
 export function OrphanedFaultsNotice() {
   const waiting = useAppState((state) => orphanedFaultCount(state.draft.scenario.world))
   const before = useAppState(({ past }) => past.at(-1)?.scenario.world)
-  const node = useAppState(({ draft }) => labOf(draft.scenario).faults.host)
+  const node = useAppState(({ draft }) => labOf(draft.scenario).host)
   if (waiting === 0) return null
   const justNow = before !== undefined && orphanedFaultCount(before) < waiting
   return (
@@ -57,30 +56,19 @@ type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'c
 export function SeedControl({ seed, label = 'Random seed', help = SEED_HELP, ...rest }: SeedProps) {
   return (
     <NumberControl {...rest} name="Random seed" label={label} field="seed" value={seed} help={help}>
-      <button
-        type="button"
-        className="icon bare"
-        aria-label="Try another seed"
-        title="Try another seed"
-        onClick={() => edit(rest.change((seed + SEED_STRIDE) % (limits.seed + 1)))}
-      >
-        <Icon name="reset" />
-      </button>
+      <NextSeedButton seed={seed} change={rest.change} />
     </NumberControl>
   )
 }
 
-/** The length of the run. `most` is the slider's maximum, in ms. */
-export function RunLengthControl({ until, most }: { readonly until: number; readonly most: number }) {
-  return (
-    <NumberControl
-      label="Run length"
-      field="until"
-      path="until"
-      value={until}
-      range={[1000, most]}
-      help="The simulation stops at this time. Later events are not part of the result."
-      change={(next) => (before) => setUntil(before, next)}
-    />
-  )
-}
+export const NextSeedButton = ({ seed, change }: Pick<SeedProps, 'seed' | 'change'>) => (
+  <button
+    type="button"
+    className="icon bare"
+    aria-label="Try another seed"
+    title="Try another seed"
+    onClick={() => edit(change((seed + SEED_STRIDE) % (limits.seed + 1)))}
+  >
+    <Icon name="reset" />
+  </button>
+)

@@ -1,67 +1,125 @@
-import { useId, useRef } from 'react'
+import { Fragment, useId, useRef, useState } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
 import { releaseName } from '../../../kafka/releases.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
-import { panelsOf } from '../../../labs/loadPage.ts'
-import { variantName } from '../../../results/names.ts'
+import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
+import { componentOf } from '../../../labs/index.ts'
+import { copyVariant } from '../../../scenario/edit/edit.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
+import { formatInputValue } from '../../../scenario/inputs/input.ts'
+import { mentionsSetting } from '../../../scenario/inputs/settingValues.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { Field, FieldError } from '../../controls/Field.tsx'
+import { FieldError } from '../../controls/Field.tsx'
+import { focusField } from '../../controls/focus.ts'
+import { Icon } from '../../controls/Icon.tsx'
+import { InputField } from '../../controls/InputField.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { Row } from '../../controls/Row.tsx'
-import { formatFieldDuration, formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
-import { useAppState } from '../../state/state.ts'
-import { applyInput } from '../../state/typing.ts'
-import { mentionsSetting } from '../settingValues.ts'
-import { type Groups, groupVariants, type Input, type InputValue } from './input.ts'
-import { type InputLayout, inputOf, layOutInputs } from './layout.ts'
+import { appState, useAppState } from '../../state/state.ts'
+import type { Groups, InputLayout } from './layout.ts'
+import { groupVariants, layOutInputs, panelInputsOf } from './layout.ts'
 
 /** The few inputs that the scenario is about. */
 export function Inputs() {
-  const scenario = useAppState((state) => state.draft.scenario)
+  const { scenario, page } = useAppState((state) => state.draft)
   const gesture = useAppState((state) => state.gesture)
-  const layout = useRef<InputLayout>(undefined)
+  const opened = useAppState((state) => state.openings)
+  const layout = useRef<InputLayout & { readonly opened: number }>(undefined)
+  const [, renderAgain] = useState(0)
+  const isNew = layout.current?.opened !== opened
   // Rows must not move while the user types.
-  if (layout.current === undefined || gesture === undefined) layout.current = layOutInputs(scenario, layout.current)
+  if (!layout.current || isNew || gesture === undefined)
+    layout.current = { ...layOutInputs(scenario, isNew ? undefined : layout.current), opened }
   const { rows } = layout.current
-  const names = rows.map(({ name }) => name)
-  return rows.map(({ name, groups }) => {
-    const Own = panelsOf(scenario)?.inputs?.[name]
-    if (Own) return <Own key={name} />
-    const input = inputOf(scenario, name, names)
-    return input && <InputRows key={name} input={input} groups={groups} scenario={scenario} />
+  const inputs = panelInputsOf(
+    scenario,
+    rows.map(({ id }) => id),
+  )
+
+  /** Gives each variant its own field. A single variant is copied first. */
+  const split = (input: Input): void => {
+    if (scenario.variants.length === 1) edit((before) => copyVariant(before, 0))
+    const now = appState().draft.scenario
+    const groups = groupVariants(input, now)
+      .flat()
+      .map((variant) => [variant])
+    layout.current &&= { ...layout.current, rows: rows.map((row) => (row.id === input.id ? { ...row, groups } : row)) }
+    renderAgain((count) => count + 1)
+    requestAnimationFrame(() => focusField(input.path(now, groups[groups.length - 1][0])))
+  }
+
+  return rows.map(({ id, groups }) => {
+    const input = inputs.get(id)
+    if (!input) return null
+    const Own = page.inputRows?.[id] ?? Fragment
+    return (
+      <Own key={id}>
+        <InputRow input={input} groups={groups} scenario={scenario} onSplit={() => split(input)} />
+      </Own>
+    )
   })
 }
 
-type RowsProps = { readonly input: Input; readonly groups: Groups; readonly scenario: Scenario }
+type RowProps = {
+  readonly input: Input
+  readonly groups: Groups
+  readonly scenario: Scenario
+  readonly onSplit: () => void
+}
 
 /** One field if the variants share the value, else a field for each value. */
-function InputRows({ input, groups, scenario }: RowsProps) {
+function InputRow({ input, groups, scenario, onSplit }: RowProps) {
   const errorId = useId()
   const isSplit = groups.length > 1
   const [first = []] = groups
   const isPartial = !isSplit && first.length < scenario.variants.length
   const only = first.length === 1 ? scenario.variants[first[0]] : undefined
-  const scope =
-    isPartial &&
-    (only && only.name === releaseName(only.kafka) ? variantName(scenario, first[0]) : `only in ${lettersOf(first)}`)
+  const scope = isPartial && (only && only.name === releaseName(only.kafka) ? only.name : `only in ${lettersOf(first)}`)
   const note = [input.note, scope].filter(Boolean).join(', ')
+  const keyOf = (variants: readonly number[]): string | undefined =>
+    input.keyIn?.(scenario, variants[variants.length - 1])
+  const canSplit = !input.isShared && (scenario.variants.length === 1 || groups.some((variants) => variants.length > 1))
+  const splitLabel = scenario.variants.length === 1 ? 'Compare another value' : 'Set a value per variant'
   return (
-    <div className={isSplit ? 'input split' : 'input'} title={input.values.findLast(Boolean)?.key}>
+    <div className={isSplit ? 'input split' : 'input'} title={keyOf(groups.flat())}>
       <Row
         name={
           <>
-            {input.label} {note && <small>{note}</small>}
+            {input.label}
+            {canSplit && (
+              <button
+                type="button"
+                className="icon bare split-input"
+                aria-label={`${splitLabel}: ${input.label}`}
+                title={splitLabel}
+                onClick={onSplit}
+              >
+                <Icon name="add" />
+              </button>
+            )}{' '}
+            {note && <small>{note}</small>}
           </>
         }
       >
         {groups.map((variants) => (
-          <InputField key={variants[0]} {...{ input, variants, isSplit, errorId }} />
+          <span key={variants[0]} className="input-field">
+            {isSplit && <small aria-hidden="true">{lettersOf(variants)}</small>}
+            <InputField
+              {...{ input, variants, errorId }}
+              label={isSplit ? `${input.label}, ${lettersOf(variants)}` : input.label}
+            />
+            {keyOf(variants) && keyOf(variants) !== input.label && (
+              <code className="input-key">
+                <DottedName text={keyOf(variants) ?? ''} />
+              </code>
+            )}
+          </span>
         ))}
       </Row>
       <div id={errorId}>
         {groups.map((variants) => (
-          <Messages key={variants[0]} input={input} variants={variants} />
+          <Messages key={variants[0]} {...{ input, variants, scenario }} />
         ))}
       </div>
     </div>
@@ -70,95 +128,34 @@ function InputRows({ input, groups, scenario }: RowsProps) {
 
 const lettersOf = (variants: readonly number[]): string => variants.map(letterOf).join(', ')
 
-const format = ({ isDuration }: Input, value: Value): string =>
-  isDuration ? formatFieldDuration(Number(value)) : formatFieldValue(value)
-
-type GroupProps = { readonly input: Input; readonly variants: readonly number[] }
-
-const valuesOf = ({ input, variants }: GroupProps): InputValue[] =>
-  variants.flatMap((index) => input.values[index] ?? [])
-
-function InputField({
-  input,
-  variants,
-  isSplit,
-  errorId,
-}: GroupProps & { readonly isSplit: boolean; readonly errorId: string }) {
-  const values = valuesOf({ input, variants })
-  if (values.length === 0) return null
-  const [{ value, path, options }] = values
-  const key = values.at(-1)?.key
-  const label = isSplit ? `${input.label}, ${lettersOf(variants)}` : input.label
-  const type = (text: string): void => {
-    // Each release has its own bounds.
-    const results = values.flatMap(({ parse }) => parse?.(text, path) ?? [])
-    applyInput(path, text, results.find((result) => 'problem' in result) ?? results[0], (next) =>
-      input.change(variants, next),
-    )
-  }
-  return (
-    <span className="input-field">
-      {isSplit && <small aria-hidden="true">{lettersOf(variants)}</small>}
-      {options ? (
-        <select
-          name={path}
-          aria-label={label}
-          aria-describedby={errorId}
-          value={String(value)}
-          onChange={(event) => edit(input.change(variants, event.target.value))}
-        >
-          {options
-            .filter(([option]) => values.every((each) => each.options?.some(([other]) => other === option)))
-            .map(([option, text]) => (
-              <option key={option} value={option}>
-                {text}
-              </option>
-            ))}
-        </select>
-      ) : (
-        <Field
-          label={label}
-          path={path}
-          shown={format(input, value)}
-          plain={String(value)}
-          tellsProblem={false}
-          errorId={errorId}
-          onText={type}
-        />
-      )}
-      {key && key !== input.label && (
-        <code className="input-key">
-          <DottedName text={key} />
-        </code>
-      )}
-    </span>
-  )
-}
+type GroupProps = Pick<RowProps, 'input' | 'scenario'> & { readonly variants: readonly number[] }
 
 /** A field's error, the rejection that it causes in another setting, and the value that Kafka uses instead. */
-function Messages({ input, variants }: GroupProps) {
+function Messages({ input, variants, scenario }: GroupProps) {
   const notice = useAppState((state) => state.notice)
-  const values = valuesOf({ input, variants })
-  if (values.length === 0) return null
-  const rejection = (notice?.kind === 'refused' ? notice.problems : []).find(({ path, what }) =>
+  const path = input.path(scenario, variants[0])
+  const rejection = (notice?.kind === 'refused' ? notice.problems : []).find((problem) =>
     variants.some((index) => {
-      const key = input.values[index]?.key
-      return key && path.startsWith(`variants.${index}.config.`) && mentionsSetting(what, key)
+      const key = input.keyIn?.(scenario, index)
+      return key && problem.path.startsWith(`variants.${index}.config.`) && mentionsSetting(problem.what, key)
     }),
   )
-  const overridden = groupVariants({
-    ...input,
-    values: input.values.map((each, index) =>
-      each?.effective !== undefined && variants.includes(index) ? { ...each, value: each.effective } : undefined,
-    ),
-  })
+  const effective = (_: Scenario, variant: number): Value | undefined => {
+    const key = variants.includes(variant) ? input.keyIn?.(scenario, variant) : undefined
+    const used = key
+      ? effectiveValueOf(scenario.variants[variant], key, componentOf(scenario.world.workload))
+      : undefined
+    return used?.rule && String(used.value).replace(/^-1$/, 'all') !== String(input.get(scenario, variant))
+      ? used.value
+      : undefined
+  }
   return (
     <>
-      <FieldError path={values[0].path} />
-      {rejection && rejection.path !== values[0].path && <FieldError path={rejection.path} />}
-      {overridden.map((group) => (
+      <FieldError path={path} />
+      {rejection && rejection.path !== path && <FieldError path={rejection.path} />}
+      {groupVariants({ get: effective }, scenario).map((group) => (
         <p key={group[0]} className="in-force">
-          Effective value in {lettersOf(group)}: {format(input, input.values[group[0]]?.effective ?? '')}
+          Effective value in {lettersOf(group)}: {formatInputValue(input, effective(scenario, group[0]) ?? '')}
         </p>
       ))}
     </>

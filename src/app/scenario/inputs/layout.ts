@@ -1,73 +1,99 @@
 // Chooses the rows and fields of the scenario panel.
 
-import { changedSysctls } from '../../../kafka/kernel/edit.ts'
-import { sysctlNames } from '../../../kafka/kernel/sysctls.ts'
-import { settingKeysIn } from '../../../kafka/settings/form.ts'
-import { componentOf, labOf } from '../../../labs/lab.ts'
-import { panelsOf } from '../../../labs/loadPage.ts'
+import { settingKeys, settingKeysIn } from '../../../kafka/settings/form.ts'
+import { DRAFT_KEY, formerNames } from '../../../kafka/settings/settings.ts'
+import { componentOf, labOf } from '../../../labs/index.ts'
 import { basePresetOf } from '../../../scenario/findPreset.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { worldOf } from '../../../scenario/variantWorld.ts'
-import { type Groups, groupVariants, type Input } from './input.ts'
-import { settingInput } from './settingInput.ts'
-import { worldInput } from './worldInput.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
+import { changedInputsOf, inputOf, inputsOf } from '../../../scenario/inputs/inputs.ts'
+import { settingInput } from '../../../scenario/inputs/settings.ts'
+import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 
-const MAX_INPUTS = 5
+/** Changed values get a row of their own until the panel has this many. */
+const MAX_ROWS = 8
+
+/** Lists of variants that share a field. */
+export type Groups = readonly (readonly number[])[]
 
 export type InputLayout = {
   /** The rows are chosen anew when this changes. */
   readonly key: string
-  readonly rows: readonly { readonly name: string; readonly groups: Groups }[]
+  readonly rows: readonly { readonly id: string; readonly groups: Groups }[]
 }
 
-/** The input of that name, or undefined if no variant has it. `listed` names the inputs that are shown with it. */
-export function inputOf(scenario: Scenario, name: string, listed: readonly string[] = []): Input | undefined {
-  const input = worldInput(scenario, name) ?? settingInput(scenario, name, listed)
-  return input?.values.some(Boolean) ? input : undefined
+/** The setting that does the same job in a release that lacks the key. */
+const counterparts: { readonly [key: string]: string | undefined } = {
+  ...formerNames,
+  [formerNames.acks]: 'acks',
+  'max.block.ms': 'metadata.fetch.timeout.ms',
+  'socket.connection.setup.timeout.ms': DRAFT_KEY,
 }
 
-/** The preset's inputs, or else the changed values and the lab's usual inputs. Keeps the `previous` rows if it can. */
+/** The inputs by id, as the panel edits them: a setting also stands for its counterpart, unless that is among `listed`. */
+export function panelInputsOf(scenario: Scenario, listed: readonly string[]): ReadonlyMap<string, Input> {
+  const inputs = new Map(inputsOf(scenario).map((input) => [input.id, input]))
+  for (const key of settingKeysIn(scenario)) {
+    const counterpart = counterparts[key]
+    if (!counterpart) continue
+    const input = settingInput(scenario, key, { counterpart: listed.includes(counterpart) ? '' : counterpart })
+    if (groupVariants(input, scenario).length > 0) inputs.set(key, input)
+    else inputs.delete(key)
+  }
+  return inputs
+}
+
+/**
+ * The inputs of the preset or the lab, then other changed values, then the run length. Rows of the `previous` layout keep
+ * their places, and new ones follow them.
+ */
 export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputLayout {
-  const { lab, title, world, variants } = scenario
-  const key = [lab, title, componentOf(world.workload), ...variants.map(({ kafka }) => kafka)].join()
+  const preset = basePresetOf(scenario)
+  const key = [scenario.lab, preset?.id, componentOf(scenario.world.workload)].join()
   const kept = previous?.key === key ? previous.rows : []
-  const keptNames = kept.map(({ name }) => name)
-  const available = (names: readonly string[]): string[] =>
-    [...new Set(names)]
-      .filter((name) => panelsOf(scenario)?.inputs?.[name] ?? inputOf(scenario, name))
-      .slice(0, MAX_INPUTS)
-  const ofPreset = available(basePresetOf(scenario)?.inputs ?? [])
-  const needed = ofPreset.length > 0 ? ofPreset : available(changedInputs(scenario))
-  const usual = ofPreset.length > 0 ? [] : (labOf(scenario).presets[0].inputs ?? [])
-  const canKeep = kept.length > 0 && needed.every((name) => keptNames.includes(name))
-  const names = canKeep ? keptNames : available([...needed, ...usual])
-  const rows = names.map((name) => {
-    const input = inputOf(scenario, name, names)
-    return { name, groups: input ? groupVariants(input, kept.find((row) => row.name === name)?.groups) : [] }
+  const main = preset?.inputs ?? labOf(scenario).mainInputs
+  const isCovered = (id: string): boolean =>
+    id === 'until' || main.some((each) => counterparts[each] === id || id.startsWith(`${each}.`))
+  const changed = changedInputsOf(scenario).filter(
+    (input) => !isCovered(input.id) && !(preset && hasValuesOf(preset.scenario, input, scenario)),
+  )
+  const wanted = [...new Set([...kept.map(({ id }) => id), ...main, ...changed.map(({ id }) => id)])].filter(
+    (id) => id !== 'until',
+  )
+  const inputs = panelInputsOf(scenario, wanted)
+  const ids = [...wanted.filter((id) => inputs.has(id)).slice(0, MAX_ROWS), 'until']
+  const sameVariants = kept.every(({ groups }) => groups.flat().every((variant) => variant < scenario.variants.length))
+  const rows = ids.flatMap((id) => {
+    const input = inputs.get(id)
+    const earlier = sameVariants ? kept.find((row) => row.id === id)?.groups : undefined
+    return input ? [{ id, groups: groupVariants(input, scenario, earlier) }] : []
   })
   return { key, rows }
 }
 
-/** The inputs that differ from a new scenario. Those that also differ between variants come first. */
-function changedInputs(scenario: Scenario): string[] {
-  const { form } = labOf(scenario)
-  const fresh = form.newScenario()
-  const component = componentOf(scenario.world.workload)
-  const valuesOf = (of: Scenario, name: string): unknown[] =>
-    inputOf(of, name)?.values.flatMap((each) => each?.value ?? []) ?? []
-  const changed = [
-    ...settingKeysIn(scenario).filter((key) =>
-      scenario.variants.some(({ config }) => config[component]?.[key] !== undefined),
-    ),
-    ...scenario.variants.flatMap((_, variant) => {
-      const { kernel } = worldOf(scenario, variant)
-      return 'release' in kernel ? changedSysctls(kernel).map((sysctl) => sysctlNames[sysctl]) : []
-    }),
-    ...(scenario.world.nodes.length === fresh.world.nodes.length ? [] : ['nodes']),
-    ...['latency', 'service', 'kernel', 'jitter', 'seed', 'until'].filter((name) =>
-      valuesOf(scenario, name).some((value) => value !== valuesOf(fresh, name)[0]),
-    ),
-  ]
-  const differs = (name: string): number => Number(new Set(valuesOf(scenario, name)).size > 1)
-  return changed.sort((a, b) => differs(b) - differs(a))
+/** Whether each variant has a value that the preset has too, or the default. */
+function hasValuesOf(preset: Scenario, { id, get }: Input, scenario: Scenario): boolean {
+  const original = inputOf(preset, id)
+  const values = preset.variants.map((_, variant) => original?.get(preset, variant))
+  const isSet = ({ config }: Variant): boolean =>
+    !settingKeys.includes(id) || Object.values(config).some((each) => id in each)
+  return scenario.variants.every((each, variant) => !isSet(each) || values.includes(get(scenario, variant)))
+}
+
+/**
+ * Groups the variants by value, so that one edit cannot erase a comparison. Variants that were apart in `earlier` stay
+ * apart, so that a field does not vanish when it is given its neighbor's value.
+ */
+export function groupVariants(
+  input: Pick<Input, 'get' | 'isShared'>,
+  scenario: Scenario,
+  earlier: Groups = [],
+): Groups {
+  if (input.isShared) return [[...scenario.variants.keys()]]
+  const groups = new Map<string, number[]>()
+  for (const variant of scenario.variants.keys()) {
+    const value = input.get(scenario, variant)
+    const key = `${value} ${earlier.length > 1 ? earlier.findIndex((group) => group.includes(variant)) : 0}`
+    if (value !== undefined) groups.set(key, [...(groups.get(key) ?? []), variant])
+  }
+  return [...groups.values()]
 }

@@ -55,13 +55,13 @@ export function toggleOverlay(): void {
  */
 export const followVariants = (): (() => void) =>
   useAppState.subscribe(({ run, compared, overlay, before }, { run: last }) => {
-    if (!run || !last || run.answers.length === last.answers.length) return
+    if (!run || !last || run.variants.length === last.variants.length) return
     // A scenario that was just opened has its own view.
     if (run.scenario.world !== last.scenario.world) return
     const indexes = newVariantIndexes(last, run)
     const [first, second] = indexes.filter((_, old) => compared?.includes(old))
     const pair = first === undefined || second === undefined ? undefined : ([first, second] as const)
     setAppState({ compared: pair, overlay: overlay && pair, revealed: [] })
-    const added = run.answers.findIndex((_, variant) => !indexes.includes(variant))
+    const added = run.variants.findIndex((_, variant) => !indexes.includes(variant))
     if (before && added >= 0) includeInCompared(added)
   })

@@ -1,7 +1,7 @@
 // After the user edits one variant, selects that variant's headline event in the new run.
 
+import { measureOf } from '../../../results/measures.ts'
 import type { Variant } from '../../../scenario/scenario.ts'
-import { variantResultsOf } from '../results.ts'
 import { type Run, useAppState } from '../state.ts'
 import { selectEvent, selectedEvent } from './view.ts'
 
@@ -34,6 +34,6 @@ export const followEdits = (): (() => void) =>
     const continues = gesture !== undefined && gesture === followedGesture
     if (selectedEvent(now)?.variant === variant && !continues) return
     followedGesture = gesture
-    const row = variantResultsOf(run)[variant]?.row ?? -1
+    const row = run.readings[variant][measureOf(run)]?.row ?? -1
     if (row >= 0) selectEvent(variant, row)
   })

@@ -16,10 +16,10 @@ export function selectionInNewRun(
   selected: EventRef | undefined,
 ): EventRef | undefined {
   if (selected === undefined) return undefined
-  const old = before?.answers[selected.variant]?.trace
+  const old = before?.traces[selected.variant]
   const variant = before ? newVariantIndexes(before, run)[selected.variant] : selected.variant
   if (variant === undefined) return undefined
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   if (trace === undefined) return undefined
   const row = old === undefined ? selected.row : correspondingRow(old, selected.row, trace)
   return row === undefined || row >= trace.rows ? undefined : { variant, row }

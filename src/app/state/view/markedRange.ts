@@ -13,8 +13,8 @@ export function markFromCursor(): void {
   if (run === undefined) return
   const cursor = cursorTime(appState())
   const end = markedRange(appState())?.to ?? cursor
-  const to = end > cursor ? end : edgeBeyondCursor(visibleRange(appState()).to, cursor, run.scenario.until)
-  setMarkedRange(rangeBetween(cursor, to, run.scenario.until))
+  const to = end > cursor ? end : edgeBeyondCursor(visibleRange(appState()).to, cursor, run.until)
+  setMarkedRange(rangeBetween(cursor, to, run.until))
 }
 
 /** Ends the marked range at the cursor. If there is no start before the cursor, it extends to the start of the view. */
@@ -24,7 +24,7 @@ export function markToCursor(): void {
   const cursor = cursorTime(appState())
   const start = markedRange(appState())?.from ?? cursor
   const from = start < cursor ? start : edgeBeyondCursor(visibleRange(appState()).from, cursor, 0)
-  setMarkedRange(rangeBetween(from, cursor, run.scenario.until))
+  setMarkedRange(rangeBetween(from, cursor, run.until))
 }
 
 /** The edge of the view, or that end of the run if the cursor is at or beyond the edge. */
@@ -36,7 +36,7 @@ export function markMiddle(): void {
   const { run } = appState()
   const { from, to } = visibleRange(appState())
   const quarter = (to - from) / 4
-  if (run !== undefined) setMarkedRange(rangeBetween(from + quarter, to - quarter, run.scenario.until))
+  if (run !== undefined) setMarkedRange(rangeBetween(from + quarter, to - quarter, run.until))
 }
 
 /** Whether there is a marked range that differs from the visible range. */

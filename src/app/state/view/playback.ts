@@ -9,21 +9,23 @@ export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 100
 
 export const setPace = (pace: number): void => setAppState({ pace })
 
-/** Starts or pauses playback. Rewinds first if the cursor is at the end of the range to play, or outside it. */
+/** Starts or pauses playback. Rewinds first if the user has not placed the cursor, or if it is at the end of the range to play, or outside it. */
 export function playOrPause(): void {
   const { playing, run } = appState()
   if (run === undefined) return
   if (playing) return setAppState({ playing: false })
   const { from, to } = rangeToPlay(appState(), run)
   const cursor = cursorTime(appState())
-  if (cursor < from || cursor >= to) seek(from)
+  // Until the user has moved the cursor, it is at the result.
+  const isUnmoved = appState().playhead === undefined && appState().selected === undefined
+  if (isUnmoved || cursor < from || cursor >= to) seek(from)
   setAppState({ playing: true })
   requestAnimationFrame((now) =>
     playFrame({ frameAt: now, at: cursorTime(appState()), shown: cursorTime(appState()) }, now),
   )
 }
 
-const rangeToPlay = (state: AppState, run: Run): Range => markedRange(state) ?? { from: 0, to: run.scenario.until }
+const rangeToPlay = (state: AppState, run: Run): Range => markedRange(state) ?? { from: 0, to: run.until }
 
 /** The previous frame: its timestamp, the playback time including fractions, and the time that the cursor showed. */
 type Tick = { readonly frameAt: number; readonly at: number; readonly shown: number }
@@ -35,7 +37,7 @@ function playFrame(before: Tick, now: number): void {
   // If the user moved the cursor since the last frame, continue from there.
   const from = cursor === before.shown ? before.at : cursor
   const { at, back } = wrapped(from, from + ((now - before.frameAt) * 1000) / pace, markedRange(appState()))
-  const over = at >= run.scenario.until
+  const over = at >= run.until
   seek(over || !prefersReducedMotion() ? at : Math.max(lastEventTime(run, at), back ?? cursor))
   if (over) return setAppState({ playing: false })
   const shown = cursorTime(appState())
@@ -53,7 +55,7 @@ const prefersReducedMotion = (): boolean => window.matchMedia?.('(prefers-reduce
 
 /** The time of the last event at or before `at` in any variant. */
 function lastEventTime(run: Run, at: number): number {
-  const moments = run.answers.map(({ trace }) => {
+  const moments = run.traces.map((trace) => {
     const row = lastEvent(trace, at)
     return row === undefined ? 0 : timeOfRow(trace, row)
   })

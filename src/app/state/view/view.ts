@@ -2,12 +2,11 @@
 
 import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { labOf } from '../../../labs/lab.ts'
 import { countBefore, notableRows } from '../../../results/notableEvents.ts'
 import type { Compared } from '../../../results/result.ts'
 import { initialEvent } from '../../../results/view.ts'
 import { memoizePerRun } from '../perRun.ts'
-import { comparedIn, tracesOf } from '../results.ts'
+import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
 import { revealedFor } from './visibleLanes.ts'
 
@@ -29,25 +28,25 @@ export const selectedEvent = ({ run, selected, compared }: SelectionState): Even
 export function cursorTime(state: SelectionState & Pick<AppState, 'playhead'>): number {
   const { run, playhead } = state
   if (run === undefined) return 0
-  if (playhead !== undefined) return Math.min(playhead, run.scenario.until)
+  if (playhead !== undefined) return Math.min(playhead, run.until)
   const place = selectedEvent(state)
-  const trace = place && run.answers[place.variant]?.trace
+  const trace = place && run.traces[place.variant]
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
 }
 
 /** The visible range, clipped to the run. */
 export function visibleRange({ run, range }: Pick<AppState, 'run' | 'range'>): Range {
-  const until = run?.scenario.until ?? 1
+  const until = run?.until ?? 1
   return (range && clipRange(range, until)) ?? { from: 0, to: until }
 }
 
 /** The marked range, clipped to the run. */
 export const markedRange = ({ run, brush }: Pick<AppState, 'run' | 'brush'>): Range | undefined =>
-  run && brush && clipRange(brush, run.scenario.until)
+  run && brush && clipRange(brush, run.until)
 
 /** The two overlaid variants, if the run has both. */
 export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'>): Overlay | undefined =>
-  overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.answers.length ? overlay : undefined
+  overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.variants.length ? overlay : undefined
 
 /** Selects an event, shows its lane, moves the cursor to it and pauses playback. */
 export function selectEvent(variant: number, row: number): void {
@@ -62,7 +61,7 @@ export function selectEvent(variant: number, row: number): void {
 export function seek(at: number): void {
   const { run } = appState()
   if (run === undefined) return
-  const playhead = Math.min(Math.max(Math.round(at), 0), run.scenario.until)
+  const playhead = Math.min(Math.max(Math.round(at), 0), run.until)
   const variant = selectedEvent(appState())?.variant ?? 0
   const place = mainEventOfStep(run, playhead, variant) ?? lastEventRef(run, playhead, variant)
   setAppState({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
@@ -71,13 +70,13 @@ export function seek(at: number): void {
 /** The main event of a step, in the given variant or a compared one. Undefined if the lab does not count steps. */
 function mainEventOfStep(run: Run, at: number, variant: number): EventRef | undefined {
   const variants = [variant, ...comparedIn(run, appState().compared)].filter((each) => each !== undefined)
-  const traces = variants.map((each) => tracesOf(run)[each])
-  const event = labOf(run.scenario).events.steps?.eventAt(traces, at, 0)
+  const traces = variants.map((each) => run.traces[each])
+  const event = run.model.events.eventAt?.(traces, at)
   return event && { variant: variants[event.variant], row: event.row }
 }
 
 function lastEventRef(run: Run, at: number, variant: number): EventRef | undefined {
-  const trace = run.answers[variant]?.trace
+  const trace = run.traces[variant]
   const row = trace && lastEvent(trace, at)
   return row === undefined ? undefined : { variant, row }
 }
@@ -99,7 +98,7 @@ export function lastEvent(trace: Trace, at: number): number | undefined {
 
 /** Sets the visible range. Undefined means the whole run. Showing the whole run clears the zoom history. */
 export function setVisibleRange(range: Range | undefined): void {
-  const until = appState().run?.scenario.until ?? 0
+  const until = appState().run?.until ?? 0
   const isWhole = range === undefined || (range.from <= 0 && range.to >= until)
   setAppState(isWhole ? { range: undefined, trail: [] } : { range })
 }

@@ -30,7 +30,7 @@ export function visibleLaneGroups(state: AppState): readonly LaneGroup[] {
   const revealed = selected ? revealedFor(state, selected) : state.revealed
   const key = JSON.stringify([compared, allLanes, opened, revealed])
   const choice = { compared: comparedIn(run, compared), allLanes, opened, revealed }
-  const built = allLanes || revealed.length > 0 ? allLanesOf(run) : run.answers.map(({ group }) => group)
+  const built = allLanes || revealed.length > 0 ? allLanesOf(run) : run.variants.map(({ group }) => group)
   const groups = found?.key === key ? found.groups : built.map((group, variant) => shownLanes(group, choice, variant))
   cache.set(run, { inputs, key, groups })
   return groups

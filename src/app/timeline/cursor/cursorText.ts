@@ -2,7 +2,6 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
-import { labOf } from '../../../labs/lab.ts'
 import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
 import { formatShortInstant, isStepBased } from './instantText.ts'
@@ -11,9 +10,9 @@ import { formatShortInstant, isStepBased } from './instantText.ts'
 export function describeCursor(at: number): string {
   const { run } = appState()
   const variant = selectedEvent(appState())?.variant ?? 0
-  const trace = run?.answers[variant]?.trace
+  const trace = run?.traces[variant]
   const row = trace && lastEvent(trace, at)
-  const says = trace && row !== undefined && labOf(trace).events.sentence(trace, row)
+  const says = trace && row !== undefined && run.model.events.sentence(trace, row)
   if (run === undefined || trace === undefined || row === undefined || !says)
     return formatShortInstant(run?.scenario, at)
   const ago = at - timeOfRow(trace, row)

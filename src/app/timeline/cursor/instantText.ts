@@ -3,21 +3,23 @@
 import type { Range } from '../../../core/range.ts'
 import { formatDuration, formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
-import { labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/index.ts'
+import { formatInstantIn } from '../../../results/instants.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 
 type ScenarioTiming = Pick<Scenario, 'lab' | 'until'> | undefined
 
 /** Whether the lab measures a run in steps rather than time. */
 export const isStepBased = <T extends Pick<Scenario, 'lab'>>(scenario: T | undefined): scenario is T =>
-  scenario !== undefined && labOf(scenario).events.steps !== undefined
+  scenario !== undefined && labOf(scenario).steps !== undefined
 
 /**
  * The last step at or before an instant: `step 4`, `the start`. The padding at the end of a run belongs to the last
  * step.
  */
 const stepNameAt = (scenario: Pick<Scenario, 'lab' | 'until'>, at: number): string =>
-  labOf(scenario).events.steps?.nameOf(Math.min(at, scenario.until - 1)) ?? ''
+  formatInstantIn(scenario, Math.min(at, endOf(scenario) - 1))
 
 /** The length of a run, such as `150 s`, or the name of its last step. */
 export const formatRunLength = (scenario: ScenarioTiming, until: number): string =>

@@ -17,7 +17,7 @@ export function stepBy(direction: Direction, alongLane = false): void {
   const place = selectedEvent(state)
   if (state.run === undefined || place === undefined) return
   const at = cursorTime(state)
-  const traces = state.run.answers.map(({ trace }) => trace)
+  const traces = state.run.traces
   const passes = alongLane ? sameLaneFilter(traces[place.variant], place.row) : isEvent
   const found = traces.flatMap((trace, variant) => {
     if (alongLane && variant !== place.variant) return []

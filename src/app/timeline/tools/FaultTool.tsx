@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/index.ts'
 import { faultKindsIn } from '../../../scenario/faultFields.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { appState, setAppState, useAppState } from '../../state/state.ts'
@@ -11,7 +11,7 @@ const setDrawing = (drawing: boolean): void => setAppState({ newFault: drawing ?
 /** Makes the faults in the timeline editable, and shows a hint while the user draws a new one. */
 export function FaultTool({ timeline }: { readonly timeline: TimelineHandle }) {
   const hasFaults = useAppState((state) => faultKindsIn(state.draft.scenario).length > 0)
-  const host = useAppState((state) => labOf(state.draft.scenario).faults.host)
+  const host = useAppState((state) => labOf(state.draft.scenario).host)
   const newFault = useAppState((state) => state.newFault)
   const layer = useRef<FaultLayerHandle>(undefined)
   useEffect(() => {

@@ -16,7 +16,7 @@ import { formatRange, isStepBased } from '../cursor/instantText.ts'
 
 type Props = { readonly run: Run; readonly live: ViewStateSource; readonly timeline: TimelineHandle }
 
-const until = (): number => appState().run?.scenario.until ?? 0
+const until = (): number => appState().run?.until ?? 0
 
 /** The marked range: its handles on the timeline, and its duration and summary below it. */
 export function MarkedRange({ run, live, timeline }: Props) {
@@ -76,7 +76,7 @@ function Edge({ side, timeline }: EdgeProps) {
 function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
   const brush = useAppState((state) => state.brush)
   const range = useAppState((state) => state.range)
-  const marked = brush && clipRange(brush, run.scenario.until)
+  const marked = brush && clipRange(brush, run.until)
   // Deferred so that the handles keep up with the pointer.
   const summarized = useDeferredValue(marked)
   if (marked === undefined) return undefined
@@ -119,7 +119,10 @@ function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
 
 function RangeSummary({ run, range }: { readonly run: Run; readonly range: Range }) {
   const { from, to } = range
-  const texts = useMemo(() => run.answers.map(({ trace }) => summarizeRange(trace, { from, to })), [run, from, to])
+  const texts = useMemo(
+    () => run.traces.map((trace) => summarizeRange(run.model.events, trace, { from, to })),
+    [run, from, to],
+  )
   const several = texts.length > 1
   return texts.map((text, variant) => (
     <span key={variant} className="marked-variant">

@@ -68,7 +68,7 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewS
 const keepOpen = (): void => setAppState({ minimap: true })
 
 function contentOf(run: Run): MinimapContent {
-  const { until } = run.scenario
+  const { until } = run
   return {
     groups: allLanesOf(run),
     headlines: headlineTimes(run),

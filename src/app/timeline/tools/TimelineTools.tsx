@@ -1,5 +1,4 @@
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
-import { useDetails } from '../../controls/useDetails.ts'
 import { type Run, useAppState } from '../../state/state.ts'
 import { showsMinimap } from '../../state/view/view.ts'
 import { liveView } from '../liveView.ts'
@@ -11,12 +10,11 @@ import './tools.css'
 /** The tools that the first screen does not need: fault editing, the marked range and the minimap. */
 export default function TimelineTools({ run, timeline }: { readonly run: Run; readonly timeline: TimelineHandle }) {
   const minimap = useAppState(showsMinimap)
-  // Snapping and the summary of a range need the details.
-  const details = useDetails(run.scenario.lab)
+
   return (
     <>
-      {details && <FaultTool timeline={timeline} />}
-      {details && <MarkedRange run={run} live={liveView} timeline={timeline} />}
+      <FaultTool timeline={timeline} />
+      <MarkedRange run={run} live={liveView} timeline={timeline} />
       {minimap && <Minimap run={run} live={liveView} />}
     </>
   )

@@ -1,7 +1,7 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
 import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { detailsOf } from '../../../labs/lab.ts'
+import type { LabEvents } from '../../../labs/model.ts'
 import { faultSubject } from '../../../scenario/faultFields.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'
@@ -10,18 +10,18 @@ import type { Run } from '../../state/state.ts'
 /** The maximum number of rows scanned per variant in one lookup. */
 const MAX_SCANNED_ROWS = 2000
 
-function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
+function rowsNear({ snapText }: LabEvents, trace: Trace, from: number, to: number): SnapTarget[] {
   const first = firstRowFrom(trace, from)
   const found: SnapTarget[] = []
   for (let row = first; row < Math.min(trace.rows, first + MAX_SCANNED_ROWS) && timeOfRow(trace, row) <= to; row++) {
-    const text = detailsOf(trace).snapText(trace, row)
+    const text = snapText?.(trace, row)
     if (text !== undefined) found.push({ at: timeOfRow(trace, row), text })
   }
   return found
 }
 
 /** The start and end of the run and of every fault except `besides`. */
-function endsOf({ lab, world, until }: Scenario, besides: number | undefined): SnapTarget[] {
+function endsOf({ lab, world }: Scenario, until: number, besides: number | undefined): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (index === besides) return []
     const text = (what: string) => `Fault on ${faultSubject(fault, world.nodes, lab)} ${what}`
@@ -35,10 +35,10 @@ function endsOf({ lab, world, until }: Scenario, besides: number | undefined): S
  * Returns a lookup of the snap targets in a time range. It keeps using this run while the drag changes the scenario.
  */
 export function snapTargetsOf(run: Run, scenario: Scenario, besides: number | undefined): FindSnapTargets {
-  const ends = endsOf(scenario, besides)
-  const traces = run.answers.map(({ trace }) => trace)
+  const ends = endsOf(scenario, run.until, besides)
+  const traces = run.traces
   return (from, to) => [
     ...ends.filter(({ at }) => at >= from && at <= to),
-    ...traces.flatMap((trace) => rowsNear(trace, from, to)),
+    ...traces.flatMap((trace) => rowsNear(run.model.events, trace, from, to)),
   ]
 }

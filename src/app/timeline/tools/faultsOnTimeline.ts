@@ -1,10 +1,10 @@
 // Connects the timeline's fault layer to the scenario. Faults are drawn as bands, and gestures on them become edits.
 
 import { subjectOf } from '../../../core/trace/trace.ts'
-import { labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/index.ts'
 import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
-import { faultHasDuration, faultKindsIn, faultWordingOf } from '../../../scenario/faultFields.ts'
-import { type Fault, type FaultKind, faultLabel } from '../../../scenario/faults.ts'
+import { faultHasDuration, faultKindsIn, faultLabel, faultWordingOf } from '../../../scenario/faultFields.ts'
+import { type Fault } from '../../../scenario/faults.ts'
 import {
   accessibleFaultLabel,
   firstHealthyNode,
@@ -26,7 +26,7 @@ import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
 /** The lane id of a broker or quorum node. Lanes are numbered from 1. */
-const laneOf = (scenario: Scenario, node: number): string => `${labOf(scenario).faults.host} ${node + 1}`
+const laneOf = (scenario: Scenario, node: number): string => `${labOf(scenario).host} ${node + 1}`
 const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' '))) - 1
 
 const faultsOf = (scenario: Scenario): readonly Fault[] => scenario.world.faults
@@ -55,7 +55,7 @@ function timelineFaultsOf(scenario: Scenario): TimelineFault[] {
  */
 function selectedHost(): number | undefined {
   const { run, selected } = appState()
-  const trace = selected && run?.answers[selected.variant]?.trace
+  const trace = selected && run?.traces[selected.variant]
   if (!trace || selected.row >= trace.rows) return undefined
   return trace.subjects[subjectOf(trace, selected.row)]?.host
 }
@@ -63,7 +63,7 @@ function selectedHost(): number | undefined {
 /** An edit can change the default pair. It is fixed first, so that the lane under the pointer stays open. */
 function editFaults(change: Change, gesture?: string): void {
   const { run, compared } = appState()
-  if (run && run.answers.length > 2) setAppState({ compared: comparedIn(run, compared) })
+  if (run && run.variants.length > 2) setAppState({ compared: comparedIn(run, compared) })
   edit(change, gesture)
 }
 
@@ -89,12 +89,12 @@ const withFaultEnabled = (scenario: Scenario, fault: number, on: boolean): Scena
   )
 
 const kinds = () => faultKindsIn(appState().draft.scenario)
-const isKind = (kind: string): kind is FaultKind => kinds().some((each) => each === kind)
+const isKind = (kind: string): kind is string => kinds().some((each) => each === kind)
 
 const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean) => void): FaultActions => ({
   kinds,
   labelOf: (kind) => (isKind(kind) ? faultLabel(kind) : kind),
-  host: () => labOf(appState().draft.scenario).faults.host,
+  host: () => labOf(appState().draft.scenario).host,
   shape: (fault, { at, until }, gesture) =>
     editFaults((scenario) => updateFault(scenario, fault, { at, until }), gesture),
   settle: endGesture,
@@ -119,8 +119,7 @@ const newFault = (scenario: Scenario, lane: string, at: number, until: number | 
   at,
   ...(until !== undefined && { until }),
   kind:
-    faultKindsIn(scenario).find((kind) => faultWordingOf(scenario, kind)?.target === lane) ??
-    labOf(scenario).faults.usual,
+    faultKindsIn(scenario).find((kind) => faultWordingOf(scenario, kind)?.target === lane) ?? faultKindsIn(scenario)[0],
   node: nodeOf(lane) || 0,
   on: true,
 })

@@ -1,10 +1,8 @@
 // The allowed values of each client switch, and the switches that each release has.
 
-import type { SwitchName } from '../../../scenario/scenario.ts'
-import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
-import { type ClientBehavior, type LegacyBehavior, networkBehaviors } from './connections.ts'
+import type { BehaviorSwitch, Lab } from '../../lab.ts'
+import { type ClientBehavior, type LegacyBehavior } from './connections.ts'
 import type { ProducerSwitches } from './producer.ts'
-import { behaviorIdOf } from './releases.ts'
 import { clientBehaviorOf, producerSwitchName } from './resolveConnections.ts'
 import { producerBehaviorOf } from './resolveProducer.ts'
 
@@ -114,31 +112,32 @@ const legacySwitches: readonly ClientSwitch[] = [
   ...producerSwitches.filter((name) => name !== 'producer.newTopic'),
 ]
 
-const isProducerSwitch = (name: SwitchName): boolean => Object.hasOwn(producerValues, name)
+const isProducerSwitch = (name: string): boolean => Object.hasOwn(producerValues, name)
 
-function valueIn(kafka: string, name: SwitchName): string | boolean | undefined {
-  const inProducer = producerSwitchName(name)
-  const row: { readonly [name: string]: string | boolean } =
-    inProducer === undefined ? clientBehaviorOf({ kafka }) : producerBehaviorOf({ kafka })
-  return row[inProducer ?? name]
+/** The switches of a release and their values. */
+export const switchValuesOf: Lab['behaviorOf'] = (kafka) => {
+  type Row = { readonly [name: string]: string | boolean }
+  const [network, producer]: Row[] = [clientBehaviorOf({ kafka }), producerBehaviorOf({ kafka })]
+  const names = network.procedure === 'poll before 0.10.2' ? legacySwitches : clientSwitches
+  return Object.fromEntries(names.map((name) => [name, network[name] ?? producer[producerSwitchName(name) ?? '']]))
 }
 
-/** The behavior switches of the requests lab. */
-export const behavior: LabBehavior = {
-  switches: { ...clientValues, ...legacyValues, ...producerValues },
-  example: 'the node choice of Kafka 2.7 without its setup timeout',
-  switchesOf: (kafka) =>
-    networkBehaviors[behaviorIdOf(kafka)].procedure === 'poll before 0.10.2' ? legacySwitches : clientSwitches,
-  valueIn,
-  groupOf: (name) => (isProducerSwitch(name) ? 'Producer' : 'Connections and metadata'),
-}
+const switchesOfLab = (isUnused: (name: string) => boolean): Lab['switches'] =>
+  Object.fromEntries(
+    Object.entries<BehaviorSwitch>({ ...clientValues, ...legacyValues, ...producerValues }).map(([name, about]) => [
+      name,
+      {
+        ...about,
+        group: isProducerSwitch(name) ? 'Producer' : 'Connections and metadata',
+        ...(isUnused(name) && { isUnused: true }),
+      },
+    ]),
+  )
+
+export const requestSwitches = switchesOfLab(() => false)
 
 /**
- * The behavior switches of the client lab. It sends no records, so producer switches are not offered, although a new
- * producer follows `newTopic` and `awaitReadyUsesPollDelay`. `firstUpdate` has no effect, because send() requests the
- * first update.
+ * The client lab sends no records, so producer switches are not offered, although a new producer follows `newTopic` and
+ * `awaitReadyUsesPollDelay`. `firstUpdate` has no effect, because send() requests the first update.
  */
-export const connectionBehavior: LabBehavior = {
-  ...behavior,
-  counts: (name) => !isProducerSwitch(name) && name !== 'firstUpdate',
-}
+export const connectionSwitches = switchesOfLab((name) => isProducerSwitch(name) || name === 'firstUpdate')

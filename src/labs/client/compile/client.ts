@@ -5,9 +5,16 @@ import { FOREVER, instant, type Ms, ms, START } from '../../../core/time.ts'
 import { compileKernel } from '../../../kafka/kernel/timers.ts'
 import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
 import type { Component, Value } from '../../../kafka/settings/types.ts'
-import { limits, type memberships, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
+import {
+  endOf,
+  limits,
+  type memberships,
+  type Scenario,
+  type Workload,
+  type World,
+} from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import { componentOf } from '../../lab.ts'
+import { componentOf } from '../../index.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
@@ -34,9 +41,9 @@ export function compileClient(
   const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
   const component = componentOf(workload)
   const behavior = clientBehaviorOf(spec)
-  const hosts = hostsOf(withApplicableFaults(behavior, world), scenario.until)
+  const hosts = hostsOf(withApplicableFaults(behavior, world), endOf(scenario))
   return {
-    until: instant(scenario.until),
+    until: instant(endOf(scenario)),
     behavior,
     config: { ...clientConfig(value, component), ...idleConfig(spec.config[component]?.['connections.max.idle.ms']) },
     selectOvershoot: ms(world.selectOvershootMs),
@@ -44,7 +51,7 @@ export function compileClient(
     hosts,
     kernel: compileKernel(world.kernel),
     scripted: false,
-    faults: faultRowsOf(world.faults, world.nodes.length, scenario.until),
+    faults: faultRowsOf(world.faults, world.nodes.length, endOf(scenario)),
     metadata: {
       known: knowsBrokers ? 'brokers' : 'bootstrap',
       knownBrokers: brokerIdsExcept(world, 'joined'),

@@ -7,7 +7,8 @@
 
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault, stillServedRequests } from '../../../scenario/faults.ts'
-import { type ClientFault, clientFaultKinds, losableMessages } from '../scenario/types.ts'
+import type { ClientFault } from '../faults.ts'
+import { losableMessages } from '../scenario/types.ts'
 import type { ConditionCauses, FaultRow, Host, HostCondition, MessageLoss, Reset } from './world.ts'
 
 /** A fault with its index in the scenario, its end and its weight. The lowest weight takes precedence. */
@@ -56,8 +57,7 @@ const dominantFault = (a: IndexedFault, b: IndexedFault): IndexedFault =>
 
 /** Whether the fault can apply to a client's broker. */
 const isClientFault = (fault: Fault): fault is ClientFault =>
-  clientFaultKinds.some((kind) => kind === fault.kind) &&
-  (fault.message === undefined || losableMessages.some((message) => message === fault.message))
+  fault.message === undefined || losableMessages.some((message) => message === fault.message)
 
 /** A node's enabled faults that start at or before `until`. */
 export function faultsOfNode(faults: readonly Fault[], node: number, until: number): IndexedFault[] {

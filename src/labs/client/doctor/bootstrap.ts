@@ -7,6 +7,7 @@ import type { Change, Check, Configuration, Setup } from '../../../doctor/check.
 import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { SETUP, world } from '../presets/world.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { FIRST_WITH_SETUP_TIMEOUT, wholeSecondsAbove } from './parts.ts'
@@ -70,7 +71,7 @@ export const bootstrapCheck: Check = {
     const sentence: RichTextParts = [
       'If the first bootstrap server that the producer tries drops all packets, ',
       ...(before.at === undefined
-        ? [`no metadata arrives within ${formatDuration(scenario.until)}. `]
+        ? [`no metadata arrives within ${formatDuration(endOf(scenario))}. `]
         : [`metadata arrives after ${formatDuration(before.at)}. `]),
       'With ',
       settingIn(config, blockKey),

@@ -24,7 +24,7 @@ async function firstServerUnreachable(config: Configuration, run: Runner): Promi
   const setup: Setup = { lab: 'requests', title, seed: SEED, until: 1000, world: { ...world, workload } }
   const firstServerOf = async (kafka: string): Promise<number | undefined> => {
     const probe = scenarioOf(setup, { given: { ...config, kafka } })
-    const trace = probe && (await run(probe))[0]
+    const trace = probe && (await run(probe)).traces[0]
     return trace && connectionAttemptsIn(trace, trace.rows).at(0)?.host
   }
   const first = await firstServerOf(config.kafka)

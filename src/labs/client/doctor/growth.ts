@@ -9,6 +9,7 @@ import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, type TrialResult } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
@@ -67,7 +68,7 @@ function notable(keys: Pair, trial: TrialResult<readonly number[]> | undefined, 
   const { scenario, before, after, fix } = trial
   const sentence = [
     ...words.cause,
-    ` ${before.length > 0 ? words.before(before) : `A client does not try again within ${formatLimit(scenario.until)}.`}`,
+    ` ${before.length > 0 ? words.before(before) : `A client does not try again within ${formatLimit(endOf(scenario))}.`}`,
   ]
   return { severity: 'notable', keys, sentence, scenario, fix, withFix: after && [words.after(after)] }
 }

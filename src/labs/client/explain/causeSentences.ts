@@ -16,8 +16,8 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { sentenceOf } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import type { LabEvents } from '../../model.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -39,18 +39,23 @@ const explained = (says: string, ...details: RichTextParts): CauseText => ({
 })
 
 /** The first sentence of an event's description. Its other sentences and `more` are the details. */
-export function describeEvent(trace: Trace, row: number, ...more: RichTextParts): CauseText {
-  const [first = '', ...rest] = sentenceOf(trace, row).split(/(?<=\.) (?=[A-Z])/)
+export function describeEvent(
+  sentence: LabEvents['sentence'],
+  trace: Trace,
+  row: number,
+  ...more: RichTextParts
+): CauseText {
+  const [first = '', ...rest] = sentence(trace, row).split(/(?<=\.) (?=[A-Z])/)
   if (rest.length === 0) return explained(first, ...more)
   return explained(first, rest.join(' '), ...(more.length > 0 ? [' ', ...more] : []))
 }
 
 const ruleSentence = (trace: Trace, row: number): string => clientRuleText(ruleOf(trace, row)).says
 
-export function describeCause(trace: Trace, row: number): CauseText {
+export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   switch (kindOf(trace, row)) {
     case kind.CLOSE:
-      return describeClose(trace, row)
+      return describeClose(sentence, trace, row)
     case kind.KERNEL_TIMEOUT:
       return explained(`The kernel stops retrying the SYN to ${peerOf(trace, row)}.`, 'The last SYN got no response.')
     case kind.SYN:
@@ -67,17 +72,17 @@ export function describeCause(trace: Trace, row: number): CauseText {
         `. ${ruleSentence(trace, row)}`,
       )
     case kind.METADATA:
-      return describeMetadataEvent(trace, row)
+      return describeMetadataEvent(sentence, trace, row)
     case kind.STATE:
-      return describeEvent(trace, row, ruleSentence(trace, row))
+      return describeEvent(sentence, trace, row, ruleSentence(trace, row))
     default:
-      return describeEvent(trace, row)
+      return describeEvent(sentence, trace, row)
   }
 }
 
-function describeClose(trace: Trace, row: number): CauseText {
+function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return describeEvent(trace, row)
+  if (armedBy < 0) return describeEvent(sentence, trace, row)
   const age = linkedNumber(formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy)), armedBy)
   const [what, timeout, limit] =
     kindOf(trace, armedBy) === kind.CONNECT
@@ -127,8 +132,8 @@ function isLastSyn(trace: Trace, row: number): boolean {
   return false
 }
 
-function describeMetadataEvent(trace: Trace, row: number): CauseText {
-  if (!isMetadata(trace, row, 'failed')) return describeEvent(trace, row)
+function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
+  if (!isMetadata(trace, row, 'failed')) return describeEvent(sentence, trace, row)
   return {
     says: [
       'The metadata update fails, so the next one waits ',
@@ -181,14 +186,15 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
 }
 
 /** Describes what a timer was waiting for, given the row that started it. */
-export function describeArmedTimer(trace: Trace, row: number): CauseText {
+export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   switch (kindOf(trace, row)) {
     case kind.CONNECT:
       return describeConnect(trace, row)
     case kind.SEND: {
       const timeout = fieldOf(trace, row, 'expiresAt') - timeOfRow(trace, row)
-      if (!Number.isFinite(timeout)) return describeEvent(trace, row, 'The request has no timeout.')
+      if (!Number.isFinite(timeout)) return describeEvent(sentence, trace, row, 'The request has no timeout.')
       return describeEvent(
+        sentence,
         trace,
         row,
         'The request timeout is ',
@@ -197,7 +203,7 @@ export function describeArmedTimer(trace: Trace, row: number): CauseText {
       )
     }
     case kind.METADATA:
-      return describeMetadataEvent(trace, row)
+      return describeMetadataEvent(sentence, trace, row)
     case kind.SYN:
       return {
         says: [
@@ -210,7 +216,7 @@ export function describeArmedTimer(trace: Trace, row: number): CauseText {
     case kind.STATE:
       return describeBackoff(trace, row)
     default:
-      return describeEvent(trace, row)
+      return describeEvent(sentence, trace, row)
   }
 }
 

@@ -14,6 +14,7 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import type { LabEvents } from '../../model.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
@@ -39,15 +40,20 @@ const MAX_CHAIN_LENGTH = 40
 type CauseFinder = (trace: Trace, row: number, top: number) => number | undefined
 
 /** The chain of causes of an event, starting with the event itself. */
-export function causeChainOf(trace: Trace, row: number, betterCause?: CauseFinder): CauseLink[] {
-  const chain = linksOf(trace, row, row)
+export function causeChainOf(
+  trace: Trace,
+  row: number,
+  sentence: LabEvents['sentence'],
+  betterCause?: CauseFinder,
+): CauseLink[] {
+  const chain = linksOf(sentence, trace, row, row)
   let bottom = row
   for (let at = nextCause(trace, row, row, betterCause); at >= 0; at = nextCause(trace, at, row, betterCause)) {
     if (isPassThrough(trace, at)) continue
     bottom = at
-    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...linksOf(trace, at, row))
+    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...linksOf(sentence, trace, at, row))
   }
-  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...linksOf(trace, bottom, row))
+  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...linksOf(sentence, trace, bottom, row))
   return newestFirst(withoutRepeats(chain), bottom)
 }
 
@@ -128,20 +134,22 @@ function isPassThrough(trace: Trace, row: number): boolean {
 }
 
 /** The chain entries for an event: the event, the poll that detected it, and the event that armed its timer. */
-function linksOf(trace: Trace, row: number, top: number): CauseLink[] {
+function linksOf(sentence: LabEvents['sentence'], trace: Trace, row: number, top: number): CauseLink[] {
   const isTop = row === top
   const text =
     isTop && kindOf(trace, row) === kind.SYN
-      ? describeEvent(trace, row)
+      ? describeEvent(sentence, trace, row)
       : isOutOfDate(trace, row, top)
         ? describeExpiredMetadata(trace, row)
-        : describeCause(trace, row)
+        : describeCause(sentence, trace, row)
   const links = [reason(trace, row, 'happened', text, citedRule(trace, row))]
   const poll = isDetectedByPoll(trace, row) ? previousPoll(trace, row) : -1
   if (poll >= 0) links.push(reason(trace, poll, 'looked', describePollDelay(trace, poll), ruleOf(trace, poll)))
   const armedBy = armingRowOf(trace, row, isTop)
   if (armedBy >= 0)
-    links.push(reason(trace, armedBy, 'armed', describeArmedTimer(trace, armedBy), armingRule(trace, armedBy)))
+    links.push(
+      reason(trace, armedBy, 'armed', describeArmedTimer(sentence, trace, armedBy), armingRule(trace, armedBy)),
+    )
   return links
 }
 

@@ -10,7 +10,7 @@ import { settingOf } from '../../../kafka/settings/settings.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import { componentOf } from '../../lab.ts'
+import { componentOf } from '../../index.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
 /**

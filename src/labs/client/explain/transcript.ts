@@ -4,26 +4,28 @@ import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { sentenceOf, subjectAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
+import type { LabEvents } from '../../model.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { WAIT_NOTHING } from '../trace/rules.ts'
+import { describeClientEvent } from './sentences.ts'
 
-type LineWriter = (at: number, who: string, says: string) => void
+type LineWriter = (at: number, who: string, text: string) => void
 
-export function transcript(trace: Trace, line: LineWriter): void {
-  const polls = new PollSeries((at, says) => line(at, 'client', says))
+export function transcript(sentence: LabEvents['sentence'], trace: Trace, line: LineWriter): void {
+  const polls = new PollSeries((at, text) => line(at, 'client', text))
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
     if (what === kind.POLL) polls.add(trace, row)
     else if (polls.continuesPast(what)) {
       // External events that happen while the loop sleeps do not end a series of polls.
-      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
+      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
     } else {
       polls.end(timeOfRow(trace, row))
-      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
+      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
     }
   }
   polls.end(trace.until)
@@ -42,7 +44,7 @@ class PollSeries {
   private term: unknown
   private length = 0
 
-  constructor(private readonly line: (at: number, says: string) => void) {}
+  constructor(private readonly line: (at: number, text: string) => void) {}
 
   add(trace: Trace, row: number): void {
     const term = ruleOf(trace, row)
@@ -56,7 +58,7 @@ class PollSeries {
     this.from = timeOfRow(trace, row)
     this.term = term
     this.length = length
-    this.line(this.from, sentenceOf(trace, row))
+    this.line(this.from, describeClientEvent(trace, row))
   }
 
   /**

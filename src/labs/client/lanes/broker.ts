@@ -5,7 +5,8 @@ import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { capitalize } from '../../../core/text/grammar.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { faultLabel } from '../../../scenario/faults.ts'
+import type { ClientFaultKind } from '../faults.ts'
+import { brokerFaults } from '../faults.ts'
 import { ConnectionTrack } from './connection.ts'
 
 /** A healthy bootstrap connection is a detail if the connection with the broker's own id follows within this time. */
@@ -37,9 +38,9 @@ export class BrokerLane {
   }
 
   onFault(at: number, row: number, what: Word, until: number): void {
-    this.bands.push(at, until, 'fault', faultLabel(what), row)
+    this.bands.push(at, until, 'fault', brokerFaults[what as ClientFaultKind].label, row)
     // An instantaneous fault is too thin to be seen as a band.
-    if (until === at) this.dots.push(at, at, 'failed', faultLabel(what), row)
+    if (until === at) this.dots.push(at, at, 'failed', brokerFaults[what as ClientFaultKind].label, row)
   }
 
   /** Handles an APPENDED row. `times` is the number of copies of the batch now in the log. */

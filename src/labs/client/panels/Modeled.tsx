@@ -1,20 +1,11 @@
 import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
-import { faultLabel } from '../../../scenario/faults.ts'
-import type { Modeled } from '../../panels.ts'
+import type { Modeled } from '../../page.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
-import {
-  knownGaps,
-  modeledCalls,
-  modeledClient,
-  modeledFaults,
-  modeledProducer,
-  modeledSysctls,
-  modeledTcp,
-} from '../modeled.ts'
+import { brokerFaults } from '../faults.ts'
+import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'
-import { clientFaultKinds } from '../scenario/types.ts'
 
 /** What the client simulation models and what it leaves out. */
 export const modeled: Modeled = {
@@ -59,12 +50,12 @@ function FaultFacts() {
           </tr>
         </thead>
         <tbody>
-          {clientFaultKinds.map((kind) => {
-            const { syn, connection, request, answer, leavesOut } = modeledFaults[kind]
+          {Object.entries(brokerFaults).map(([kind, { label, effects, leavesOut }]) => {
+            const [syn, connection, request, response] = effects
             return (
               <tr key={kind}>
                 <th scope="row" id={anchorId(kind)} tabIndex={-1}>
-                  {capitalize(faultLabel(kind))}
+                  {capitalize(label)}
                 </th>
                 <td data-of="SYN">{syn}</td>
                 <td data-of="Open connection">
@@ -76,7 +67,7 @@ function FaultFacts() {
                   )}
                 </td>
                 <td data-of="Request in flight">{request}</td>
-                <td data-of="Response in flight">{answer}</td>
+                <td data-of="Response in flight">{response}</td>
               </tr>
             )
           })}

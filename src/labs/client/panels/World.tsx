@@ -1,18 +1,23 @@
-import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
+import type { MouseEvent } from 'react'
+import { NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
+import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
 import {
   ConnectTimeoutControl,
   type KernelBinding,
   KernelForm,
   kernelResetValues,
 } from '../../../app/scenario/form/Kernel.tsx'
-import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
+import { OrphanedFaultsNotice } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { editIntoLab } from '../../../app/state/switchLab.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { setNodeCount, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
-import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
+import { setWorld } from '../../../scenario/edit/edit.ts'
+import { type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
+import { labOf } from '../../index.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'
+import { convertToLab } from '../scenario/convert.ts'
 import { isClientWorkload, isRequestWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
 import { ProducerRow } from './ProducerRow.tsx'
@@ -20,47 +25,20 @@ import { ProducerRow } from './ProducerRow.tsx'
 /** Edits the world that all variants share: brokers, latency and kernel. */
 export default function World() {
   const scenario = useAppState((state) => state.draft.scenario)
-  const { world, seed, until } = scenario
-  const { jitter, latency, kernel } = world
+  const { world } = scenario
+  const { kernel } = world
 
   const place = commonKernel(world)
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">Cluster and network</h3>
       <NumberControlGroup>
-        <NumberControl
-          label="Brokers"
-          field="nodes"
-          path="world.nodes"
-          value={world.nodes.length}
-          range={[1, limits.nodes]}
-          help="New brokers are healthy bootstrap servers. A lower number removes the last brokers, but keeps their faults."
-          change={(count) => (before) => setNodeCount(before, count)}
-        />
+        <InputControls ids={['nodes']} />
         <OrphanedFaultsNotice />
-        <NumberControl
-          label="Latency, one way"
-          field="latency"
-          path="world.latency"
-          value={latency}
-          range={[0, 1000]}
-          help="The time that a packet takes between the client and a broker. A fault can make one link slower."
-          change={(value) => (before) => setWorld(before, { latency: value })}
-        />
+        <InputControls ids={['latency']} />
         <ConnectTimeoutControl place={place} />
 
-        <NumberControl
-          label="Response time"
-          field="service"
-          path="world.service"
-          value={world.service}
-          range={[0, 60_000]}
-          help="The time that a broker takes to process a request."
-          change={(service) => (before) => setWorld(before, { service })}
-        />
-        <Jitter jitter={jitter} />
-        <SeedControl path="seed" seed={seed} change={(next) => (before) => setSeed(before, next)} />
-        <RunLengthControl until={until} most={1_800_000} />
+        <InputControls ids={['service', 'jitter', 'seed', 'until']} />
         {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
         <SelectOvershootCheckbox overshoot={world.selectOvershootMs} />
         <Brokers />
@@ -71,6 +49,7 @@ export default function World() {
           <KernelForm place={place} />
         </details>
       </NumberControlGroup>
+      <SiblingLink />
     </section>
   )
 }
@@ -85,24 +64,6 @@ const commonKernel = ({ kernel, latency }: WorldData): KernelBinding => ({
   kernelIn: (scenario) => scenario.world.kernel,
   change: (of) => (scenario) => setWorld(scenario, { kernel: of(scenario.world.kernel) }),
 })
-
-function Jitter({ jitter }: { readonly jitter: boolean }) {
-  return (
-    <label className="row">
-      <span className="row-name">
-        Jitter of ±20% <small>on backoffs and setup timeouts</small>
-      </span>
-      <input
-        type="checkbox"
-        checked={jitter}
-        onChange={(event) => {
-          const on = event.target.checked
-          edit((scenario) => setWorld(scenario, { jitter: on }))
-        }}
-      />
-    </label>
-  )
-}
 
 function WorkloadRow({ world }: { readonly world: WorldData }) {
   const { workload, nodes } = world
@@ -164,5 +125,19 @@ function SelectOvershootCheckbox({ overshoot }: { readonly overshoot: 0 | 1 }) {
       </span>
       <input type="checkbox" checked={overshoot === 1} onChange={(event) => choose(event.target.checked)} />
     </label>
+  )
+}
+
+/** Shows the same cluster and faults in the other one of the 2 client labs. The edit can be undone. */
+function SiblingLink() {
+  const sibling = useAppState(({ draft }) => labOf({ lab: labOf(draft.scenario).sibling ?? draft.scenario.lab }))
+  const convert = (event: MouseEvent<HTMLElement>): void => {
+    event.currentTarget.closest('dialog')?.close?.()
+    void editIntoLab(sibling.name, (scenario) => convertToLab(scenario, sibling.name))
+  }
+  return (
+    <button type="button" className="link" onClick={convert}>
+      Show this in {sibling.title}
+    </button>
   )
 }

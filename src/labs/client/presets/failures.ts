@@ -50,6 +50,8 @@ export const failurePresets: readonly Preset[] = [
     link: 'fail',
     title: 'A server refuses connections, is unreachable or drops packets',
     question: '1 of 2 bootstrap servers fails. How much does the kind of failure matter?',
+    background:
+      'A closed port responds with RST, and a router can report an unreachable host. Both end the attempt quickly. Dropped packets produce no error, so only a timeout ends the attempt.',
     next: 'Set tcp_syn_retries=2. Only the variant with dropped packets changes.',
     problem: problems.broker,
     keywords: [
@@ -77,6 +79,8 @@ export const failurePresets: readonly Preset[] = [
     link: 'kernels',
     title: 'The Linux version changes the connect timeout',
     question: 'Kafka 2.6 runs on 4 versions of Linux. How long does 1 unreachable bootstrap server delay it?',
+    background:
+      'Without a setup timeout, the kernel’s SYN schedule decides how long an attempt lasts. That schedule and the default of tcp_syn_retries have changed between Linux versions.',
     next: 'Set tcp_syn_retries=3 in each variant, and see how much of the difference remains.',
     problem: problems.timeout,
     keywords: [...kernelTimeoutMessages, 'kernel', 'sysctl'],
@@ -105,6 +109,8 @@ export const failurePresets: readonly Preset[] = [
     title: 'Fewer SYN retries end a connection attempt sooner',
     question:
       'Kafka 2.6 has no setup timeout. How much sooner does it try another server if the kernel sends fewer SYNs?',
+    background:
+      'The kernel doubles the wait after each lost SYN. Each retry less therefore about halves the time until the attempt fails. tcp_syn_retries applies to all connections of the host.',
     next: 'Choose Linux 6.5 in each variant. It sends 4 more SYNs, 1 s apart, before the interval doubles.',
     problem: problems.timeout,
     keywords: [...kernelTimeoutMessages, 'net.ipv4.tcp_syn_retries', 'sysctl'],
@@ -127,6 +133,8 @@ export const failurePresets: readonly Preset[] = [
     link: 'limits',
     title: 'The shorter of 2 timeouts ends a connection attempt',
     question: 'The client has a setup timeout, and the kernel has tcp_syn_retries. Which one ends an attempt?',
+    background:
+      'The setup timeout and the kernel’s SYN retries run independently. The one that expires first ends the attempt.',
     next: 'Set socket.connection.setup.timeout.ms=7000 in variant B. Both timeouts are then equal. See which one ends the attempt.',
     problem: problems.timeout,
     keywords: [messages.setupTimeout, messages.kernelTimeout, 'KIP-601'],
@@ -152,6 +160,8 @@ export const failurePresets: readonly Preset[] = [
     title: 'The first of 3 DNS addresses drops all packets',
     question:
       'The host name of the only broker has 3 addresses, and the first is unreachable. Does the client try the others?',
+    background:
+      'With client.dns.lookup=use_all_dns_ips, each failed attempt moves on to the next address of the host (KIP-302). That is the default since Kafka 2.6 (KIP-602). Otherwise the client uses only the first address.',
     next: 'Set client.dns.lookup=use_all_dns_ips in variant A.',
     problem: problems.broker,
     keywords: [...kernelTimeoutMessages, 'KIP-302', 'KIP-602', 'use_all_dns_ips', 'load balancer'],
@@ -172,6 +182,8 @@ export const failurePresets: readonly Preset[] = [
     title: 'TCP connects, but the TLS handshake stalls',
     question:
       'A bootstrap server accepts the connection and never completes the TLS handshake. Does the client try another server?',
+    background:
+      'The kernel’s timers end when TCP has connected. A handshake that stalls after that needs a timeout in the client. The setup timeout covers TLS and SASL only since Kafka 3.1 (KAFKA-13388).',
     next: 'Choose Kafka 3.1 in variant A. Since that release, the setup timeout also covers TLS and SASL (KAFKA-13388).',
     problem: problems.timeout,
     keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
@@ -188,6 +200,8 @@ export const failurePresets: readonly Preset[] = [
     title: 'A pending connection blocks the metadata request',
     question:
       'The client is already connecting to an unreachable bootstrap server. When does it request metadata from a healthy one?',
+    background:
+      'When a client needs metadata, it prefers a node that it is already connecting to. It tries another one only after that attempt has ended.',
     next: 'Set tcp_syn_retries=2. The kernel then ends the attempt in every variant.',
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'CONNECTING'],
@@ -209,6 +223,8 @@ export const failurePresets: readonly Preset[] = [
     link: 'backoff',
     title: 'The reconnect backoff grows while the leader is down',
     question: 'The leader is down for 11 s. How long does the producer wait between connection attempts?',
+    background:
+      'After a failed attempt, a client waits reconnect.backoff.ms. Since Kafka 0.11, the wait doubles with each failure, up to reconnect.backoff.max.ms (KIP-144). A longer backoff means fewer attempts, but a later reconnect.',
     next: 'Set reconnect.backoff.max.ms=10000 in every variant. The producer then makes fewer attempts and reconnects later.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'KIP-144', 'KIP-580', 'exponential backoff', 'jitter'],
@@ -232,6 +248,8 @@ export const failurePresets: readonly Preset[] = [
     link: 'rolling',
     title: 'A rolling restart takes each broker down for 10 s',
     question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
+    background:
+      'A process that stops resets its connections, so the client notices at once. A cut link sends nothing. An idle client notices that only through TCP keepalive or its next request.',
     next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff. Variant D detects the cut link because its keepalive probes start after 2 s.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],

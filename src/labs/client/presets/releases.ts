@@ -33,6 +33,8 @@ export const releasePresets: readonly Preset[] = [
     title: 'The KIP-601 draft and Kafka 2.7 choose servers differently',
     question:
       '4 of 5 bootstrap servers are unreachable. Does the draft find the healthy one sooner than the released client?',
+    background:
+      'The first draft of KIP-601 had a fixed timeout, which the client checked only when it chose a node. The released client checks it in every poll, and doubles it after each failure.',
     next: 'Change the random seeds. The draft does not define how to break a tie. Variant A takes the last node visited, and variant B the first. Which one is faster depends on the seed.',
     problem: problems.bootstrap,
     keywords: [messages.setupTimeout, 'KAFKA-9893', 'leastLoadedNode'],
@@ -61,6 +63,8 @@ export const releasePresets: readonly Preset[] = [
     link: 'starve',
     title: 'An old client retries the same unreachable server forever',
     question: '4 of 5 bootstrap servers are healthy. Can the unreachable one keep a producer from using them?',
+    background:
+      'The oldest clients choose their next node in a way that can return the same unreachable one again and again. The healthy servers are then never asked.',
     next: 'Change the fault to “refuses connections”. Kafka 0.8.2 then tries the same closed port every retry.backoff.ms.',
     problem: problems.bootstrap,
     keywords: [messages.noUpdate, messages.kernelTimeout, 'KAFKA-2459', 'starvation'],
@@ -79,6 +83,8 @@ export const releasePresets: readonly Preset[] = [
     title: 'Kafka 0.9 connects to several servers at once',
     question:
       '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
+    background:
+      'Kafka 0.9 starts an attempt on another bootstrap server without waiting for the previous one. Later clients wait for the attempt in progress, so each unreachable server costs a timeout.',
     next: 'Let broker 5 drop all packets too, and count the attempts of Kafka 0.9 that the kernel times out.',
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KAFKA-4024', 'parallel connections'],
@@ -97,6 +103,8 @@ export const releasePresets: readonly Preset[] = [
     title: 'All brokers that the client knows are replaced',
     question:
       'The old brokers refuse connections or drop all packets. Does the client return to its bootstrap servers, and when?',
+    background:
+      'A client uses bootstrap.servers only until it has metadata. With metadata.recovery.strategy=rebootstrap, it returns to them when no known broker is available (KIP-899). Since Kafka 4.0, it also does so after a time without metadata (KIP-1102).',
     next: 'Reset reconnect.backoff.max.ms in variant B. The brokers are then never all in backoff at once, so the client does not rebootstrap.',
     problem: problems.restart,
     keywords: [

@@ -1,83 +1,49 @@
 // The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
 
-import { recordParagraphs } from '../../../results/card.ts'
-import type { Workload } from '../../../scenario/scenario.ts'
+import { withWorld } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
-import { behavior } from '../behavior/switches.ts'
-import { causeChainOf } from '../explain/causes.ts'
-import { faults } from '../faults.ts'
+import { requestSwitches } from '../behavior/switches.ts'
 import { lab as client } from '../lab.ts'
-import { convertToLab } from '../scenario/convert.ts'
-import { requestWorkloads } from '../scenario/types.ts'
-import { addRuleTexts } from '../trace/ruleTexts.ts'
-import { clientInputOf } from './compile/compile.ts'
-import { decidedForRecords } from './explain/decidingSetting.ts'
-import { recordCause } from './explain/recordCause.ts'
-import { requestRuleTexts } from './explain/ruleTexts.ts'
-import { requestSentence } from './explain/sentences.ts'
-import { firstEvent } from './headline/firstEvent.ts'
-import { headline } from './headline/headline.ts'
-import { shortResults } from './headline/shortResults.ts'
+import { requestMeasures } from '../measures.ts'
+import type { ProduceWorkload } from '../scenario/types.ts'
 import { callPresets } from './presets/calls.ts'
 import { idempotencePresets } from './presets/idempotence.ts'
 import { requestPresets } from './presets/records.ts'
-import { describeMeasure, difference, resultOf } from './results/result.ts'
+import { requestInputs } from './scenario/inputs.ts'
 import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
 import { readRequestWorkload } from './scenario/read.ts'
 
-addRuleTexts(requestRuleTexts)
-
-/** The fields of calls move when a call is added, removed or reordered. */
-function movedFields(before: Workload, after: Workload): string[] {
-  if (before.kind !== 'produce' || after.kind !== 'produce') return []
-  const changed = before.calls.filter((call, i) => call !== after.calls[i]).length
-  return before.calls.length !== after.calls.length || changed > 1 ? ['world.workload.calls.'] : []
+/** 1 record for each of 3 partitions. */
+const workload: ProduceWorkload = {
+  kind: 'produce',
+  partitions: 3,
+  topicKnown: false,
+  calls: [{ at: 0, what: 'send', count: 3 }],
 }
 
 export const lab: Lab = {
   ...client,
   name: 'requests',
-  form: {
-    ...client.form,
-    workloads: requestWorkloads,
-    newScenario: () => convertToLab({ ...client.form.newScenario(), title: 'My records' }, 'requests'),
+  title: 'Requests',
+  workloads: { produce: 'producer', consumer: 'consumer', admin: 'admin' },
+  switches: requestSwitches,
+  measures: requestMeasures,
+  inputs: requestInputs,
+  mainInputs: [
+    'nodes',
+    'call.1.count',
+    'call.1.every',
+    'delivery.timeout.ms',
+    'request.timeout.ms',
+    'default.api.timeout.ms',
+  ],
+  presets: [...requestPresets, ...idempotencePresets, ...callPresets],
+  blank: { ...withWorld(client.blank, { workload }), lab: 'requests', title: 'My records' },
+  sibling: 'client',
+  format: {
+    ...client.format,
     readWorkload: readRequestWorkload,
     putWorkload: putRequestWorkload,
     takeWorkload: takeRequestWorkload,
-    movedFields,
-    compile: clientInputOf,
   },
-  behavior,
-  faults,
-  presets: [...requestPresets, ...idempotencePresets, ...callPresets],
-  results: {
-    ...client.results,
-    card: {
-      paragraphs: (result) =>
-        recordParagraphs(result)
-          .filter(({ text }) => text.length > 0)
-          .map((paragraph) => ({ ...paragraph, text: [...paragraph.text, '.'] })),
-    },
-    shortResults,
-    headline,
-    firstEvent,
-    resultOf,
-    describeMeasure,
-    difference,
-  },
-  events: {
-    ...client.events,
-    sentence: requestSentence,
-    causes: (trace, row) => causeChainOf(trace, row, recordCause),
-    decided: decidedForRecords,
-  },
-  sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },
-  legend: [
-    ['kernel', 'kernel decides'],
-    ['setting', 'setting decides'],
-    ['plain', 'waiting'],
-    ['backoff', 'backoff'],
-    ['healthy', 'OK'],
-    ['failed', 'failed'],
-  ],
 }

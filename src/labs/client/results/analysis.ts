@@ -1,8 +1,8 @@
-// What the headline, the bands and the comparison need to know about a variant's run, up to its result.
+// What the reason needs to know about a variant's run, up to its result.
 
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import { variantName } from '../../../results/names.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
 import { settingInForce } from '../explain/settingValue.ts'
@@ -11,16 +11,14 @@ import { METADATA } from '../trace/events.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import {
   connectionResult,
-  firstEndedAttempt,
   type ProducerIdOutcome,
   producerIdOutcomeOf,
   type SendOutcome,
   sendOutcomeOf,
 } from './connections.ts'
+import type { Goal } from './goal.ts'
+import { goalOf } from './goal.ts'
 import { noWait, type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
-
-/** What the result measures. With a leader, that depends on what happens to the first connection. */
-export type Goal = 'metadata' | 'connect' | 'detect' | 'reconnect'
 
 type Measured = {
   readonly goal: Goal
@@ -75,7 +73,9 @@ export function analyzeRun(
 function measure(scenario: Scenario, trace: Trace, variant: number): Measured {
   const { headline: at, row } = connectionResult(trace, scenario)
   const rows = row < 0 ? trace.rows : row + 1
-  const { goal, attempts, lost } = goalOf(scenario.world, connectionAttemptsIn(trace, rows))
+  const { workload, nodes } = scenario.world
+  const leader = workload.kind === 'leader' ? (nodes[workload.node]?.name ?? '') : undefined
+  const { goal, attempts, lost } = goalOf(connectionAttemptsIn(trace, rows), leader)
   const setupRule = setupTimeoutRule(scenario, variant)
   const waits = lost ? waitsSinceLost(trace, rows, setupRule, lost) : waitsWithin(trace, rows, setupRule)
   const isRepeated = attempts.length > 1 && attempts.every(({ host }) => host === attempts[0].host)
@@ -93,17 +93,6 @@ function measure(scenario: Scenario, trace: Trace, variant: number): Measured {
     onlyTarget: row < 0 && hasChoice && isRepeated ? attempts[0].name : undefined,
     rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, rows) : -1,
   }
-}
-
-function goalOf(
-  { workload, nodes }: World,
-  all: readonly ConnectionAttempt[],
-): Pick<Measured, 'goal' | 'attempts'> & { readonly lost?: ConnectionAttempt } {
-  if (workload.kind !== 'leader') return { goal: 'metadata', attempts: all }
-  const attempts = all.filter(({ name }) => name === nodes[workload.node]?.name)
-  const ended = firstEndedAttempt(attempts)
-  if (ended?.readyAt === undefined) return { goal: ended ? 'detect' : 'connect', attempts }
-  return { goal: 'reconnect', attempts: attempts.filter(({ row }) => row > ended.endRow), lost: ended }
 }
 
 function firstRebootstrapRow(trace: Trace, rows: number): number {

@@ -1,18 +1,18 @@
-// Describes the scenario for the header of a transcript.
+// Describes the scenario for exports.
 
-import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
 import { describeKernel } from '../../../kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import type { ProduceWorkload } from '../scenario/types.ts'
 
-export function describe({ seed, until, world }: Scenario): readonly string[] {
+export function describe({ world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
   const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
   const brokers = formatCount(nodes.length, 'broker')
   return [
     `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
-    `${describeWorkload(world)}. The run lasts ${formatDuration(until)}, with random seed ${seed} and jitter ${jitter ? 'on' : 'off'}.`,
+    `${describeWorkload(world)}. Jitter is ${jitter ? 'on' : 'off'}.`,
   ]
 }
 

@@ -1,10 +1,9 @@
 // The line below the headline: the setting, the kernel or the behavior that decides the result.
 
-import { formatDuration } from '../../../core/text/duration.ts'
+import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextPart, type RichTextParts, toPlainText } from '../../../core/text/richText.ts'
 import { fieldOf, ruleOf } from '../../../core/trace/trace.ts'
-import { formatResultDuration } from '../../../results/answer.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf } from '../../../scenario/variantWorld.ts'
 import { limitingKeyOf } from '../explain/settingValue.ts'
@@ -23,9 +22,9 @@ import {
 import type { WaitTotals } from './waits.ts'
 
 /** Whether a name stands for a client, such as `Kafka 2.6`, and not for a condition, such as `a closed port`. */
-export const isClientName = (name: string): boolean => /^(Kafka |KIP-|Variant )/.test(name)
+const isClientName = (name: string): boolean => /^(Kafka |KIP-|Variant )/.test(name)
 
-export const inVariant = ({ name }: RunAnalysis): string => `${isClientName(name) ? 'in' : 'with'} ${name}`
+const inVariant = ({ name }: RunAnalysis): string => `${isClientName(name) ? 'in' : 'with'} ${name}`
 
 export function reasonOf(scenario: Scenario, a: RunAnalysis, b?: RunAnalysis): RichTextParts {
   const stopped = [a, b].find((run) => run?.stopped)
@@ -43,7 +42,7 @@ export function reasonOf(scenario: Scenario, a: RunAnalysis, b?: RunAnalysis): R
 }
 
 /** Says so if the time to metadata understates the wait of the first record. */
-export function describeLateId(a: RunAnalysis, b?: RunAnalysis): RichTextParts | undefined {
+function describeLateId(a: RunAnalysis, b?: RunAnalysis): RichTextParts | undefined {
   const late = [a, b].flatMap((run) => {
     if (!run?.producerId?.isLate) return []
     const { at } = run.producerId
@@ -210,4 +209,20 @@ function verbOf(wait: WaitTotals): string {
   if (wait.setting === 'retry.backoff.ms') return 'delays the request'
   if (wait.setting === 'reconnect.backoff.ms') return 'delays the next attempt'
   return isUnfinished(wait) ? 'would end the wait' : 'ends the wait'
+}
+
+/** The reason if send() fails in only one variant, and slower metadata is not the cause. */
+export function sendReason(failed: RunAnalysis, other: RunAnalysis): RichTextParts | undefined {
+  const { send, trace } = failed
+  if (send?.state !== 'failed' || !other.send || other.send.state === 'failed' || failed.stopped || other.stopped)
+    return undefined
+  if ((failed.at ?? Infinity) > (other.at ?? Infinity)) return undefined
+  const key = ruleOf(trace, send.row).setting ?? ''
+  const setting = failed.setting(key)
+  const lateId = describeLateId(failed, other)
+  return [
+    code(setting ? `${setting.key}=${setting.value}` : key),
+    ` limits the wait for metadata ${inVariant(failed)}.`,
+    ...(lateId ? [' ', ...lateId] : []),
+  ]
 }

@@ -3,6 +3,7 @@
 
 import { settingOf } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import type { MemoryConfig } from '../compile/world.ts'
 import type { ProduceCall } from './types.ts'
 
@@ -16,7 +17,7 @@ export function recordsWithin(call: ProduceCall, partitions: number, until: numb
 /**
  * Whether the records exceed the total memory if each has its own batch. If not, send() can never run out of memory.
  */
-export const mayExceedMemory = (
+const mayExceedMemory = (
   records: number,
   { total, batchSize, recordSize }: Omit<MemoryConfig, 'blocks' | 'header'>,
 ): boolean => records * Math.max(batchSize, recordSize) > total
@@ -25,11 +26,11 @@ export const mayExceedMemory = (
  * Whether the scenario's records can fill buffer.memory in any variant. Kafka's post-processing does not change the
  * settings used here.
  */
-export function mayExhaustBufferMemory({ world, variants, until }: Scenario): boolean {
+export function mayExhaustBufferMemory({ world, variants, ...scenario }: Scenario): boolean {
   const { workload } = world
   if (workload.kind !== 'produce' || workload.recordSize === undefined) return false
   const { recordSize, calls, partitions } = workload
-  const records = calls.reduce((sum, call) => sum + recordsWithin(call, partitions, until), 0)
+  const records = calls.reduce((sum, call) => sum + recordsWithin(call, partitions, endOf(scenario)), 0)
   return variants.some(({ kafka, config }) => {
     const value = (key: string): number => Number(config.producer?.[key] ?? settingOf(kafka, key)?.default)
     return mayExceedMemory(records, { total: value('buffer.memory'), batchSize: value('batch.size'), recordSize })

@@ -2,8 +2,8 @@
 
 import type { Component } from '../../../kafka/settings/types.ts'
 import { setView, setWorld } from '../../../scenario/edit/edit.ts'
-import { limits, type Node, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
-import { componentOf } from '../../lab.ts'
+import { limits, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
+import { componentOf } from '../../index.ts'
 import { isClientWorkload, isRequestWorkload } from './types.ts'
 
 const clientLabNames: readonly string[] = ['client', 'requests']
@@ -16,9 +16,11 @@ const clientLabNames: readonly string[] = ['client', 'requests']
 export function convertToLab(scenario: Scenario, lab: string): Scenario {
   if (scenario.lab === lab || !clientLabNames.includes(lab) || !isClientWorkload(scenario.world.workload))
     return scenario
+  // Each lab has its own measures and presets.
+  const { measure: _, preset: __, ...shared } = scenario
   const { world } = scenario
   const workload = lab === 'requests' ? toRequestWorkload(world) : toConnectionWorkload(world)
-  return setView(setWorld({ ...scenario, lab }, { workload }), undefined)
+  return setView(setWorld({ ...shared, lab }, { workload }), undefined)
 }
 
 /** Changes the client type in the requests lab. The call or the records are reset to their defaults. */
@@ -51,22 +53,4 @@ function toConnectionWorkload({ nodes, workload }: World): Workload {
   if (workload.newProducer) return { kind: 'send', newProducer: true }
   const first = workload.calls.find((call) => call.what === 'send')
   return workload.topicKnown ? { kind: 'leader', node: (first?.partition ?? 0) % nodes.length } : { kind: 'send' }
-}
-
-/** Updates a workload after brokers were removed. `moved` returns a broker's new index. */
-export const withNodesMoved = (
-  workload: Workload,
-  moved: (node: number) => number,
-  nodes: readonly Node[],
-): Workload =>
-  'node' in workload ? { ...workload, node: replacementNode(workload, moved(workload.node), nodes) } : workload
-
-/**
- * The broker that the workload refers to after a removal. Falls back to the last broker, or to the last bootstrap
- * server if the workload needs one.
- */
-function replacementNode({ kind }: Workload, node: number, rest: readonly Node[]): number {
-  const last = Math.min(node, rest.length - 1)
-  if (kind === 'leader' || rest[last]?.bootstrap) return last
-  return rest.findLastIndex(({ bootstrap }) => bootstrap)
 }

@@ -3,10 +3,11 @@
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { faultHasDuration } from '../../../scenario/faultFields.ts'
+import { faultHasDuration, faultLabel } from '../../../scenario/faultFields.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import { type Fault, type FaultKind, faultLabel, linkDirections } from '../../../scenario/faults.ts'
+import { type Fault, linkDirections } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { faultPrecedence } from '../compile/hostConditions.ts'
 
 /** A fault with its index, end, precedence and the variants in which it is enabled. */
@@ -25,8 +26,8 @@ export function clientFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   const faults = indexedFaults(scenario)
   return faults.flatMap((fault) => {
     const alone = inapplicableRemark(fault, scenario)
-    const says = alone === undefined ? interactionRemarks(fault, faults.filter(sharesTargetWith(fault))) : [alone]
-    return says.map((each) => ({ path: `world.faults.${fault.index}`, fault: fault.index, says: each }))
+    const text = alone === undefined ? interactionRemarks(fault, faults.filter(sharesTargetWith(fault))) : [alone]
+    return text.map((each) => ({ path: `world.faults.${fault.index}`, fault: fault.index, text: each }))
   })
 }
 
@@ -53,8 +54,9 @@ const sharesTargetWith =
 /** Explains why a fault cannot occur, regardless of other faults. Undefined if it can. */
 function inapplicableRemark(
   { node, address, at, kind, partition }: IndexedFault,
-  { world, until, lab }: Scenario,
+  { world, lab, ...scenario }: Scenario,
 ): string | undefined {
+  const until = endOf(scenario)
   const broker = world.nodes[node]
   if (!broker) return `Broker ${node + 1} does not exist. The fault applies once you add it.`
   if (address !== undefined && address > broker.addresses) {
@@ -71,8 +73,8 @@ function inapplicableRemark(
 }
 
 /** Leadership does not depend on the network path, so no other fault masks these. */
-const leadershipFaults: readonly FaultKind[] = ['take over', 'no leader']
-const producerOnlyFaults: readonly FaultKind[] = [...leadershipFaults, 'answer error']
+const leadershipFaults: readonly string[] = ['take over', 'no leader']
+const producerOnlyFaults: readonly string[] = [...leadershipFaults, 'answer error']
 
 const formatFault = ({ index, kind }: IndexedFault): string => `fault ${index + 1} (${faultLabel(kind)})`
 
@@ -119,8 +121,8 @@ function describeBlocking(fault: Fault): string | undefined {
   return fault.kind === 'backlog full' ? 'blocks new connections' : undefined
 }
 
-const behindListener: readonly FaultKind[] = ['backlog full', 'stall', 'mute', 'pause', 'answer error']
-const oncePerCondition: readonly FaultKind[] = ['unreachable', 'refuse', 'stop', ...behindListener]
+const behindListener: readonly string[] = ['backlog full', 'stall', 'mute', 'pause', 'answer error']
+const oncePerCondition: readonly string[] = ['unreachable', 'refuse', 'stop', ...behindListener]
 
 /** Explains why `cover` masks the fault completely. Undefined if the fault may still have an effect. */
 function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {

@@ -3,7 +3,7 @@
 import { fieldBounds } from '../../../scenario/parse/fields.ts'
 import { readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
-import type { Node } from '../../../scenario/scenario.ts'
+import type { Node, Workload } from '../../../scenario/scenario.ts'
 import { type ClientWorkload, connectionWorkloads } from './types.ts'
 
 /** Parses a workload. Returns undefined if it cannot be read. */
@@ -46,4 +46,22 @@ function readNodeIndex(input: unknown, path: string, nodes: number, reader: Read
     reader.add(path, `Broker ${node + 1} (index ${node}) does not exist.`, there)
   }
   return node
+}
+
+/** Updates a workload after brokers were removed. `moved` returns a broker's new index. */
+export const withNodesMoved = (
+  workload: Workload,
+  moved: (node: number) => number,
+  nodes: readonly Node[],
+): Workload =>
+  'node' in workload ? { ...workload, node: replacementNode(workload, moved(workload.node), nodes) } : workload
+
+/**
+ * The broker that the workload refers to after a removal. Falls back to the last broker, or to the last bootstrap
+ * server if the workload needs one.
+ */
+function replacementNode({ kind }: Workload, node: number, rest: readonly Node[]): number {
+  const last = Math.min(node, rest.length - 1)
+  if (kind === 'leader' || rest[last]?.bootstrap) return last
+  return rest.findLastIndex(({ bootstrap }) => bootstrap)
 }

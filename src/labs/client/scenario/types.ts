@@ -1,6 +1,5 @@
 // Scenario types specific to clients: workloads, faults and behavior switches.
 
-import type { Fault } from '../../../scenario/faults.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerSwitches } from '../behavior/producer.ts'
@@ -13,44 +12,9 @@ declare module '../../../scenario/scenario.ts' {
     extends Partial<Omit<ClientBehavior, 'procedure'> & Omit<LegacyBehavior, 'procedure'> & ProducerSwitches> {}
 }
 
-declare module '../../../scenario/faults.ts' {
-  interface FaultKinds {
-    readonly client: ClientFaultKind
-  }
-  interface LosableMessages {
-    readonly client: TcpMessage
-  }
-}
-
-/** The kinds of faults that a client's broker can have. */
-export const clientFaultKinds = [
-  'black hole',
-  'unreachable',
-  'backlog full',
-  'refuse',
-  'stop',
-  'pause',
-  'mute',
-  'stall',
-  'cut link',
-  'slow link',
-  'lose message',
-  'forget connections',
-  'take over',
-  'no leader',
-  'answer error',
-] as const
-export type ClientFaultKind = (typeof clientFaultKinds)[number]
-
 /** Messages that can be dropped individually. TCP retransmits each of them. */
 export const losableMessages = ['SYN', 'SYN-ACK', 'request', 'answer'] as const
 export type TcpMessage = (typeof losableMessages)[number]
-
-/** A fault of a client's broker. */
-export type ClientFault = Omit<Fault, 'kind' | 'message'> & {
-  readonly kind: ClientFaultKind
-  readonly message?: TcpMessage
-}
 
 /**
  * What the application does.

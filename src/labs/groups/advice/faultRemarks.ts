@@ -1,17 +1,19 @@
 // Remarks on faults that have no effect, or not the one that their label suggests.
 
+import type { FaultRemark } from '../../../scenario/faultRemarks.ts'
 import { lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { LabFaults } from '../../lab.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 
-export const faultRemarks: LabFaults['remarks'] = (scenario) =>
+export const faultRemarks = (scenario: Scenario): FaultRemark[] =>
   scenario.world.faults.flatMap((fault, index) => {
-    const says = remarkOn(fault, scenario)
-    return says === undefined ? [] : [{ fault: index, says }]
+    const text = remarkOn(fault, scenario)
+    return text === undefined ? [] : [{ fault: index, text }]
   })
 
-function remarkOn({ kind, node, at }: Fault, { world, until }: Scenario): string | undefined {
+function remarkOn({ kind, node, at }: Fault, { world, ...scenario }: Scenario): string | undefined {
+  const until = endOf(scenario)
   if (!world.nodes[node]) return `There is no consumer ${node + 1}. The fault applies when you add that consumer.`
   if (kind !== 'start') return lateFaultRemark(at, until)
   if (world.faults.some((other) => other.on && other.kind === 'start' && other.node === node && other.at < at))

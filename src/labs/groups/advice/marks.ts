@@ -2,7 +2,7 @@
 
 import { effectiveSettings } from '../../../kafka/settings/effective.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
-import type { SettingMark } from '../../lab.ts'
+import type { SettingMark } from '../../model.ts'
 import { exceededSessionLimit, groupWorldOf } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupConfig } from '../scenario/world.ts'
@@ -24,7 +24,7 @@ export function settingMarks(scenario: Scenario, variant: number): readonly Sett
 }
 
 const unused = (settings: readonly string[], needs: string): SettingMark[] =>
-  settings.map((key) => ({ key, text: NOT_USED, says: `This setting applies only with ${needs}.`, isUnused: true }))
+  settings.map((key) => ({ key, label: NOT_USED, text: `This setting applies only with ${needs}.`, isUnused: true }))
 
 /** A mark if a session timeout in ms is outside the limits of a variant's broker. */
 export function sessionTimeoutMarks(variant: Variant, timeout: number): SettingMark[] {
@@ -32,16 +32,16 @@ export function sessionTimeoutMarks(variant: Variant, timeout: number): SettingM
   const key = exceededSessionLimit(setting, timeout)
   if (key === undefined) return []
   const limit = `${variant.config.group?.[key] === undefined ? 'the default ' : ''}${key}=${setting(key)}`
-  const says = `A broker with ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`
-  return [{ key: keys.sessionTimeout, text: OUT_OF_RANGE, says }]
+  const text = `A broker with ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`
+  return [{ key: keys.sessionTimeout, label: OUT_OF_RANGE, text }]
 }
 
 function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfig): SettingMark[] {
   const bounded = (key: string, value: number, min: number, max: number): SettingMark[] =>
     exceededLimits(key.replace('consumer.', 'consumer.*.'), value, min, max).map((limit) => ({
       key,
-      text: OUT_OF_RANGE,
-      says: `A broker with the default ${limit} rejects this value.`,
+      label: OUT_OF_RANGE,
+      text: `A broker with the default ${limit} rejects this value.`,
     }))
   return [
     ...unused(

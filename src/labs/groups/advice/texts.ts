@@ -53,7 +53,7 @@ export function describeFix(fix: Fix, world: GroupWorld, variant: Variant): stri
     key === limitKey
       ? `2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`
       : `The session needs ${time(longest)} + ${time(heartbeat)} = ${time(neededSession)}.`,
-    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(variant, value).map(({ says }) => says) : []),
+    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(variant, value).map(({ text }) => text) : []),
   ])
   if (slowBatch > 0) sentences.push('The slow consumer keeps its partitions, so they are unread until its batch ends.')
   return sentences.join(' ')

@@ -1,13 +1,12 @@
 // The label and the allowed values of each behavior switch.
 
-import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
+import type { BehaviorSwitch } from '../../lab.ts'
 import type { GroupBehavior } from './behavior.ts'
-import { behaviorOf } from './releases.ts'
 
 const values = [false, true]
 
 /** In the order in which the form shows them. */
-const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<boolean> } = {
+export const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<boolean> } = {
   heartbeatThread: { label: 'Heartbeat thread', values },
   lateHeartbeats: { label: 'Heartbeats can be late', values },
   missedRebalance: { label: 'A heartbeat can miss a rebalance', values },
@@ -15,13 +14,4 @@ const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<boolean
   lostCallback: { label: 'onPartitionsLost callback', values },
   batchedAssignment: { label: 'At most 1 target assignment per second', values },
   sessionLimits: { label: 'The broker limits session timeouts', values },
-}
-
-const switchNames = Object.keys(switches) as readonly (keyof GroupBehavior)[]
-
-export const behavior: LabBehavior = {
-  switches,
-  example: 'the defaults of Kafka 3.9 without the heartbeat thread',
-  switchesOf: () => switchNames,
-  valueIn: (kafka, name) => behaviorOf(kafka)[name as keyof GroupBehavior],
 }

@@ -33,9 +33,9 @@ export function report(print: (line: string) => void, median: (work: () => void,
     const world = worldWithGroup(CONSUMERS, { partitions: 200 }, crashes(count))
     const variants = [{ name, kafka: '4.0', config: { group } }]
     const input = groupWorldOf({ ...groupPresets[0].scenario, until: DAY, world, variants }, 0)
-    const { trace } = runToEnd(engine.begin(input))
+    const { trace } = runToEnd(engine.begin(input, DAY))
     const rounds = Math.ceil(25 / count)
-    const run = median(() => runToEnd(engine.begin(input)), rounds)
+    const run = median(() => runToEnd(engine.begin(input, DAY)), rounds)
     // A copy of the trace has no cached analysis.
     const lanes = median(() => buildLanes(engine.lanes({ ...trace }, input).builder), rounds)
     print(

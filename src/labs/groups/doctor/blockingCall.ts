@@ -1,12 +1,12 @@
 // Checks whether a consumer call can block for longer than the time allowed between polls. Times are in ms.
 
 import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import type { Check } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withSecondFault } from '../../../doctor/trial.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { formatAmount } from '../results/measures.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown } from './setup.ts'
 
@@ -55,7 +55,7 @@ export const blockingCallCheck: Check = {
         sentence: [...start, ' The difference is too small to remove the consumer in the run.'],
         scenario: result.scenario,
       }
-    const rebalances = result ? ` and causes ${formatAmount('rebalances', result.before)}` : ''
+    const rebalances = result ? ` and causes ${formatCount(result.before.rebalances.length, 'rebalance')}` : ''
     return {
       severity: isRaised ? 'risky' : 'notable',
       keys: pair,
@@ -66,7 +66,7 @@ export const blockingCallCheck: Check = {
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `The call times out first and causes ${formatAmount('rebalances', after)}.`,
+        (after) => `The call times out first and causes ${formatCount(after.rebalances.length, 'rebalance')}.`,
       ),
     }
   },

@@ -5,7 +5,7 @@ import type { Check, Configuration, Setup } from '../../../doctor/check.ts'
 import { evidenceOf } from '../../../doctor/sentences.ts'
 import { runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { amountOf, formatAmount } from '../results/measures.ts'
+import { formatUnread, unreadTimeOf } from '../results/amounts.ts'
 import type { VariantRun } from '../results/variantRun.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { exceededLimit } from './sessionLimits.ts'
@@ -29,7 +29,7 @@ export function consumerCrashes(config: Configuration): Setup {
   ])
 }
 
-const recoversSoon = (run: VariantRun): boolean => amountOf('unread', run) <= NOTABLE_ABOVE
+const recoversSoon = (run: VariantRun): boolean => unreadTimeOf(run) <= NOTABLE_ABOVE
 
 export const crashCheck: Check = {
   id: 'crash',
@@ -62,13 +62,12 @@ export const crashCheck: Check = {
       sentence: [
         isClassic(config) ? 'With ' : 'With the broker’s ',
         code(`${keyInForce(keys.sessionTimeout, world)}=${world.config.sessionTimeout}`),
-        `, the partitions of a crashed consumer are unread for ${formatAmount('unread', result.before)}.`,
+        `, the partitions of a crashed consumer are unread for ${formatUnread(result.before)}.`,
       ],
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) =>
-          `They are unread for ${formatAmount('unread', after)}. A ${limited} must fit into the shorter session.`,
+        (after) => `They are unread for ${formatUnread(after)}. A ${limited} must fit into the shorter session.`,
       ),
     }
   },

@@ -1,12 +1,13 @@
 // Compares a consumer's heartbeat interval with its session timeout. Times are in ms.
 
 import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import type { Check, Configuration, Outcome, Runner, Setup } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { amountOf, formatAmount } from '../results/measures.ts'
+import { formatUnread, unreadTimeOf } from '../results/amounts.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { exceededLimit } from './sessionLimits.ts'
 import {
@@ -70,9 +71,13 @@ async function longInterval(config: Configuration, run: Runner, interval: number
     return {
       severity: 'risky',
       sentence: [
-        `A pause of ${formatDuration(pause)} removes an idle consumer and causes ${formatAmount('rebalances', paused.before)}.`,
+        `A pause of ${formatDuration(pause)} removes an idle consumer and causes ${formatCount(paused.before.rebalances.length, 'rebalance')}.`,
       ],
-      ...evidenceOf(paused, NOT_SIMULATED, (after) => `The same pause causes ${formatAmount('rebalances', after)}.`),
+      ...evidenceOf(
+        paused,
+        NOT_SIMULATED,
+        (after) => `The same pause causes ${formatCount(after.rebalances.length, 'rebalance')}.`,
+      ),
     }
 
   // A static member does not leave when it closes.
@@ -82,16 +87,15 @@ async function longInterval(config: Configuration, run: Runner, interval: number
       node: 0,
     }),
     measure: measureGroup,
-    isGood: (measure, each) =>
-      amountOf('unread', measure) < interval && numberIn(each, keys.heartbeatInterval) < interval,
+    isGood: (measure, each) => unreadTimeOf(measure) < interval && numberIn(each, keys.heartbeatInterval) < interval,
     candidates,
   })
   return {
     severity: 'notable',
     sentence: [
-      `After a consumer has left the group, its partitions are unread for ${closed ? formatAmount('unread', closed.before) : 'up to 1 interval'}.`,
+      `After a consumer has left the group, its partitions are unread for ${closed ? formatUnread(closed.before) : 'up to 1 interval'}.`,
       closed && config.given[keys.instanceId] ? ' The run uses dynamic members.' : '',
     ],
-    ...evidenceOf(closed, NOT_SIMULATED, (after) => `They are unread for ${formatAmount('unread', after)}.`),
+    ...evidenceOf(closed, NOT_SIMULATED, (after) => `They are unread for ${formatUnread(after)}.`),
   }
 }

@@ -8,7 +8,6 @@ import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { checkBatches, fixesFor, hasRecordLimit } from '../advice/batches.ts'
-import { formatAmount } from '../results/measures.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { exceededLimit } from './sessionLimits.ts'
@@ -83,7 +82,7 @@ export const processingCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) =>
-          `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}. ${describeMargin(after.world)}`,
+          `The consumers keep their partitions, and the run has ${formatCount(after.processedTwice, 'duplicate')}. ${describeMargin(after.world)}`,
       ),
     }
   },

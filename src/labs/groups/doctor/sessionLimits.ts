@@ -7,7 +7,7 @@ import { brokerFor } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { formatAmount } from '../results/measures.ts'
+import { formatUnread } from '../results/amounts.ts'
 import { exceededSessionLimit } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { ASSIGNED } from '../trace/events.ts'
@@ -62,7 +62,7 @@ export const sessionLimitsCheck: Check = {
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `The consumers get their partitions after ${formatAmount('unread', after)}.`,
+        (after) => `The consumers get their partitions after ${formatUnread(after)}.`,
       ),
     }
   },

@@ -10,12 +10,13 @@ import type { Settings } from '../../../kafka/verdicts/types.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import type { GroupFaultKind } from '../faults.ts'
 import { type VariantRun, variantRun } from '../results/variantRun.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { worldWithGroup } from '../scenario/presetParts.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { Group } from '../scenario/types.ts'
-import type { GroupFaultKind, GroupWorld } from '../scenario/world.ts'
+import type { GroupWorld } from '../scenario/world.ts'
 import { FIRST_CONSUMER_SUBJECT, SESSION } from '../trace/events.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the consumer group lab.'
@@ -116,7 +117,7 @@ export async function heartbeatTime(
 ): Promise<number> {
   const scenario = scenarioOf(setup, { given: config })
   if (!scenario) return FAULT_AT
-  const [trace] = await run(scenario)
+  const [trace] = (await run(scenario)).traces
   const row = heartbeatRows(trace, consumer).at(1)
   return row === undefined ? FAULT_AT : timeOfRow(trace, row)
 }

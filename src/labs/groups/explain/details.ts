@@ -2,7 +2,7 @@
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import type { LabDetails } from '../../lab.ts'
+import type { LabEvents } from '../../model.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
 import { nameAt } from './rows.ts'
@@ -50,7 +50,7 @@ function snapText(trace: Trace, row: number): string | undefined {
   return label && `${nameAt(trace, row)}: ${label}`
 }
 
-export const eventDetails: Omit<LabDetails, 'answer' | 'describe' | 'releaseNotes'> = {
+export const eventDetails: Pick<LabEvents, 'timers' | 'topics' | 'topicOf' | 'notable' | 'notableOf' | 'snapText'> = {
   timers: (trace, at, scenario, variant) => timersAt(trace, at, groupWorldOf(scenario, variant)),
   topics: ['events', 'faults', ...Object.keys(kindsByTopic), 'everything'],
   topicOf: (what) => topicByKind.get(what) ?? 'faults',

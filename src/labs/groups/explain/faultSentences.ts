@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { fieldOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { GroupFaultKind } from '../scenario/world.ts'
+import type { GroupFaultKind } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 
 export const describeFault: EventDescriber = (trace, row) => {

@@ -65,7 +65,7 @@ export class PartitionLanes {
       id,
       name,
       about: '',
-      ...summaryOf(trace, own, from, world.until),
+      ...summaryOf(trace, own, from, trace.until),
     })
     return [
       {

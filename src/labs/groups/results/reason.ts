@@ -3,6 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { LATENCY } from '../../../core/trace/rules.ts'
@@ -17,21 +18,26 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { settingValue } from '../../../results/settingValue.ts'
+import type { LabModel } from '../../model.ts'
 import { hasRule, lowerFirst, nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'
+import type { GroupMeasure } from '../measures.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { POLL_TIMEOUT, STATE } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
+import { formatTime } from './amounts.ts'
 import { decidingRowOf } from './decidingEvent.ts'
-import { formatTime, type Measure } from './measures.ts'
+import { isOverloaded, keepsRebalancing, usualLagOf, workingConsumers } from './lag.ts'
 import type { Gap } from './metrics.ts'
+import { readingsOf } from './readings.ts'
 import type { VariantRun } from './variantRun.ts'
+import { variantRun } from './variantRun.ts'
 
 export type Reason = {
   /** Absent if the reason is that something does not happen. */
   readonly row?: number | undefined
   /** A sentence without its period. */
-  readonly says: string
+  readonly text: string
   /** The settings that matter, the deciding one first. */
   readonly settings?: readonly string[]
 }
@@ -40,9 +46,10 @@ const sessionKeys = [keys.sessionTimeout, keys.heartbeatInterval]
 const pollKeys = [keys.maxPollInterval, keys.maxPollRecords]
 
 /** If a timeout expires only in `other`, the reason for a count is that it does not expire in `run`. */
-export function reasonOf(measure: Measure, run: VariantRun, other = run): Reason {
+function reasonOf(measure: GroupMeasure, run: VariantRun, other = run): Reason {
+  if (measure === 'lagGrowth' || measure === 'lag') return lagReason(run)
   if (measure === 'unread')
-    return run.longestGap ? gapReason(run, run.longestGap) : { says: 'No fault or rebalance interrupts the consumers' }
+    return run.longestGap ? gapReason(run, run.longestGap) : { text: 'No fault or rebalance interrupts the consumers' }
   if (measure === 'stopped') return stopReason(run)
   if (measure === 'duplicates') return duplicateReason(run)
   // A timeout accounts for 2 rebalances if the consumer returns. It is the reason if that is at least half of them.
@@ -52,10 +59,29 @@ export function reasonOf(measure: Measure, run: VariantRun, other = run): Reason
   return measure === 'removals' || isContrast ? noTimeoutReason(run, other) : membershipReason(run)
 }
 
+function lagReason(run: VariantRun): Reason {
+  const { world, received, lag, timeouts, longBatches } = run
+  const done = `processes ${formatNumber(received - lag)} of ${formatCount(received, 'record')}`
+  if (!isOverloaded(world)) {
+    if (keepsRebalancing(run)) return waitReason(run, timeouts[0])
+    if (lag <= usualLagOf(world)) return { text: `Each consumer processes its records faster than they arrive` }
+    return run.longestGap ? gapReason(run, run.longestGap) : { text: `The group ${done}` }
+  }
+  const rate = (perMs: number): string =>
+    formatNumber(1000 * perMs, Number.isInteger(1000 * perMs) || perMs >= 0.1 ? 0 : 2)
+  const busy = Math.min(workingConsumers(world), world.partitions)
+  const [arriving, capacity] = [world.partitions / world.recordEvery, busy / Math.max(world.timePerRecord, 1e-9)]
+  const cause =
+    arriving > capacity
+      ? `The group receives ${rate(arriving)} records per second and can process ${rate(capacity)}`
+      : `A consumer with ${formatCount(Math.ceil(world.partitions / busy), 'partition')} cannot keep up with them`
+  return { row: timeouts[0] ?? longBatches[0], text: `${cause}. It ${done}`.replace('them. It', 'them. The group') }
+}
+
 function gapReason(run: VariantRun, gap: Gap): Reason {
   const [rejected] = run.world.rejectsSession ? rowsWithRule(run.trace, rule.SESSION_LIMITS) : []
   if (rejected !== undefined)
-    return { row: rejected, says: 'Every join fails with INVALID_SESSION_TIMEOUT', settings: [keys.sessionTimeout] }
+    return { row: rejected, text: 'Every join fails with INVALID_SESSION_TIMEOUT', settings: [keys.sessionTimeout] }
   const row = decidingRowOf(run.trace, gap)
   if (gap.endRow < 0) return { row, ...openGapReason(run, gap) }
   if (kindOf(run.trace, row) !== FAULT) return waitReason(run, row)
@@ -65,7 +91,7 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   const first = batch
     ? `${nameAt(run.trace, gap.startRow)} ${batch}`
     : clauseOf(run.trace, start > 0 ? start : gap.startRow)
-  return { row, says: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`) }
+  return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`) }
 }
 
 /** Names the timeout that is still running when the run ends, if the gap waits for one. */
@@ -77,14 +103,14 @@ function openGapReason(run: VariantRun, { consumer, from, startRow }: Gap): Reas
   )
   if ([...run.removals, ...run.pollTimeouts].every((row) => row < startRow)) {
     if (faults.some(({ kind, until }) => ['crash', 'pause', 'cut link'].includes(kind) && until >= trace.until))
-      return { says: `The run ends before the session of ${who} times out`, settings: [keys.sessionTimeout] }
+      return { text: `The run ends before the session of ${who} times out`, settings: [keys.sessionTimeout] }
     if (describeBatchAt(run, startRow, trace.until) && faults.every(({ kind }) => kind !== 'crash'))
       return {
-        says: `The run ends before ${who} finishes its batch or times out`,
+        text: `The run ends before ${who} finishes its batch or times out`,
         settings: [world.behavior.heartbeatThread ? keys.maxPollInterval : keys.sessionTimeout],
       }
   }
-  return { says: 'The run ends before a consumer reads the partitions again' }
+  return { text: 'The run ends before a consumer reads the partitions again' }
 }
 
 const clauseOf = (trace: Trace, row: number): string => lowerFirst(eventText(trace, row)[0]).slice(0, -1)
@@ -100,9 +126,9 @@ function waitReason(run: VariantRun, row: number): Reason {
   const { trace } = run
   const who = nameAt(trace, row)
   const { setting } = ruleOf(trace, row)
-  const reason = (says: string, settings = setting ? [setting] : []): Reason => ({
+  const reason = (text: string, settings = setting ? [setting] : []): Reason => ({
     row,
-    says: capitalize(says),
+    text: capitalize(text),
     settings,
   })
   const is = (number: number): boolean => hasRule(trace, row, number)
@@ -144,39 +170,39 @@ function describeBatchAt(
 }
 
 function stopReason(run: VariantRun): Reason {
-  if (run.world.config.protocol !== 'eager') return { says: 'Consumers keep the partitions that do not move' }
-  if (!run.longestStop) return { says: 'No consumer waits for a rebalance' }
+  if (run.world.config.protocol !== 'eager') return { text: 'Consumers keep the partitions that do not move' }
+  if (!run.longestStop) return { text: 'No consumer waits for a rebalance' }
   const reason = gapReason(run, run.longestStop)
   const row = decidingRowOf(run.trace, run.longestStop)
   if (!hasRule(run.trace, row, rule.PROCESSING)) return reason
   return {
     row: causeOf(run.trace, run.longestStop.startRow),
-    says: `Consumers revoke all partitions and wait for ${nameAt(run.trace, row)} to finish its batch`,
+    text: `Consumers revoke all partitions and wait for ${nameAt(run.trace, row)} to finish its batch`,
   }
 }
 
 function duplicateReason({ trace, repeats }: VariantRun): Reason {
-  if (repeats.length === 0) return { says: 'No consumer takes over records that were processed but not committed' }
+  if (repeats.length === 0) return { text: 'No consumer takes over records that were processed but not committed' }
   const row = repeats.reduce((most, each) =>
     fieldOf(trace, each, 'records') > fieldOf(trace, most, 'records') ? each : most,
   )
   if (hasRule(trace, row, rule.SINCE_AUTO_COMMIT))
     return {
       row,
-      says: 'The next owner repeats all records since the last auto-commit',
+      text: 'The next owner repeats all records since the last auto-commit',
       settings: [keys.autoCommitInterval],
     }
   return hasRule(trace, row, rule.SINCE_SYNC_COMMIT)
-    ? { row, says: 'Only the uncommitted batch is repeated' }
-    : { row, says: 'A consumer processes records before it learns that it was removed' }
+    ? { row, text: 'Only the uncommitted batch is repeated' }
+    : { row, text: 'A consumer processes records before it learns that it was removed' }
 }
 
 function noTimeoutReason(run: VariantRun, other: VariantRun): Reason {
   if (run.pollTimeouts.length === 0 && other.pollTimeouts.length > 0)
-    return { says: 'Every poll is in time', settings: pollKeys }
+    return { text: 'Every poll is in time', settings: pollKeys }
   if (run.longBatches.length > 0 && run.world.behavior.heartbeatThread)
-    return { row: run.longBatches[0], says: 'A background thread keeps sending heartbeats' }
-  return { says: 'No session times out', settings: sessionKeys }
+    return { row: run.longBatches[0], text: 'A background thread keeps sending heartbeats' }
+  return { text: 'No session times out', settings: sessionKeys }
 }
 
 /** Explains the rebalances that consumers cause when they start and close. */
@@ -184,19 +210,19 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
   if (rebalances.length === 0) {
     const [row] = rowsWithRule(trace, rule.STATIC_RETURN)
     return row === undefined
-      ? { says: 'The members of the group do not change' }
-      : { row, says: 'The partitions of a static member wait for its return', settings: [keys.sessionTimeout] }
+      ? { text: 'The members of the group do not change' }
+      : { row, text: 'The partitions of a static member wait for its return', settings: [keys.sessionTimeout] }
   }
-  if (removals.length > 0) return { row: rebalances[0], says: 'Leaving and joining each start a rebalance' }
+  if (removals.length > 0) return { row: rebalances[0], text: 'Leaving and joining each start a rebalance' }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
     (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 'state') === 'CompletingRebalance',
   )
-  if (delayed === undefined) return { row: rebalances[0], says: 'The group rebalances when a consumer joins' }
+  if (delayed === undefined) return { row: rebalances[0], text: 'The group rebalances when a consumer joins' }
   if (rebalances.length > 1)
-    return { row: rebalances[1], says: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
+    return { row: rebalances[1], text: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
   const wait = formatTime(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
   const members = formatCount(fieldOf(trace, delayed, 'members'), 'consumer')
-  return { row: delayed, says: `Nobody reads for ${wait} while the group waits for ${members}` }
+  return { row: delayed, text: `Nobody reads for ${wait} while the group waits for ${members}` }
 }
 
 function rowsWithRule(trace: Trace, number: number): readonly number[] {
@@ -217,16 +243,37 @@ function settingOf({ settings = [] }: Reason, run: VariantRun, other: VariantRun
   return found && `${found.key}=${found.value}`
 }
 
-const sentence = (says: string, setting: string | undefined): RichTextParts =>
-  setting ? [`${says} (`, code(setting), ').'] : [`${says}.`]
+const sentence = (text: string, setting: string | undefined): RichTextParts =>
+  setting ? [`${text} (`, code(setting), ').'] : [`${text}.`]
 
 /** The reasons of one or two runs in one line. What they share is said once. */
-export function describeReasons(measure: Measure, a: VariantRun, b = a): RichTextParts {
+export function describeReasons(measure: GroupMeasure, a: VariantRun, b = a): RichTextParts {
   const [ofA, ofB] = [reasonOf(measure, a, b), reasonOf(measure, b, a)]
   const [inA, inB] = [settingOf(ofA, a, b), settingOf(ofB, b, a)]
   const [letterA, letterB] = [letterOf(a.variant), letterOf(b.variant)]
-  if (ofA.says === ofB.says && inA === inB) return sentence(ofA.says, inA)
-  if (ofA.says === ofB.says && inA && inB)
-    return [`${ofA.says}: `, code(inA), ` in ${letterA}, `, code(inB), ` in ${letterB}.`]
-  return [`${letterA}: `, ...sentence(ofA.says, inA), ` ${letterB}: `, ...sentence(ofB.says, inB)]
+  if (ofA.text === ofB.text && inA === inB) return sentence(ofA.text, inA)
+  if (ofA.text === ofB.text && inA && inB)
+    return [`${ofA.text}: `, code(inA), ` in ${letterA}, `, code(inB), ` in ${letterB}.`]
+  return [`${letterA}: `, ...sentence(ofA.text, inA), ` ${letterB}: `, ...sentence(ofB.text, inB)]
+}
+
+export const reason: LabModel['reason'] = ({ scenario, traces }, measure, variants) => {
+  const [a, b = a] = variants.map(({ index }) => variantRun(traces[index], scenario, index))
+  const stopped = [a, b].find(({ trace }) => trace.ended !== 'until')
+  if (!stopped) return describeReasons(measure as GroupMeasure, a, b)
+  const { trace, world } = stopped
+  const hasSmallBatches =
+    trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length
+  const what = trace.ended === 'steps' ? 'polls and requests' : 'events'
+  return [
+    `It has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+  ]
+}
+
+/** The event behind the headline, in the variant with the worse result. */
+export const firstEvent: LabModel['firstEvent'] = ({ scenario, traces }, measure, variants) => {
+  const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
+  const amountIn = (run: VariantRun): number => readingsOf(run)[measure as GroupMeasure]?.value ?? 0
+  const run = runs.find((each) => runs.every((other) => amountIn(other) < 2 * amountIn(each))) ?? runs[0]
+  return { variant: run.variant, row: reasonOf(measure as GroupMeasure, run).row ?? 0 }
 }

@@ -2,13 +2,14 @@
 
 import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
 import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
-import { limits, type Scenario, type World } from '../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
+import type { GroupFaultKind } from '../faults.ts'
 import { groupOf } from './edit.ts'
 import { settingKeys as keys } from './settingKeys.ts'
-import type { GroupConfig, GroupFault, GroupFaultKind, GroupProtocol, GroupWorld } from './world.ts'
+import type { GroupConfig, GroupFault, GroupProtocol, GroupWorld } from './world.ts'
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): GroupWorld {
@@ -30,7 +31,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   const appliedLimit: EffectiveSettings = (key) => (behavior.sessionLimits ? setting(key) : spec.config.group?.[key])
   return {
     seed: seedOf(scenario, variant),
-    until: scenario.until,
+    until: endOf(scenario),
     rowLimit,
     latency: world.latency,
     partitions,

@@ -1,8 +1,8 @@
 // Reads and edits the group of a scenario. Like the shared edits, `setGroup` does not validate the result.
 
 import { assert } from '../../../core/assert.ts'
-import { setWorld } from '../../../scenario/edit/edit.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { withWorld } from '../../../scenario/scenario.ts'
 import type { Group } from './types.ts'
 
 /** Throws if the scenario belongs to another lab. */
@@ -12,4 +12,4 @@ export function groupOf({ world: { workload } }: Scenario): Group {
 }
 
 export const setGroup = (scenario: Scenario, change: Partial<Group>): Scenario =>
-  setWorld(scenario, { workload: { ...groupOf(scenario), ...change } })
+  withWorld(scenario, { workload: { ...groupOf(scenario), ...change } })

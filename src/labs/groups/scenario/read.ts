@@ -9,7 +9,6 @@ import { defaultConsumerNode, defaultGroup, type Group } from './types.ts'
 const HOUR = 3_600_000
 
 export const groupBounds = {
-  consumers: { name: 'The number of consumers', min: 1, max: limits.nodes, unit: '' },
   partitions: { name: 'The number of partitions', min: 1, max: 200, unit: '' },
   recordEvery: { name: 'The time between records', min: 1, max: HOUR, unit: 'ms' },
   timePerRecord: { name: 'The time per record', min: 0, max: HOUR, unit: 'ms' },

@@ -2,19 +2,12 @@
 
 import type { Node } from '../../../scenario/scenario.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
-import type { GroupFaultKind } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
     readonly group: Group
   }
   interface Switches extends Partial<GroupBehavior> {}
-}
-
-declare module '../../../scenario/faults.ts' {
-  interface FaultKinds {
-    readonly groups: GroupFaultKind
-  }
 }
 
 /** A group that reads one topic. The nodes of the world are its consumers. */

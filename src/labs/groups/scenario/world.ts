@@ -1,6 +1,7 @@
 // The input of a consumer group run. Times are in ms, and consumers are identified by their index.
 
 import type { GroupBehavior } from '../behavior/behavior.ts'
+import type { GroupFaultKind } from '../faults.ts'
 
 export type GroupProtocol = 'eager' | 'cooperative' | 'consumer'
 
@@ -18,22 +19,6 @@ export type GroupConfig = {
   readonly initialRebalanceDelay: number
   readonly retryBackoff: number
 }
-
-/**
- * `crash`, `close`: the process ends, and a new one starts at `until`.
- * `start`: the consumer does not run before its earliest such fault.
- * `slow batch`: the next batch takes `until - at`. Without an end, the application hangs.
- * `move coordinator`: the whole group has no coordinator until another broker has loaded it at `until`.
- */
-export type GroupFaultKind =
-  | 'crash'
-  | 'close'
-  | 'start'
-  | 'pause'
-  | 'slow batch'
-  | 'cut link'
-  | 'slow link'
-  | 'move coordinator'
 
 export type GroupFault = {
   /** Its index in the scenario. */

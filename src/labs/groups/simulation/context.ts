@@ -75,6 +75,8 @@ export type Consumer = {
   /** The next batch takes this many ms, which may be Infinity. */
   slowNextBatch(takes: number, cause: number): void
   receive(response: GroupResponse): void
+  /** How many records of its unfinished batch the application has processed for the first time. */
+  doneInBatch(): number
   /**
    * True if nothing changes before the next fault starts or ends: it is down; or paused, blocked or hung for longer
    * than its poll timer; or a settled member whose last poll left no backlog and took no more than an earlier one.

@@ -4,13 +4,14 @@ import { RANK_CALLER } from '../../../core/engine/engine.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { scaleToInt, uniform } from '../../../core/random.ts'
 import { instant } from '../../../core/time.ts'
-import { LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
+import { FAULT, HEALED, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
 import { LIMIT_REACHED, NO_RULE } from '../../../core/trace/rules.ts'
 import { RUN_SUBJECT, type Subject } from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../../scenario/scenario.ts'
 import type { GroupWorld } from '../scenario/world.ts'
+import type { GroupTotals } from '../trace/events.ts'
 import { Clock } from './clock.ts'
 import { createConsumer } from './consumer/consumer.ts'
 import type { Consumer, Coordinator, GroupContext, GroupRun, Membership, Offsets, Timer } from './context.ts'
@@ -52,6 +53,8 @@ class Group implements GroupContext {
   /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
   private settledUntil = 0
   private routineRows = 0
+  /** When the last fault started or ended, and the lag then. */
+  private lastFault = { at: 0, lag: 0 }
   private ended: 'until' | 'rows' | 'steps' | 'events an instant' | undefined
 
   constructor(
@@ -114,6 +117,7 @@ class Group implements GroupContext {
   ): number {
     const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
     for (const field of fields) this.writer.field(field)
+    if (kind === FAULT || kind === HEALED) this.lastFault = { at: this.now, lag: this.lag() }
     this.changedAt = this.now
     this.settledUntil = 0
     return row
@@ -175,11 +179,31 @@ class Group implements GroupContext {
     this.clock.stop()
   }
 
+  private received(): number {
+    return this.world.partitions * Math.floor(this.now / this.world.recordEvery)
+  }
+
+  /** The records that have arrived and that no application has processed. */
+  private lag(): number {
+    const inBatches = this.consumers.reduce((sum, consumer) => sum + consumer.doneInBatch(), 0)
+    return Math.max(
+      0,
+      this.offsets.processed.reduce((left, offset) => left - offset, this.received() - inBatches),
+    )
+  }
+
   finish(): GroupRun {
+    const { at, lag } = this.lastFault
+    const totals: GroupTotals = {
+      received: this.received(),
+      lag: this.lag(),
+      lagGained: this.lag() - lag,
+      gainedIn: this.now - at,
+    }
     const reason = this.ended ?? 'rows'
     const limits = { rows: this.world.rowLimit, steps: this.clock.entries, 'events an instant': MAX_EVENTS_PER_INSTANT }
     if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limits[reason]])
-    return { trace: this.writer.finish(this.clock.scenarioTime, reason), offsets: this.offsets }
+    return { trace: { ...this.writer.finish(this.clock.scenarioTime, reason), totals }, offsets: this.offsets }
   }
 }
 

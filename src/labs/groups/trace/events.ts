@@ -56,3 +56,11 @@ export const STATE = kind('STATE', { state: 'word', generation: 'count', members
 export const TARGET = kind('TARGET', { epoch: 'count', moved: 'count' })
 /** The group stays as it is for this long, and its polls, heartbeats and commits are not simulated. */
 export const SKIPPED = kind('SKIPPED', { length: 'ms' })
+
+/** `Trace.totals`, in records. The lag has grown by `lagGained` in the `gainedIn` ms since the last fault or the start. */
+export type GroupTotals = {
+  readonly received: number
+  readonly lag: number
+  readonly lagGained: number
+  readonly gainedIn: number
+}

@@ -1,11 +1,10 @@
 // The allowed values of each behavior switch.
 
-import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
+import type { BehaviorSwitch } from '../../lab.ts'
 import type { QuorumBehavior } from './behavior.ts'
-import { behaviorOf } from './releases.ts'
 
 /** In the order in which the form shows them. */
-const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBehavior[name]> } = {
+export const switches: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBehavior[name]> } = {
   beginQuorumEpoch: {
     label: 'BeginQuorumEpoch recipients',
     values: ['until acknowledged', 'every voter', 'stale voters'],
@@ -26,13 +25,4 @@ const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBe
   afterResigned: { label: 'State after Resigned without a new leader', values: ['Candidate', 'Unattached'] },
   noSuccessor: { label: 'Election by a voter that is not a successor', values: ['at once', 'longest backoff'] },
   votedState: { label: 'State after granting a vote', values: ['its own', 'Unattached'] },
-}
-
-export const switchNames = Object.keys(values) as readonly (keyof QuorumBehavior)[]
-
-export const behavior: LabBehavior = {
-  switches: values,
-  example: 'the BeginQuorumEpoch of Kafka 4.2 without pre-vote',
-  switchesOf: () => switchNames,
-  valueIn: (kafka, name) => behaviorOf(kafka)[name as keyof QuorumBehavior],
 }

@@ -1,12 +1,11 @@
 // Checks how long the cluster has no active controller after the leader stops. Times are in ms.
 
-import { formatDuration } from '../../../core/text/duration.ts'
+import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
 import type { Change, Check, Configuration, Setup, Severity } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { formatResultDuration } from '../../../results/answer.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import {
   idleFetchFits,

@@ -7,6 +7,7 @@ import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, type Trial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {
@@ -77,7 +78,7 @@ async function withoutFault(config: Configuration, run: Runner): Promise<Outcome
       settingIn(config, key),
       ` is too short for ${describeIdleFetch(config)}.`,
       result
-        ? ` Without any fault, the quorum has ${formatDisruptions(result.before)} in ${formatDuration(result.scenario.until)}.`
+        ? ` Without any fault, the quorum has ${formatDisruptions(result.before)} in ${formatDuration(endOf(result.scenario))}.`
         : '',
     ],
     ...evidenceOf(result, NOT_SIMULATED, describeFixed),

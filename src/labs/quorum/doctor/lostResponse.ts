@@ -5,6 +5,7 @@ import type { Change, Check, Configuration, Setup } from '../../../doctor/check.
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { suggestedTimeoutsFor } from '../scenario/advice.ts'
 import { loseMessage } from '../scenario/presetParts.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
@@ -39,7 +40,7 @@ export const lostResponseCheck: Check = {
       upgrades: ['3.8', '4.0'],
     })
     const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', 1 lost Fetch response ']
-    if (!result || result.scenario.until < until) return undefined
+    if (!result || endOf(result.scenario) < until) return undefined
     const { before } = result
     return {
       severity: before.elections === 0 ? 'fine' : 'notable',

@@ -5,7 +5,8 @@ import type { Lane, Tone, Track } from '../../../core/lanes/lane.ts'
 import { TimeLeftColumns } from '../../../core/lanes/timeLeft.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { faultLabel } from '../../../scenario/faults.ts'
+import type { QuorumFaultKind } from '../faults.ts'
+import { quorumFaults } from '../faults.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
@@ -230,7 +231,13 @@ export class NodeLane {
       case 'start':
         break
       default:
-        this.dots.push(at, at, 'plain', what === 'resign' ? 'asked to resign' : faultLabel(what), row)
+        this.dots.push(
+          at,
+          at,
+          'plain',
+          what === 'resign' ? 'asked to resign' : quorumFaults[what as QuorumFaultKind].label,
+          row,
+        )
     }
   }
 
@@ -239,7 +246,7 @@ export class NodeLane {
    * affects the node itself.
    */
   fault(at: number, row: number, what: string, hits: string, until: number, isPeers = false): void {
-    const label = linkFaultLabels.get(what) ?? faultLabel(what)
+    const label = linkFaultLabels.get(what) ?? quorumFaults[what as QuorumFaultKind].label
     const bands = isPeers ? this.peerBands : this.bands
     const mark = bands.push(at, until, 'fault', hits === '' ? label : `${label} · ${hits}`, row)
     if (what === 'lose message') this.pendingLosses.set(row, { bands, mark })

@@ -145,7 +145,7 @@ class QuorumLanePass implements RowPass {
     const row = this.trace.rows - 1
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
     return {
-      to: this.world.until,
+      to: this.trace.until,
       limit: `${formatNumber(this.field(row, 'limit'))} ${this.word(row, 'what').replace('rows', 'events')}`,
       row,
     }

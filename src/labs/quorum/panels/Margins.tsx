@@ -34,7 +34,7 @@ function RunMargins({ run }: { readonly run: Run }) {
         </button>
       </div>
       {run.scenario.variants.map(({ name }, variant) => {
-        const trace = run.answers[variant]?.trace
+        const trace = run.traces[variant]
         const world = worlds[variant]
         if (!trace || !world) return null
         return (

@@ -1,24 +1,15 @@
-import { Fact, Facts } from '../../../app/modeled/Facts.tsx'
-import type { Modeled } from '../../panels.ts'
+import { Facts, FaultFacts } from '../../../app/modeled/Facts.tsx'
+import type { Modeled } from '../../page.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
-import { modeledQuorum, modeledQuorumFaults, quorumLimitations } from '../modeled.ts'
+import { lab } from '../lab.ts'
+import { modeledQuorum, quorumLimitations } from '../modeled.ts'
 
 /** What the quorum model covers and what it leaves out. */
 export const modeled: Modeled = {
   chapters: [
     { title: 'Quorum', Contents: () => <Facts facts={modeledQuorum} /> },
-    { title: 'Quorum faults', Contents: QuorumFaultFacts },
+    { title: 'Quorum faults', Contents: () => <FaultFacts lab={lab} /> },
   ],
   switches: switchTexts,
   gaps: quorumLimitations,
-}
-
-function QuorumFaultFacts() {
-  return (
-    <dl>
-      {Object.values(modeledQuorumFaults).map(({ title, models, leavesOut }) => (
-        <Fact key={title} what={title} models={models} leavesOut={leavesOut} />
-      ))}
-    </dl>
-  )
 }

@@ -1,11 +1,11 @@
 import { Fragment } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import type { Run } from '../../../app/state/state.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
+import type { Run } from '../../../results/run.ts'
 import { raftNodeName } from '../explain/events.ts'
 import { type NodeState, nodeStatesAt } from '../explain/timers.ts'
 
@@ -29,10 +29,10 @@ export default function NodeStates({ run }: { readonly run: Run }) {
           </tr>
         </thead>
         <tbody>
-          {run.answers.map(({ trace }, variant) => (
+          {run.traces.map((trace, variant) => (
             <Fragment key={variant}>
               {nodeStatesAt(trace, at).map((state) => (
-                <Line key={state.node} state={state} variant={variant} trace={trace} among={run.answers.length} />
+                <Line key={state.node} state={state} variant={variant} trace={trace} among={run.traces.length} />
               ))}
             </Fragment>
           ))}

@@ -1,69 +1,51 @@
 import { useRef } from 'react'
-import { Choice } from '../../../app/controls/Choice.tsx'
 import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
-import { OptionalField } from '../../../app/controls/OptionalField.tsx'
-import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
+import { NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
+import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
+import { OrphanedFaultsNotice } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { setSeed, setWorld } from '../../../scenario/edit/edit.ts'
-import { limits, type Node, type World } from '../../../scenario/scenario.ts'
+import { limits, type Node } from '../../../scenario/scenario.ts'
 import {
   addNode,
   canRemoveNode,
-  linkLatencyOf,
   quorumOf,
   removeQuorumNode,
-  setLinkLatency,
   setObserver,
   setQuorum,
-  setVoters,
   voterCount,
 } from '../scenario/edit.ts'
+import { describeLatency } from '../scenario/inputs.ts'
 import type { Quorum } from '../scenario/types.ts'
+import { LatencyTable } from './Latencies.tsx'
 
 /** The form for a quorum's nodes, latencies and initial state. */
 export default function WorldPanel() {
   const scenario = useAppState((state) => state.draft.scenario)
-  const { world, seed, until } = scenario
+  const { world } = scenario
   const quorum = quorumOf(scenario)
   if (quorum === undefined) return null
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">Cluster and network</h3>
       <NumberControlGroup>
-        <NumberControl
-          label="Voters"
-          field="voters"
-          path="world.nodes"
-          value={voterCount(world.nodes)}
-          range={[1, limits.voters]}
-          help="The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults."
-          change={(count) => (before) => setVoters(before, count)}
-        />
+        <InputControls ids={['nodes']} />
         <OrphanedFaultsNotice />
-        <NumberControl
-          label="Latency, one way"
-          field="latency"
-          path="world.latency"
-          value={world.latency}
-          range={[0, 1000]}
-          help="The time that a message takes between two nodes, unless that direction has its own latency."
-          change={(latency) => (before) => setWorld(before, { latency })}
-        />
+        <InputControls ids={['latency']} />
         <InitialState quorum={quorum} nodes={world.nodes} />
         <ProposedBound on={quorum.proposedBound ?? false} />
 
-        <SeedControl
-          path="seed"
-          seed={seed}
-          help="Decides the random choices, such as election timeouts and which node is asked. The same seed gives the same run."
-          change={(next) => (before) => setSeed(before, next)}
-        />
-        <RunLengthControl until={until} most={60_000} />
+        <InputControls ids={['seed', 'until']} />
         <Nodes nodes={world.nodes} />
-        <LatencyMatrix world={world} quorum={quorum} />
+        {world.nodes.length > 1 && (
+          <details className="more">
+            <summary>
+              Latency per link <span className="quiet">{describeLatency(scenario)}</span>
+            </summary>
+            <LatencyTable />
+          </details>
+        )}
       </NumberControlGroup>
     </section>
   )
@@ -162,81 +144,11 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
   )
 }
 
-/** The one-way latency between each pair of nodes. */
-function LatencyMatrix({ world, quorum }: { readonly world: World; readonly quorum: Quorum }) {
-  const { nodes, latency } = world
-  const own = quorum.links?.length ?? 0
-  if (nodes.length < 2) return null
-  return (
-    <details className="more">
-      <summary>
-        Latency by direction <span className="quiet">{own === 0 ? 'all equal' : `${own} changed`}</span>
-      </summary>
-      <div className="ways">
-        <table>
-          <caption className="unseen">Latency between each pair of nodes, in ms</caption>
-          <thead>
-            <tr>
-              <th scope="col">from \ to</th>
-              {nodes.map(({ name }) => (
-                <th key={name} scope="col">
-                  {name}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {nodes.map(({ name }, from) => (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                {nodes.map((node, to) => (
-                  <td key={node.name}>
-                    {from !== to && (
-                      <OptionalField
-                        field="latency"
-                        path={`world.workload.links.${from}-${to}`}
-                        label={`Latency from ${name} to ${node.name}`}
-                        placeholder={String(latency)}
-                        value={linkLatencyOf(quorum, from, to)}
-                        change={(value) => (scenario) => setLinkLatency(scenario, from, to, value)}
-                      />
-                    )}
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {own > 0 && (
-        <button
-          type="button"
-          className="link"
-          onClick={(event) => {
-            event.currentTarget.closest('details')?.querySelector('input')?.focus()
-            edit((scenario) => setQuorum(scenario, { links: undefined }))
-          }}
-        >
-          Reset all directions
-        </button>
-      )}
-    </details>
-  )
-}
-
 function InitialState({ quorum: { start }, nodes }: { readonly quorum: Quorum; readonly nodes: readonly Node[] }) {
   const leader = nodes.find(({ observer }) => !observer)?.name
   return (
     <>
-      <Choice
-        name="Initial state"
-        value={start}
-        choices={[
-          ['steady', 'stable leader'],
-          ['elected', 'newly elected leader'],
-        ]}
-        onChoose={(next) => edit((scenario) => setQuorum(scenario, { start: next }))}
-      />
+      <InputControls ids={['start']} />
       <p className="quiet kind-help">
         {start === 'steady'
           ? `${leader} is the leader in epoch 1, and all logs are equal. Each follower has just received a response and sends its next Fetch.`

@@ -1,10 +1,14 @@
 // The main metric of a quorum run.
 
 import type { Trace } from '../../../core/trace/trace.ts'
+import { kindOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
+import { SPIN } from '../trace/events.ts'
+import { firstRow } from './delayedFetch.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { type FetchTimerReset, quorumHistory, tightestReset } from './history.ts'
-import { leaderlessTime } from './workingLeader.ts'
+import { leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
 
 /** The smallest margin on any voter's fetch timer, or the time without a working leader, in ms. */
 export type QuorumMetric =
@@ -14,7 +18,7 @@ export type QuorumMetric =
 const metricCache = new WeakMap<Trace, QuorumMetric>()
 
 /**
- * Uses the smallest margin, unless a voter's fetch timer expired or there was an election. Cached per trace, so `world`
+ * Uses the smallest margin, unless a voter's fetch timer expired, there was an election, or the run ends without a leader. Cached per trace, so `world`
  * must be the same in all calls for a trace.
  */
 export function quorumMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
@@ -26,6 +30,13 @@ export function quorumMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
 function readMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
   const tightest = tightestReset(quorumHistory(trace).resets.filter(({ node }) => world.voters.includes(node)))
   const isQuiet = fetchTimeouts(trace).length === 0 && electionsOf(trace, world).length === 0
-  if (isQuiet && tightest) return { of: 'margin', ms: tightest.left, reset: tightest }
+  const endsWithLeader = withoutWorkingLeader(trace, world).at(-1)?.to !== trace.until
+  if (isQuiet && endsWithLeader && tightest) return { of: 'margin', ms: tightest.left, reset: tightest }
   return { of: 'without a working leader', ms: leaderlessTime(trace, world) }
+}
+
+/** The duration of the first busy loop in ms, or 0. */
+export function busyLoopDuration(trace: Trace): number {
+  const start = firstRow(trace, (row) => kindOf(trace, row) === SPIN)
+  return start < 0 ? 0 : (busyLoopOf(trace, start)?.until ?? trace.until) - timeOfRow(trace, start)
 }

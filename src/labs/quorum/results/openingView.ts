@@ -4,7 +4,7 @@ import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../co
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { delayedFetchOf } from './clauses.ts'
+import { delayedFetchOf } from './delayedFetch.ts'
 import { electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'

@@ -1,7 +1,7 @@
 // The line below the headline: the setting that decides the worse result, and how the two variants differ.
 
 import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
-import { capitalize, formatList } from '../../../core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { code, type RichTextParts, toPlainText } from '../../../core/text/richText.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
@@ -11,17 +11,15 @@ import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { resetBlockerOf } from '../explain/missingReset.ts'
 import type { SettingName } from '../scenario/settingKeys.ts'
 import { REQUEST, settingCode, settingKeys } from '../scenario/settingKeys.ts'
-import { delayedFetchOf } from './clauses.ts'
+import { delayedFetchOf } from './delayedFetch.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
-import { observerRecovery, quorumHistory, stateBefore } from './history.ts'
+import { observerRecovery, outageAt, quorumHistory, stateBefore } from './history.ts'
 import { outcomeKinds, outcomeOf } from './outcome.ts'
 import { firstTrigger, type QuorumVariantRun } from './result.ts'
+import { isConnectedToMajority } from './workingLeader.ts'
 
 export type ComparedRun = QuorumVariantRun & { readonly index: number; readonly seed: number }
-
-/** Whether a variant's name can be the subject of a sentence. A name such as `nothing lost` cannot. */
-export const isSubject = (name: string): boolean => /^(Kafka|variant) /i.test(name)
 
 const shortName = ({ name, index }: ComparedRun): string =>
   /^Kafka [\d.]+$/.test(name) ? name : `variant ${letterOf(index)}`
@@ -30,7 +28,7 @@ const shortName = ({ name, index }: ComparedRun): string =>
  * When an observer finds a new leader in each run. Undefined unless that is the main difference, because both runs lose
  * their leader for a good reason.
  */
-export function observerTimes(...runs: readonly [ComparedRun, ComparedRun]): readonly number[] | undefined {
+function observerTimes(...runs: readonly [ComparedRun, ComparedRun]): readonly number[] | undefined {
   const times = runs
     .filter(
       (run) => outcomeOf(run).kind === 'leaderless' && electionsOf(run.trace, run.world)[0]?.need !== 'unnecessary',
@@ -48,6 +46,8 @@ export function reasonFor(a: ComparedRun, b: ComparedRun): RichTextParts {
     return [
       `The run of ${shortName(worse)} reaches the event limit at ${formatDuration(worse.trace.until)}. Shorten the run or increase the timeouts.`,
     ]
+  const minority = describeMinority(worse)
+  if (minority) return [minority]
   if (observerTimes(a, b))
     return [
       'An observer asks random voters for the leader. Each unreachable one costs ',
@@ -60,6 +60,18 @@ export function reasonFor(a: ComparedRun, b: ComparedRun): RichTextParts {
   const where = toPlainText(cause) === toPlainText(otherCause) ? '' : `In ${shortName(worse)}, `
   const [start, ...rest] = cause
   return [capitalize(`${where}${start}`), ...rest, '.', ...describeInputs(worse, other, toPlainText(cause))]
+}
+
+/** The reason if the run ends without a majority of running voters that can reach each other. */
+function describeMinority({ trace, world }: ComparedRun): string | undefined {
+  const history = quorumHistory(trace)
+  const at = trace.until - 1
+  const running = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
+  const remedy = 'A leader needs a majority, so no timeout helps.'
+  if (2 * running.length <= world.voters.length)
+    return `${running.length === 0 ? 'None' : `Only ${running.length}`} of ${formatCount(world.voters.length, 'voter')} ${running.length > 1 ? 'run' : 'runs'}. ${remedy}`
+  const isConnected = running.some((voter) => isConnectedToMajority(history, world, voter, at))
+  return isConnected ? undefined : `No voter can reach a majority of the voters. ${remedy}`
 }
 
 function describeCause(run: ComparedRun, other: ComparedRun): readonly [string, ...RichTextParts] {

@@ -1,6 +1,6 @@
 // The result of a quorum run as text: the smallest margin, or the trigger, necessity and cost of its elections.
 
-import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import {
@@ -9,12 +9,11 @@ import {
   linkedText,
   type RichTextPart,
   type RichTextParts,
-  strong,
 } from '../../../core/text/richText.ts'
 import { LIMIT } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import type { ResultDifference, VariantResult } from '../../../results/result.ts'
+import type { VariantResult } from '../../../results/result.ts'
 import { epochRaisedBy } from '../explain/epochOrigin.ts'
 import { messageName, nodeOf, raftNodeName } from '../explain/events.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
@@ -74,7 +73,7 @@ function describeLimitStop(trace: Trace): RichTextParts {
  * A run is good if it had no election and never lost its working leader, or if each election followed a requested
  * resignation and had a winner.
  */
-export function isGood(trace: Trace, world: QuorumWorld): boolean {
+function isGood(trace: Trace, world: QuorumWorld): boolean {
   if (stopRow(trace) >= 0) return false
   const elections = electionsOf(trace, world)
   if (elections.length > 0) return elections.every(({ need, won }) => need === 'resigned' && won)
@@ -142,7 +141,7 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
 }
 
 /** `by` is the row of the message with the higher epoch. */
-export const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
+const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
   `${raftNodeName(trace, nodeOf(trace, row))} steps down at `,
   linkedNumber(formatMillis(timeOfRow(trace, row)), row),
   ` because ${raftNodeName(trace, fieldOf(trace, by, 'from'))}’s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 'epoch')}`,
@@ -243,14 +242,14 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
 }
 
 /** Empty if no pre-vote round failed. */
-export function describePreVoteCount(trace: Trace): RichTextPart[] {
+function describePreVoteCount(trace: Trace): RichTextPart[] {
   const failed = failedPreVotes(trace)
   return failed[0]
     ? [linkedText(formatCount(failed.length, 'pre-vote round fails', 'pre-vote rounds fail'), failed[0].row)]
     : []
 }
 
-export function describeLeaderlessTime(trace: Trace, world: QuorumWorld): RichTextPart[] {
+function describeLeaderlessTime(trace: Trace, world: QuorumWorld): RichTextPart[] {
   const [gap] = withoutWorkingLeader(trace, world)
   return gap
     ? ['The quorum has no working leader for ', linkedNumber(formatMillis(leaderlessTime(trace, world)), gap.row)]
@@ -279,7 +278,7 @@ function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][
 }
 
 /** Counts all elections, the unnecessary ones, and those needed to recover from them. */
-export function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
+function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
   if (!elections[0]) return ['There is no election']
   const unnecessary = elections.filter(({ need }) => need === 'unnecessary')
   const [first] = unnecessary
@@ -312,66 +311,4 @@ function describeLastWinner(trace: Trace, elections: readonly Election[]): RichT
   if (won.endRow < 0) return [`${name} becomes the leader in epoch ${won.epoch} at `, at]
   const led = linkedNumber(formatMillis(won.to - won.at), won.endRow)
   return [`The last leader is ${name} in epoch ${won.epoch}. It is elected at `, at, ' and leads for ', led]
-}
-
-/** Compares the margins if both runs have one. Otherwise, compares the time without a working leader. */
-export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): ResultDifference {
-  const cut = [a, b].find(({ trace }) => trace.ended !== 'until')
-  if (cut) return { ms: 0, atLeast: true, none: true, sentence: describeIncompleteRun(cut) }
-  const [from, to] = [a, b].map(({ trace, world }) => quorumMetric(trace, world)) as [Metric, Metric]
-  const sentence = describeDifference(a, b)
-  if (from.of === 'margin' && to.of === 'margin')
-    return {
-      ms: to.ms - from.ms,
-      atLeast: false,
-      none: false,
-      sentence,
-      words: ['more margin', 'less margin'],
-      equal: 'in margin',
-    }
-  const ms = leaderlessTime(b.trace, b.world) - leaderlessTime(a.trace, a.world)
-  // A run that timed out had a margin <= 0, so the other run's margin is a lower bound on the difference.
-  const margin = from.of === 'margin' ? from : to.of === 'margin' ? to : undefined
-  if (ms === 0 && margin && from.of !== to.of) {
-    const words = ['more margin', 'less margin'] as const
-    return { ms: from === margin ? -margin.ms : margin.ms, atLeast: true, none: false, sentence, words }
-  }
-  const words = ['more time without a leader', 'less time without a leader'] as const
-  return { ms, atLeast: false, none: false, sentence, words }
-}
-
-type Metric = ReturnType<typeof quorumMetric>
-
-/** A run that stopped early cannot be compared. */
-const describeIncompleteRun = ({ name, trace }: QuorumVariantRun): RichTextParts => [
-  strong(name),
-  `: The run stopped early, at ${formatDuration(trace.until)}. The variants cannot be compared.`,
-]
-
-function describeDifference(a: QuorumVariantRun, b: QuorumVariantRun): RichTextParts {
-  const [inA, inB] = [a, b].map(describeCause) as [RichTextParts, RichTextParts]
-  const isSame = JSON.stringify(inA.map(textOf)) === JSON.stringify(inB.map(textOf))
-  if (isSame) return ['Both variants: ', ...inA, ...describePreVoteDifference(a, b), '.']
-  return [strong(a.name), ': ', ...inA, '. ', strong(b.name), ': ', ...inB, '.']
-}
-
-/** Names the variant that uses pre-vote, if only one does. */
-function describePreVoteDifference(...both: readonly [QuorumVariantRun, QuorumVariantRun]): RichTextPart[] {
-  const [asks, ...others] = both.filter(({ world }) => world.behavior.preVote === 'asked')
-  return asks && others.length === 0 ? ['. Only ', strong(asks.name), ' uses pre-vote (KIP-996)'] : []
-}
-
-const textOf = (part: RichTextPart): string => (typeof part === 'string' ? part : part.text)
-
-/** Describes the cause of a run's main metric and its consequences. */
-function describeCause({ trace, world }: QuorumVariantRun): RichTextParts {
-  const headline = quorumMetric(trace, world)
-  if (headline.of === 'margin')
-    return [
-      settingCode(world.config, 'fetchTimeout'),
-      ' leaves a margin of ',
-      linkedNumber(formatMillis(headline.ms), -1),
-      '. No fetch timer expires',
-    ]
-  return [...sentenceOf(trace, world), '. ', ...describeElectionCount(electionsOf(trace, world))]
 }

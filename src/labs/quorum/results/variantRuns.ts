@@ -1,12 +1,11 @@
 // Pairs the variants of a scenario with their compiled worlds and traces.
 
 import type { Trace } from '../../../core/trace/trace.ts'
-import { variantName } from '../../../results/names.ts'
-import type { ResultDifference } from '../../../results/result.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { compileQuorum } from '../scenario/compile.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
-import { type QuorumVariantRun, quorumDifference } from './result.ts'
+import { type QuorumVariantRun } from './result.ts'
 
 const worldCache = new WeakMap<Scenario, (QuorumWorld | undefined)[]>()
 
@@ -26,15 +25,3 @@ export const quorumVariantRuns = (scenario: Scenario, traces: readonly Trace[]):
     const world = quorumWorldOf(scenario, variant)
     return world ? [{ name: variantName(scenario, variant), trace, world }] : []
   })
-
-/** The difference between two variants, or undefined if the scenario has no quorum. */
-export function quorumVariantDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  first: number,
-  second: number,
-): ResultDifference | undefined {
-  const runs = quorumVariantRuns(scenario, traces)
-  const [a, b] = [runs[first], runs[second]]
-  return a && b && quorumDifference(a, b)
-}

@@ -6,8 +6,9 @@ import { formatList } from '../../../core/text/grammar.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
+import { endOf } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import type { SettingMark } from '../../lab.ts'
+import type { SettingMark } from '../../model.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
 import { linkLatencyOf } from './edit.ts'
@@ -282,18 +283,18 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
   const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
   const rest = broken
     .filter(({ key, rule }) => key !== FETCH || rule === 'I1')
-    .map(({ key, says }): SettingMark => ({ key, text: ACCEPTS, says: `KIP-1236 would accept this value. ${says}` }))
+    .map(({ key, says }): SettingMark => ({ key, label: ACCEPTS, text: `KIP-1236 would accept this value. ${says}` }))
   if (fetchTimeout >= PROPOSED_BOUND) return rest
   const fits = !broken.some(({ rule }) => rule === 'I1')
-  const says = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`
-  return [{ key: FETCH, text: REJECTS, says }, ...rest.filter(({ key }) => key !== FETCH)]
+  const text = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`
+  return [{ key: FETCH, label: REJECTS, text }, ...rest.filter(({ key }) => key !== FETCH)]
 }
 
 /** Warnings about faults that cannot have an effect. */
 export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   return scenario.world.faults.flatMap((fault, index) => {
-    const says = noEffectReason(fault, scenario)
-    return says === undefined ? [] : [{ path: `world.faults.${index}`, fault: index, says }]
+    const text = noEffectReason(fault, scenario)
+    return text === undefined ? [] : [{ fault: index, text }]
   })
 }
 
@@ -307,7 +308,7 @@ function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scen
   if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer)
     return 'The fault has no effect, because an observer is never the leader.'
   if (kind === 'lose message' && nodes.length === 1) return 'The fault has no effect, because there is no other node.'
-  return lateFaultRemark(at, scenario.until) ?? (message && neverSentReason(message, scenario))
+  return lateFaultRemark(at, endOf(scenario)) ?? (message && neverSentReason(message, scenario))
 }
 
 /** Explains that no variant sends this kind of message. Undefined if one may. */

@@ -5,12 +5,12 @@ import { assert } from '../../../core/assert.ts'
 import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../core/time.ts'
 import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
 import { faultHasDuration } from '../../../scenario/faultFields.ts'
-import type { FaultKind } from '../../../scenario/faults.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../scenario/faults.ts'
-import { limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
+import type { QuorumFaultKind } from '../faults.ts'
 import { quorumOf } from './edit.ts'
 import type { Quorum } from './types.ts'
 import type {
@@ -21,7 +21,6 @@ import type {
   MessageLoss,
   NodeEvent,
   QuorumConfig,
-  QuorumFaultKind,
   QuorumFaultRow,
   QuorumInput,
   QuorumWorld,
@@ -36,7 +35,7 @@ export const MAX_FETCH_WAIT: Ms = ms(500)
 /** The id of a node in controller.quorum.voters, by its index in the scenario. */
 const nodeId = (index: number): number => index + 1
 
-const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
+const isQuorumFault = (kind: string): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
 
 /** An enabled fault with its index in the scenario and its end time. */
 type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
@@ -62,7 +61,7 @@ export function compileQuorum(
   const isObserver = (id: number) => world.nodes[id - 1]?.observer === true
   return {
     lab: 'quorum',
-    until: instant(scenario.until),
+    until: instant(endOf(scenario)),
     behavior: quorumBehaviorOf(spec),
     config: quorumConfigOf(spec),
     voters: ids.filter((id) => !isObserver(id)),

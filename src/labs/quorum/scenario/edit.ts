@@ -1,7 +1,7 @@
 // Edits of a quorum scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the result.
 
-import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
-import { limits, type Node, type Scenario, type World } from '../../../scenario/scenario.ts'
+import type { Change } from '../../../scenario/scenario.ts'
+import { limits, type Node, type Scenario, type World, withWorld } from '../../../scenario/scenario.ts'
 import { defaultQuorumNode, type Link, type Quorum } from './types.ts'
 
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>
@@ -14,7 +14,7 @@ export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'
   const quorum = quorumOf(scenario)
   if (!quorum) return scenario
   const { start, links, proposedBound } = { ...quorum, ...change }
-  return setWorld(scenario, {
+  return withWorld(scenario, {
     workload: {
       kind: 'quorum',
       start: start ?? 'steady',
@@ -41,7 +41,7 @@ const inOrder = (links: readonly Link[]): readonly Link[] => [...links].sort((a,
 export function addNode(scenario: Scenario, observer: boolean): Scenario {
   const { nodes } = scenario.world
   if (nodes.length >= limits.nodes || (!observer && voterCount(nodes) >= limits.voters)) return scenario
-  return setWorld(scenario, { nodes: [...nodes, createNode(nodes.length, observer)] })
+  return withWorld(scenario, { nodes: [...nodes, createNode(nodes.length, observer)] })
 }
 
 /** Appends voters or removes the last ones. At the node limit, it promotes the first observer instead of appending. */
@@ -71,7 +71,7 @@ export function setObserver(scenario: Scenario, index: number, observer: boolean
   if (!node || (node.observer ?? false) === observer) return scenario
   const voters = voterCount(nodes) + (observer ? -1 : 1)
   if (voters < 1 || voters > limits.voters) return scenario
-  return setWorld(scenario, { nodes: nodes.with(index, createNode(index, observer)) })
+  return withWorld(scenario, { nodes: nodes.with(index, createNode(index, observer)) })
 }
 
 const createNode = (index: number, observer: boolean): Node => ({
@@ -99,7 +99,7 @@ export function removeQuorumNode(scenario: Scenario, index: number): Scenario {
     .filter(({ from, to }) => from !== index && to !== index)
     .map(({ from, to, latency }) => ({ from: moved(from), to: moved(to), latency }))
   const rest = nodes.toSpliced(index, 1).map(({ observer }, i) => createNode(i, observer ?? false))
-  const edited = setWorld(scenario, {
+  const edited = withWorld(scenario, {
     nodes: rest,
     faults: faults.map((fault) => ({
       ...fault,

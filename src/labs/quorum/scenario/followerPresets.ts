@@ -11,6 +11,9 @@ export const followerPresets: readonly Preset[] = [
     link: 'observer',
     title: 'An observer searches for the new leader',
     question: 'The leader is cut off, and the new leader does not notify observers. How does an observer find it?',
+    background:
+      'A leader announces itself only to voters. After its fetch timeout, an observer sends Fetch requests to random nodes until a response names the leader.',
+    measure: 'observer',
     next: 'Try other random seeds. The observer picks bootstrap nodes at random. Each Fetch to the unreachable node costs a request timeout.',
     problem: FOLLOWER_PROBLEM,
     keywords: ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'KAFKA-19354'],
@@ -28,6 +31,9 @@ export const followerPresets: readonly Preset[] = [
     title: 'UpdateRaftVoter delays one Fetch',
     question:
       'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
+    background:
+      'A follower has 1 request in flight to the leader. While that is UpdateRaftVoter, the next Fetch has to wait.',
+    measure: 'margin',
     next: 'Open Behavior for Kafka 4.2 and set UpdateRaftVoter to “timer only”. The leader no longer sends an unnecessary BeginQuorumEpoch.',
     problem: FOLLOWER_PROBLEM,
     keywords: ['KIP-853', 'KAFKA-16926'],
@@ -44,6 +50,9 @@ export const followerPresets: readonly Preset[] = [
     title: 'A Kafka 4.1 follower runs a busy loop',
     question:
       'UpdateRaftVoter is due while a Fetch is still in flight. What does the follower’s Raft thread do until the response arrives?',
+    background:
+      'In Kafka 4.1, the timer for UpdateRaftVoter limits how long the Raft thread waits. If it has expired and the request cannot be sent, the thread polls without waiting.',
+    measure: 'busyLoop',
     next: 'Set controller.quorum.fetch.timeout.ms=1000. The busy loop starts later, and still ends when the Fetch response arrives.',
     problem: FOLLOWER_PROBLEM,
     keywords: ['high CPU usage', 'spin', 'KIP-853'],

@@ -2,22 +2,12 @@
 
 import type { Node } from '../../../scenario/scenario.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
-import type { MessageKind, QuorumFaultKind } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
     readonly quorum: Quorum
   }
   interface Switches extends Partial<QuorumBehavior> {}
-}
-
-declare module '../../../scenario/faults.ts' {
-  interface FaultKinds {
-    readonly quorum: QuorumFaultKind
-  }
-  interface LosableMessages {
-    readonly quorum: MessageKind
-  }
 }
 
 /**

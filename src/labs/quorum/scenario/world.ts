@@ -2,6 +2,7 @@
 // are identified by id, as in controller.quorum.voters.
 
 import type { Instant, Ms } from '../../../core/time.ts'
+import type { Word } from '../../../core/trace/words.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
 /** The settings that all nodes share. The letters are their symbols in formulas. */
@@ -33,7 +34,6 @@ export const quorumFaultKinds = [
   'resign',
   'append',
 ] as const
-export type QuorumFaultKind = (typeof quorumFaultKinds)[number]
 
 export const messageKinds = [
   'Fetch',
@@ -93,7 +93,7 @@ export type QuorumFaultRow = {
   readonly at: Instant
   readonly until: Instant
   readonly node: number
-  readonly what: QuorumFaultKind
+  readonly what: Word
   readonly index: number
   /** The affected links, or undefined if the fault affects the node itself. */
   readonly hits?: CompiledFaultTarget

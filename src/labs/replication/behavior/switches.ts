@@ -1,13 +1,12 @@
 // The allowed values of each replication behavior switch.
 
-import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
+import type { BehaviorSwitch } from '../../lab.ts'
 import type { ReplicationBehavior } from './behavior.ts'
-import { replicationBehaviorOf } from './ofRelease.ts'
 
 const booleans = [false, true] as const
 
 /** In the order of the form. The type requires an entry for every switch. */
-const values: { readonly [name in keyof ReplicationBehavior]: BehaviorSwitch<ReplicationBehavior[name]> } = {
+export const switches: { readonly [name in keyof ReplicationBehavior]: BehaviorSwitch<ReplicationBehavior[name]> } = {
   truncation: { label: 'Log truncation', values: ['high watermark', 'one epoch round', 'common prefix'] },
   join: { label: 'Offset needed to join the ISR', values: ['high watermark', 'high watermark and epoch start'] },
   fetch: { label: 'Order of fetch handling', values: ['position first', 'read first'] },
@@ -24,10 +23,4 @@ const values: { readonly [name in keyof ReplicationBehavior]: BehaviorSwitch<Rep
   cutsWithoutLeader: { label: 'Truncation on restart without a leader', values: booleans },
 }
 
-export const switchNames = Object.keys(values) as readonly (keyof ReplicationBehavior)[]
-
-export const behavior: LabBehavior = {
-  switches: values,
-  switchesOf: () => switchNames,
-  valueIn: (kafka, name) => replicationBehaviorOf(kafka)[name as keyof ReplicationBehavior],
-}
+export const switchNames = Object.keys(switches) as readonly (keyof ReplicationBehavior)[]

@@ -6,7 +6,7 @@ import type { Change, Configuration, Setup } from '../../../doctor/check.ts'
 import { brokerFor, mayHaveRole } from '../../../doctor/cluster.ts'
 import type { Trial } from '../../../doctor/trial.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
-import { labOf } from '../../lab.ts'
+import { labOf } from '../../index.ts'
 import { lostRecords, successWord } from '../results/recordOutcomes.ts'
 import { endOfSchedule, replicas } from '../scenario/read.ts'
 import type { Replication } from '../scenario/types.ts'
@@ -39,7 +39,7 @@ export const factorOf = (config: Configuration): number => givenFactor(config) ?
 
 /** The producer uses acks=all. `minIsr` returns the value to simulate. */
 export function partitionSetup(title: string, schedule: string, minIsr = minIsrOf): Setup {
-  const { lab, seed, world } = labOf({ lab: 'replication' }).form.newScenario()
+  const { lab, seed, world } = labOf({ lab: 'replication' }).blank
   const workload: Replication = { kind: 'replication', order: 'ABC', schedule }
   return {
     lab,

@@ -5,8 +5,9 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import type { ComparedVariant } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { switchNamed } from '../../../scenario/switches.ts'
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
-import { behavior, switchNames } from '../behavior/switches.ts'
+import { switchNames } from '../behavior/switches.ts'
 import { partitionSpecOf } from '../scenario/compile.ts'
 import { replicationOf } from '../scenario/edit.ts'
 import { effectiveBehavior, type PartitionConfig } from '../scenario/world.ts'
@@ -49,7 +50,7 @@ export function describeFactors(a: ComparedRun, b: ComparedRun): RichTextParts {
   const differs = (factor: Factor): boolean => a.factors[factor] !== b.factors[factor]
   const switches = switchNames.filter(differs)
   const parts = settingFactors.filter(differs).map(code)
-  if (switches.length === 1) parts.push(`the behavior "${behavior.switches[switches[0]].label}"`)
+  if (switches.length === 1) parts.push(`the behavior "${switchNamed(switches[0]).label}"`)
   if (switches.length > 1) parts.push(`${switches.length} behavior switches`)
   return [
     'The variants differ in ',

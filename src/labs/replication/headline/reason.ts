@@ -5,13 +5,14 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { stepName, subjectAt } from '../../../results/names.ts'
+import type { PartitionMeasure } from '../measures.ts'
 import { isUncleanElection, lastRowOfKind, lastRowOfRule, removalOf } from '../results/history.ts'
-import { ackedRecords, idsOf, lostRecords, partitionOutcomes, stepAt, stepName } from '../results/recordOutcomes.ts'
+import { ackedRecords, idsOf, lostRecords, partitionOutcomes, stepAt } from '../results/recordOutcomes.ts'
 import { sentence } from '../results/sentences.ts'
 import * as kind from '../trace/events.ts'
 import { type ComparedRun, describeFactors, type Factor } from './factors.ts'
-import type { Measure } from './measures.ts'
+import { rowsOf } from './readings.ts'
 
 const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
@@ -22,10 +23,10 @@ type Reason = readonly [factor: Factor | undefined, ...says: RichTextParts]
 type Reasons = Generator<Reason>
 
 /** Explains the count of `own`. `other` is given only if its count is lower. */
-export function reasonFor(measure: Measure, own: ComparedRun, other?: ComparedRun): RichTextParts {
+export function reasonFor(measure: PartitionMeasure, own: ComparedRun, other?: ComparedRun): RichTextParts {
   for (const [factor, ...says] of reasonsFor(measure, own, other))
     if (!other || (factor && own.factors[factor] !== other.factors[factor])) return says
-  return other ? describeFactors(own, other) : [sentence(own.trace, measure.rows(own.trace)[0])]
+  return other ? describeFactors(own, other) : [sentence(own.trace, rowsOf(own.trace)[measure][0])]
 }
 
 /** `With key=value, text` */
@@ -34,9 +35,9 @@ function withSetting(run: ComparedRun, key: Factor, text: string): Reason {
   return setting ? [key, 'With ', setting, `, ${text}`] : [key, code(key), ` is not available, so ${text}`]
 }
 
-function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): Reasons {
-  const [row] = measure.rows(own.trace)
-  switch (measure.id) {
+function* reasonsFor(measure: PartitionMeasure, own: ComparedRun, other?: ComparedRun): Reasons {
+  const [row] = rowsOf(own.trace)[measure]
+  switch (measure) {
     case 'lost':
       return yield* lossReasons(own, other)
     case 'blocked':
@@ -60,11 +61,11 @@ function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): R
       yield withSetting(
         own,
         MIN_ISR,
-        measure.id === 'failed'
+        measure === 'failed'
           ? 'a write fails if the ISR becomes too small after the append.'
           : 'the leader rejects writes while the ISR is too small.',
       )
-      if (measure.id === 'failed' && other?.factors.watermarkNeedsMinIsr)
+      if (measure === 'failed' && other?.factors.watermarkNeedsMinIsr)
         yield [
           'watermarkNeedsMinIsr',
           'The ISR shrinks below ',

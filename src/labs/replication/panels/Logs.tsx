@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
-import { stepName } from '../results/recordOutcomes.ts'
+import { stepName } from '../../../results/names.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
 import { removedRecordsAt } from './removedRecords.ts'
 

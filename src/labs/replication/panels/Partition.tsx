@@ -108,7 +108,7 @@ function Diagrams({ shown }: { readonly shown: RunSnapshots }) {
     <div className="pictures" style={{ '--slots': slots } as CSSProperties}>
       {scenes.map((moments, variant) => {
         const question = questions[variant]
-        const trace = run.answers[variant]?.trace
+        const trace = run.traces[variant]
         const spec = run.scenario.variants[variant]
         if (!question || !trace || !spec || !compared.includes(variant)) return null
         const { name } = spec

@@ -69,13 +69,13 @@ const MAX_LISTED = 3
 function SkippedSteps() {
   const run = useAppState((state) => state.run)
   if (run?.scenario.lab !== 'replication') return null
-  const all = skippedSteps(run.answers.map(({ trace }) => trace))
+  const all = skippedSteps(run.traces)
   const more = all.length - MAX_LISTED
   return (
     <div role="status">
       {all.slice(0, MAX_LISTED).map(({ says, row, variants }) => (
         <p key={says} className="quiet kind-help">
-          {variants.length < run.answers.length && `In ${nameVariants(variants)}: `}
+          {variants.length < run.variants.length && `In ${nameVariants(variants)}: `}
           <RichTextView richText={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}

@@ -1,17 +1,17 @@
 // This lab's part of "All settings": the replica assignment, the schedule and a reference of its steps.
 
+import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
 import { INITIAL_STATE_TEXT } from '../results/sentences.ts'
 import { exampleSteps } from '../scenario/schedule.ts'
 import { stepsOf } from '../scenario/scheduleText.ts'
 import { describeStep, stepInWords } from '../scenario/stepWords.ts'
-import { Replicas } from './Replicas.tsx'
 import { ScheduleField } from './ScheduleField.tsx'
 
 export default function World() {
   return (
     <section className="part" aria-label="Replicas and schedule">
       <h3>Replicas and schedule</h3>
-      <Replicas />
+      <InputControls ids={['order']} />
       <p className="quiet kind-help">
         The partition has 3 replicas. The first is the preferred leader. At the start, {INITIAL_STATE_TEXT}
       </p>

@@ -30,7 +30,7 @@ function placeCursor(): void {
 /** Keeps the selected event at the cursor's step. After a new run, the selected row may belong to a different step. */
 function syncSelectionWithCursor(): void {
   const { run, selected, playhead } = appState()
-  const trace = selected && run?.answers[selected.variant]?.trace
+  const trace = selected && run?.traces[selected.variant]
   if (playhead === undefined || (trace && stepOfInstant(timeOfRow(trace, selected.row)) === stepOfInstant(playhead)))
     return
   seek(playhead)

@@ -3,12 +3,12 @@
 import { navigateToScenario } from '../../../app/state/addressBar.ts'
 import { edit, endGesture } from '../../../app/state/edits.ts'
 import { appState, type Run } from '../../../app/state/state.ts'
-import { runInputsOf } from '../../../scenario/compile.ts'
 import { type CellCounterexample, counterexampleScenario } from '../promises/scenario.ts'
+import { partitionInputOf } from '../scenario/compile.ts'
 import { replicationOf, SCHEDULE_PATH, setReplication } from '../scenario/edit.ts'
 import { formatSchedule, type Step } from '../scenario/schedule.ts'
 import { readSchedule, stepsOf } from '../scenario/scheduleText.ts'
-import type { PartitionInput, PartitionSpec } from '../scenario/world.ts'
+import type { PartitionSpec } from '../scenario/world.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
 import { currentStep, goToStep, goToStepAfterRun } from './cursor.ts'
 
@@ -21,8 +21,8 @@ export type RunSnapshots = {
 
 export const shownOf = (run: Run): RunSnapshots => ({
   run,
-  questions: runInputsOf(run.scenario).map((input) => (input as PartitionInput).partition.question),
-  scenes: run.answers.map(({ panelData }) => panelData as readonly Snapshot[]),
+  questions: run.traces.map((_, variant) => partitionInputOf(run.scenario, variant).partition.question),
+  scenes: run.variants.map(({ panelData }) => panelData as readonly Snapshot[]),
 })
 
 /** The steps of the current scenario. Empty if it is not a replication scenario. */

@@ -6,7 +6,7 @@ import * as kind from '../trace/events.ts'
 import { type PartitionRuleId, partitionRuleNumber } from '../trace/rules.ts'
 
 /** The last matching row before `until`, or -1. */
-export function lastRow(trace: Trace, matches: (row: number) => boolean, until = trace.rows): number {
+function lastRow(trace: Trace, matches: (row: number) => boolean, until = trace.rows): number {
   for (let row = until - 1; row >= 0; row--) if (matches(row)) return row
   return -1
 }

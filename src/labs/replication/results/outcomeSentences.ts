@@ -3,6 +3,7 @@
 import { letterOf } from '../../../core/text/letter.ts'
 import { joinRichText, linkedNumber, type RichTextPart } from '../../../core/text/richText.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { stepName } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../trace/names.ts'
 import { effectiveRule, removalOf } from './history.ts'
@@ -13,7 +14,6 @@ import {
   partitionOutcomes,
   type RecordOutcome,
   stepAt,
-  stepName,
   successWord,
 } from './recordOutcomes.ts'
 
@@ -22,10 +22,10 @@ export type Sentence = RichTextPart[]
 
 export const paragraphOf = (sentences: readonly Sentence[]): RichTextPart[] => joinRichText(sentences, ' ')
 
-export const stepLink = (trace: Trace, row: number): RichTextPart => linkedNumber(stepName(stepAt(trace, row)), row)
+const stepLink = (trace: Trace, row: number): RichTextPart => linkedNumber(stepName(stepAt(trace, row)), row)
 
 /** A sentence that ends with the step of an event. */
-export const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']
+const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']
 
 /** Groups record ids by the row of one of their events. */
 function groupByRow(records: readonly RecordOutcome[], event: 'acked' | 'lost'): [row: number, ids: number[]][] {
@@ -74,10 +74,10 @@ function describeWrites(trace: Trace, rows: readonly number[], one: string, many
   return [atStep(rows.length === 1 ? `A write ${one}` : `${rows.length} writes ${many}, the first`, trace, rows[0])]
 }
 
-export const describeRejectedWrites = (trace: Trace): Sentence[] =>
+const describeRejectedWrites = (trace: Trace): Sentence[] =>
   describeWrites(trace, partitionOutcomes(trace).refused, 'is rejected', 'are rejected')
 
-export function describeBlockedIntervals(trace: Trace): Sentence[] {
+function describeBlockedIntervals(trace: Trace): Sentence[] {
   const intervals = partitionOutcomes(trace).blockedIntervals.map(({ from, to }) => [
     'from ',
     stepLink(trace, from),
@@ -88,7 +88,7 @@ export function describeBlockedIntervals(trace: Trace): Sentence[] {
 }
 
 /** A sentence about the matching records that were not acknowledged, if there are any. */
-export function describeUnacked(
+function describeUnacked(
   trace: Trace,
   matches: (record: RecordOutcome) => boolean,
   write: (ids: number[]) => string,

@@ -98,9 +98,6 @@ export const stepAt = (trace: Trace, row: number): number => stepOfInstant(timeO
 /** The last step at or before an instant. */
 export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
 
-/** `step 4`, or `the start`. */
-export const stepName = (step: number): string => (step === 0 ? 'the start' : `step ${step}`)
-
 /** A record that was acknowledged and is lost. */
 type LostRecord = RecordOutcome & { readonly acked: number; readonly lost: number }
 

@@ -4,7 +4,7 @@ import { assert } from '../../../core/assert.ts'
 import { instant } from '../../../core/time.ts'
 import { effectiveSettings } from '../../../kafka/settings/effective.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
-import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { variantOf } from '../../../scenario/variantWorld.ts'
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
 import { behaviorIdOf, replicationBehaviorOf } from '../behavior/ofRelease.ts'
@@ -25,7 +25,7 @@ export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: 
       lab: 'replication',
       question,
       steps: 'steps' in read ? read.steps : [],
-      until: instant(scenario.until),
+      until: instant(endOf(scenario)),
       rowLimit,
     },
   }

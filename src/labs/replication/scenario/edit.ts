@@ -1,8 +1,8 @@
 // Edits of a replication scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the
 // result.
 
-import { type Change, setUntil, setWorld } from '../../../scenario/edit/edit.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Change, Scenario } from '../../../scenario/scenario.ts'
+import { withWorld } from '../../../scenario/scenario.ts'
 import { endOfSchedule } from './read.ts'
 import type { Replication } from './types.ts'
 
@@ -15,9 +15,9 @@ export const replicationOf = ({ world: { workload } }: Scenario): Replication | 
 
 /** Sets the schedule or the assignment order, and derives the end of the run from the number of steps. */
 export function setReplication(scenario: Scenario, change: Change<Omit<Replication, 'kind'>>): Scenario {
-  const asked = replicationOf(scenario)
-  if (!asked) return scenario
-  const { order = asked.order, schedule = asked.schedule } = change
+  const before = replicationOf(scenario)
+  if (!before) return scenario
+  const { order = before.order, schedule = before.schedule } = change
   const workload: Replication = { kind: 'replication', order, schedule }
-  return setUntil(setWorld(scenario, { workload }), endOfSchedule(workload))
+  return { ...withWorld(scenario, { workload }), until: endOfSchedule(workload) }
 }

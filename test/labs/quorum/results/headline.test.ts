@@ -65,7 +65,7 @@ test('each band has an outcome and a figure', () => {
 })
 
 const example = presetScenario('kip-1236-readings')
-const stable = lab.form.newScenario()
+const stable = lab.blank
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, Compared, string]>([

@@ -1,9 +1,9 @@
 // Compiles a variant of a scenario into the input of a client run.
 
 import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
-import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../../scenario/variantWorld.ts'
-import { componentOf } from '../../../lab.ts'
+import { componentOf } from '../../../index.ts'
 import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
 import { compileClient } from '../../compile/client.ts'
 import { withRandomness } from '../../compile/compile.ts'
@@ -23,6 +23,6 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const client = compileClient(scenario, variant, settings, rowLimit)
   if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, spec, client) }
   if (world.workload.kind !== 'produce') return client
-  const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, scenario.until)
+  const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, endOf(scenario))
   return { ...client, producer }
 }

@@ -7,6 +7,7 @@ import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
 import { runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import { endOf } from '../../../../scenario/scenario.ts'
 import { world } from '../../presets/world.ts'
 import { REQUEST } from '../presets/parts.ts'
 import { apiCallResult } from '../results/apiCall.ts'
@@ -41,7 +42,7 @@ export const adminCallCheck: Check = {
     })
     if (!trial) return undefined
     const { before, scenario } = trial
-    const ends = `${before === undefined ? 'still blocks' : 'times out'} after ${formatDuration(before ?? scenario.until)}`
+    const ends = `${before === undefined ? 'still blocks' : 'times out'} after ${formatDuration(before ?? endOf(scenario))}`
     return {
       severity: before === undefined ? 'notable' : 'fine',
       keys: [API, REQUEST],

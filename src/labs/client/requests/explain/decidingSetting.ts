@@ -2,7 +2,7 @@
 
 import type { Rule } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../lab.ts'
+import type { LabEvents } from '../../../model.ts'
 import { decidingSettingOf } from '../../explain/decidingSetting.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { describeRecordLifetime } from '../results/recordTime.ts'

@@ -3,8 +3,10 @@
 import type { Trace } from '../../../../core/trace/trace.ts'
 import type { ComparedVariant } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import type { BlockingCall } from '../results/flushAndClose.ts'
-import { deliveredCount, kindOfOutcome, type Outcome, outcomeOf, type Status, statuses } from './outcome.ts'
+import type { BlockingCall } from '../results/blockingCalls.ts'
+import { deliveredCount, kindOfOutcome, type Outcome, outcomeOf } from './outcome.ts'
+import type { Status } from './records.ts'
+import { statuses } from './records.ts'
 
 /** A compared variant. `explained` is the record that shows the difference, or -1. */
 export type Side = ComparedVariant &

@@ -1,14 +1,13 @@
 // Chooses the event that best explains the headline.
 
 import { subjectOf } from '../../../../core/trace/trace.ts'
-import type { LabResults } from '../../../lab.ts'
+import type { LabModel } from '../../../model.ts'
 import { lacksProducerId } from '../../results/producerId.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import { compare, type Side, worseSide } from './comparison.ts'
 import { intervalsOf } from './decider.ts'
 
-export const firstEvent: LabResults['firstEvent'] = (scenario, traces, compared) => {
-  const variants = compared.flatMap((index) => (index === undefined ? [] : [{ index, name: '' }]))
+export const firstEvent: LabModel['firstEvent'] = ({ scenario, traces }, _, variants) => {
   const comparison = compare(scenario, traces, variants)
   const side =
     comparison.sides.find(({ status, trace }) => status === 'pending' && lacksProducerId(trace)) ??

@@ -1,23 +1,15 @@
-// Reduces a run to the facts that its band and the headline are about.
+// Reduces a run to the facts that the reason is about.
 
-import { rules } from '../../../../core/trace/rules.ts'
-import { ruleOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
-import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
-import { MEMORY_EXHAUSTED } from '../../trace/producerRules.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
-import { type BlockingCall, blockingCallsOf } from '../results/flushAndClose.ts'
-import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
+import type { BlockingCall } from '../results/blockingCalls.ts'
+import { blockingCallsOf } from '../results/blockingCalls.ts'
+import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
-
-/**
- * What became of a record, the most important first.
- * rejected, blocked: its send() failed, or still blocks, because buffer.memory is full.
- * unwritten: it succeeded with acks=0, but is not in the log.
- */
-export const statuses = ['rejected', 'failed', 'blocked', 'duplicated', 'pending', 'unwritten', 'ok'] as const
-
-export type Status = (typeof statuses)[number]
+import type { Status } from './records.ts'
+import { copiesOf, durationOf, statuses, statusOf } from './records.ts'
 
 export type Outcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
@@ -54,10 +46,16 @@ export function outcomeOf(scenario: Scenario, trace: Trace): Outcome {
 }
 
 /** Whether the application has made all its calls, and all have ended. */
-function isComplete({ world: { workload }, until }: Scenario, { status, counts, records, calls }: Outcome): boolean {
+function isComplete(
+  { world: { workload }, ...scenario }: Scenario,
+  { status, counts, records, calls }: Outcome,
+): boolean {
   if (status === 'empty' || status === 'pending') return false
   if (workload.kind !== 'produce') return true
-  const planned = workload.calls.reduce((sum, call) => sum + recordsWithin(call, workload.partitions, until), 0)
+  const planned = workload.calls.reduce(
+    (sum, call) => sum + recordsWithin(call, workload.partitions, endOf(scenario)),
+    0,
+  )
   const isWaiting = counts.pending + counts.blocked + counts.unwritten > 0 || calls.some(({ end }) => end < 0)
   return !isWaiting && records.length >= Math.min(planned, limits.records)
 }
@@ -103,27 +101,6 @@ function producerOutcome(trace: Trace): Outcome {
     isLost: records.every((each, i) => each !== 'failed' || copiesOf(trace, i) === 0),
     calls: blockingCallsOf(trace),
   }
-}
-
-function statusOf(trace: Trace, record: number): Status {
-  const { memory, appended, ended } = recordIndexOf(trace)
-  const outcome = recordOutcomeOf(trace, record)
-  const lacksMemory = memory[record] >= 0 && appended[record] < 0
-  if (outcome === undefined) return lacksMemory ? 'blocked' : 'pending'
-  if (outcome !== 'ok')
-    return lacksMemory || ruleOf(trace, ended[record]) === rules[MEMORY_EXHAUSTED] ? 'rejected' : 'failed'
-  const copies = copiesOf(trace, record)
-  return copies === 1 ? 'ok' : copies === 0 ? 'unwritten' : 'duplicated'
-}
-
-function copiesOf(trace: Trace, record: number): number {
-  const { batch, copies } = recordIndexOf(trace)
-  return copies[batch[record]] ?? 0
-}
-
-export function durationOf(trace: Trace, record: number): number {
-  const { from, to } = recordLifetimeOf(trace, record)
-  return to - from
 }
 
 export const isFailure = (status: Status): boolean => status === 'failed' || status === 'rejected'

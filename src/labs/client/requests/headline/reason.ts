@@ -1,9 +1,9 @@
 // The line below the headline: what decides in each variant and, if that is the same, what differs.
 
+import { formatResultDuration } from '../../../../core/text/duration.ts'
 import { formatList } from '../../../../core/text/grammar.ts'
 import { letterOf } from '../../../../core/text/letter.ts'
 import { code, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
-import { formatResultDuration } from '../../../../results/answer.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { seedOf, worldOf } from '../../../../scenario/variantWorld.ts'
 import { settingInForce } from '../../explain/settingValue.ts'

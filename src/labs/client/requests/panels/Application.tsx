@@ -1,12 +1,12 @@
 import { flushSync } from 'react-dom'
 import { focusField } from '../../../../app/controls/focus.ts'
-import { NumberControl, NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
-import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
+import { NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
 import { Row } from '../../../../app/controls/Row.tsx'
+import { InputControls } from '../../../../app/scenario/form/InputControls.tsx'
 import { edit } from '../../../../app/state/edits.ts'
 import { useAppState } from '../../../../app/state/state.ts'
 import { setWorld } from '../../../../scenario/edit/edit.ts'
-import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { type Scenario } from '../../../../scenario/scenario.ts'
 import { ProducerRow } from '../../panels/ProducerRow.tsx'
 import { workloadTexts } from '../../scenario/applicationTexts.ts'
 import { setClient } from '../../scenario/convert.ts'
@@ -85,64 +85,21 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
           onChange={(event) => edit(set({ known: event.target.checked }))}
         />
       </label>
-      <Row name="Timeout argument of the call">
-        <OptionalField
-          field="closeTimeout"
-          path="world.workload.timeout"
-          label="Timeout argument of the call"
-          placeholder="not set"
-          value={workload.timeout}
-          change={(timeout) => (scenario) =>
-            setWorld(scenario, {
-              workload: { kind: workload.kind, known: workload.known, ...(timeout !== undefined && { timeout }) },
-            })
-          }
-        />
-      </Row>
+      <InputControls ids={['call.timeout']} />
     </>
   )
 }
 
-const PATH = 'world.workload'
-
 /** Edits the topic and what the client knows about it. */
 function Topic({ produce }: { readonly produce: ProduceWorkload }) {
-  const { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag = 0 } = produce
+  const { recordSize, topicKnown } = produce
   return (
     <details className="more">
       <summary>
         Topic <span className="quiet">{describeTopic(produce)}</span>
       </summary>
       <NumberControlGroup>
-        <NumberControl
-          label="Partitions"
-          field="partitions"
-          path={`${PATH}.partitions`}
-          value={partitions}
-          range={[1, limits.partitions]}
-          help="Leaders are assigned round-robin. The first broker leads partition 0, the second partition 1, and so on. A fault can move a partition."
-          change={(count) => (scenario) => setProduce(scenario, { partitions: count })}
-        />
-        <Row name="Max records per batch">
-          <OptionalField
-            field="recordsPerBatch"
-            path={`${PATH}.recordsPerBatch`}
-            label="Max records per batch"
-            placeholder="no limit"
-            value={recordsPerBatch}
-            change={(count) => (scenario) => setProduce(scenario, { recordsPerBatch: count })}
-          />
-        </Row>
-        <Row name="Record size">
-          <OptionalField
-            field="recordSize"
-            path={`${PATH}.recordSize`}
-            label="Record size"
-            placeholder="none"
-            value={recordSize}
-            change={(bytes) => (scenario) => setProduce(scenario, { recordSize: bytes })}
-          />
-        </Row>
+        <InputControls ids={['partitions', 'recordsPerBatch', 'recordSize']} />
         <p className="quiet kind-help">
           {recordSize === undefined
             ? 'Without a record size, batch.size and buffer.memory have no effect.'
@@ -164,18 +121,7 @@ function Topic({ produce }: { readonly produce: ProduceWorkload }) {
             ? 'The metadata is cached, so send() adds its record to a batch immediately.'
             : 'The first send() waits for metadata before it adds its record to a batch.'}
         </p>
-        <NumberControl
-          label="Metadata delay"
-          field="metadataLag"
-          path={`${PATH}.metadataLag`}
-          value={metadataLag}
-          range={[0, 60_000]}
-          help="Metadata responses name the old leader for this long after a change. The old leader rejects PRODUCE requests immediately."
-          usual={{ value: 0, whose: 'Default' }}
-          changed={metadataLag !== 0}
-          change={(lag) => (scenario) => setProduce(scenario, { metadataLag: lag })}
-          reset={(scenario) => setProduce(scenario, { metadataLag: undefined })}
-        />
+        <InputControls ids={['metadataLag']} />
       </NumberControlGroup>
     </details>
   )

@@ -1,4 +1,4 @@
-import { componentOf } from '../../../lab.ts'
+import { componentOf } from '../../../index.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
 import { Badge } from '../../../../app/controls/Badge.tsx'
@@ -121,7 +121,7 @@ type TermProps = VariantProps & { readonly term: WorstCaseTerm }
  * record or call, else to its field.
  */
 function TermLink({ run, variant, lives, term: { key, value, times } }: TermProps) {
-  const row = longestIntervalRow(lives, key) ?? firstRowEndedBy(run.answers[variant]?.trace, lives, key)
+  const row = longestIntervalRow(lives, key) ?? firstRowEndedBy(run.traces[variant], lives, key)
   const { workload } = run.scenario.world
   const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, key, componentOf(workload))
   const go = () => (row === undefined ? focusField(path) : selectEvent(variant, row))

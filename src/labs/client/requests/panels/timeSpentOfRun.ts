@@ -17,7 +17,7 @@ const lifetimeCache = new WeakMap<Run, readonly RunLifetimes[]>()
 export function lifetimesOf(run: Run): readonly RunLifetimes[] {
   const found = lifetimeCache.get(run)
   if (found) return found
-  const lives = run.answers.map(({ trace }) => new RunLifetimes(trace))
+  const lives = run.traces.map((trace) => new RunLifetimes(trace))
   lifetimeCache.set(run, lives)
   for (const each of lives) each.advance(INITIAL_RECORDS)
   advanceLifetimes(lives)

@@ -24,6 +24,8 @@ export const callPresets: readonly Preset[] = [
     lab: 'requests',
     title: 'A consumer call gets no response',
     question: 'The broker accepts connections but does not respond. How long does a consumer block in partitionsFor()?',
+    background:
+      'Since Kafka 2.0, default.api.timeout.ms limits the blocking calls of a consumer (KIP-266). Before that, request.timeout.ms did.',
     next: 'Give the call its own timeout of 5000 ms, in All settings. From Kafka 2.0 on (KIP-266), it overrides the settings.',
     problem: CALL_TIMES_OUT,
     keywords: ['TimeoutException: Timeout expired while fetching topic metadata', 'KIP-266'],
@@ -46,6 +48,8 @@ export const callPresets: readonly Preset[] = [
     title: 'An admin call times out without a retry',
     question:
       'The broker does not respond. When does listTopics() time out, and how many attempts does the admin client make?',
+    background:
+      'Since Kafka 2.5, default.api.timeout.ms limits a whole admin call and request.timeout.ms limits each attempt (KIP-533). Before that, request.timeout.ms did both.',
     next: 'Set request.timeout.ms=10000 in variant B. It still makes only 1 attempt, because no poll detects the request timeout in time.',
     problem: CALL_TIMES_OUT,
     keywords: ['TimeoutException: Call(callName=listTopics) timed out after 1 attempt(s)', 'AdminClient', 'KIP-533'],

@@ -40,6 +40,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'mute',
     title: 'A broker does not respond to a record',
     question: 'The broker accepts connections but does not respond. When does the record fail?',
+    background:
+      'TCP does not notice a broker that reads requests but never responds. Kafka 0.8.2 has no client timeout for that. KIP-19 added request.timeout.ms, which closes the connection and fails its requests.',
     next: 'Make select() return 1 ms late, in All settings. Kafka 0.9 then detects the timeout at the first poll, after 30 s.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, DISCONNECTED, 'KIP-19', 'KIP-91'],
@@ -55,6 +57,8 @@ export const requestPresets: readonly Preset[] = [
     title: 'A request timeout is detected one poll late',
     question:
       'A request times out only when it is older than request.timeout.ms. How late does the producer detect that?',
+    background:
+      'A request times out when it is strictly older than request.timeout.ms. A poll that returns exactly at the deadline finds nothing, and the next poll can last as long again.',
     next: 'Make select() return 1 ms late, in All settings. Both variants then detect the timeout at the first poll.',
     problem: RECORDS_TIME_OUT,
     keywords: [TIMED_OUT, 'Disconnecting from node due to request timeout'],
@@ -71,6 +75,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'late',
     title: 'One timeout fails all requests on the connection',
     question: '3 requests are in flight to a paused broker. Only the first one times out. What happens to the other 2?',
+    background:
+      'When one request times out, the client closes the connection. All other requests in flight on it fail too, although the broker may still process them.',
     next: 'End the pause at 1900 ms. No request times out, and all records are delivered.',
     problem: RECORDS_FAIL,
     keywords: [DISCONNECTED, TIMED_OUT, 'Cancelled in-flight PRODUCE request due to node being disconnected'],
@@ -100,6 +106,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'retries',
     title: 'Retries multiply the time until a record fails',
     question: 'The broker does not respond. When does a record fail with 0, 1, 3 or unlimited retries?',
+    background:
+      'Each attempt has its own request.timeout.ms, and retry.backoff.ms lies between attempts. Since Kafka 2.1, delivery.timeout.ms limits their sum (KIP-91).',
     next: 'Set delivery.timeout.ms=3000 in all variants. Variants C and D then fail at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
@@ -120,6 +128,8 @@ export const requestPresets: readonly Preset[] = [
     title: 'The delivery timeout expires a record in any state',
     question:
       'A record waits for a response, a leader or a connection. Which of these waits does delivery.timeout.ms limit?',
+    background:
+      'delivery.timeout.ms starts when the batch is created. It covers the time in the queue, all attempts and all backoffs (KIP-91). It does not cover the time in which send() blocks.',
     next: 'Set request.timeout.ms=1000 in variant A. The producer makes more attempts, but the record fails at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'KIP-91'],
@@ -140,6 +150,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'linger',
     title: 'A batch expires while its partition has no leader',
     question: 'A partition has no leader. When does an unsent batch expire, and does linger.ms count?',
+    background:
+      'From Kafka 0.9 to 2.0, request.timeout.ms also expires a batch that cannot be sent (KIP-19). Since 2.1, delivery.timeout.ms does that, counted from the creation of the batch (KIP-91).',
     next: 'Set request.timeout.ms=1000 in all variants. The batch expires sooner in every release before Kafka 2.1.',
     problem: RECORDS_TIME_OUT,
     keywords: [`${EXPIRING} plus linger time`, 'Batch Expired', 'LEADER_NOT_AVAILABLE', 'KIP-19', 'KIP-91'],
@@ -159,6 +171,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'dead',
     title: 'A record waits for an unreachable leader',
     question: 'The leader drops all packets, and all settings have their defaults. How long does a record wait?',
+    background:
+      'A record waits in the producer while there is no connection to its leader. No request is in flight, so only the expiry of its batch ends the wait.',
     next: 'Add a fault in which another broker takes over partition 0 at 20 s. Compare how soon each release finds the new leader.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'Disconnecting from node due to socket connection setup timeout', 'KIP-91', 'KIP-601'],
@@ -178,6 +192,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'refused',
     title: 'The leader refuses every connection',
     question: 'A refused connection fails within 1 round trip. Does the record fail as fast?',
+    background:
+      'A failed connection attempt does not fail a record, and uses none of its retries. The record stays in its batch until a connection opens or the batch expires.',
     next: 'End the fault at 3000 ms. The record is then sent after the next connection attempt.',
     problem: RECORDS_TIME_OUT,
     keywords: [
@@ -206,6 +222,8 @@ export const requestPresets: readonly Preset[] = [
     title: 'The leader changes while a record is in flight',
     question:
       'Another broker becomes the leader before a record arrives. Does the record reach the new leader, and when?',
+    background:
+      'The old leader responds with NOT_LEADER_OR_FOLLOWER. The producer then requests metadata and retries, if a retry is left. Recent producers skip retry.backoff.ms when the leader has changed.',
     next: 'Compare variants B and C: Kafka 3.9 skips the backoff of 2 s for a new leader. Then set retry.backoff.ms=100, the default, in both.',
     problem: RECORDS_FAIL,
     keywords: [
@@ -236,6 +254,9 @@ export const requestPresets: readonly Preset[] = [
     title: 'close() waits for a record in flight',
     question:
       'The application closes its producer while a record is in flight. The broker does not respond. When does close() return?',
+    background:
+      'close() waits until all records have completed. With a timeout argument, it fails the remaining records when that time is over.',
+    measure: 'blocked',
     next: 'Remove the timeout of close(), in All settings. It then waits until delivery.timeout.ms expires or no retry is left.',
     problem: PRODUCER_BLOCKS,
     keywords: [
@@ -263,6 +284,9 @@ export const requestPresets: readonly Preset[] = [
     title: 'send() blocks while it waits for metadata',
     question:
       'All bootstrap servers drop all packets for the first 40 s. How long does send() block, and does it succeed?',
+    background:
+      'The first send() to a topic blocks until the producer has its metadata. max.block.ms limits this wait. Kafka 0.8.2 uses metadata.fetch.timeout.ms instead.',
+    measure: 'blocked',
     next: 'Remove the end time of the faults. In Kafka 3.9, only max.block.ms then ends the wait.',
     problem: PRODUCER_BLOCKS,
     keywords: [
@@ -289,6 +313,8 @@ export const requestPresets: readonly Preset[] = [
     link: 'class',
     title: 'A record fails with NetworkException or TimeoutException',
     question: 'A request gets no response, and no retry is left. Which exception does the application get?',
+    background:
+      'A request timeout closes the connection. Older producers report that like any other disconnect, with a NetworkException. Newer ones report a TimeoutException.',
     next: 'Set retries=5 and delivery.timeout.ms=2500. A record that reaches its delivery timeout always gets a TimeoutException.',
     problem: RECORDS_FAIL,
     keywords: [DISCONNECTED, TIMED_OUT, 'NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'KAFKA-14317'],
@@ -316,6 +342,9 @@ export const requestPresets: readonly Preset[] = [
     title: 'A retry writes a record twice',
     question:
       'A broker pauses for longer than request.timeout.ms and then continues. How many times does it write the record?',
+    background:
+      'A request that times out may still be processed by the broker. A retry then writes the record again. With enable.idempotence=true, the broker recognizes the batch by its sequence number (KIP-98).',
+    measure: 'duplicated',
     next: 'Set delivery.timeout.ms=2000 in variant B. The record fails in the producer, but it is in the log.',
     problem: RECORDS_FAIL,
     keywords: ['duplicate records', 'idempotent producer', 'at least once', RETRYING, 'KIP-98'],
@@ -341,6 +370,9 @@ export const requestPresets: readonly Preset[] = [
     link: 'memory',
     title: 'send() blocks because the buffer is full',
     question: 'A broker pauses while the application keeps sending. What does send() do when buffer.memory is full?',
+    background:
+      'A batch holds its part of buffer.memory until it completes. When no memory is left, send() blocks for up to max.block.ms. Kafka 0.8.2 blocks without a limit or throws, depending on block.on.buffer.full.',
+    measure: 'blocked',
     next: 'End the pause at 3000 ms. The batches then complete and free their memory, and the blocked calls return.',
     problem: PRODUCER_BLOCKS,
     keywords: [

@@ -6,16 +6,14 @@ import { formatCount } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
+import type { VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { settingInForce } from '../../explain/settingValue.ts'
-import { headlineDifference } from '../../results/compareConnections.ts'
 import { callEndRow, callStartRow } from '../../results/headlineEvent.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import { API_RETRIES_EXHAUSTED } from '../../trace/callRules.ts'
 import * as kind from '../../trace/events.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
-import { aboutPair, joinSentences, settingCode } from './phrases.ts'
+import { joinSentences, settingCode } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)
@@ -68,30 +66,6 @@ function describeEndReason(trace: Trace, row: number): RichTextPart[] {
   const { setting } = ruleOf(trace, row)
   const isExhausted = ruleOf(trace, row) === rules[API_RETRIES_EXHAUSTED]
   return [setting ? code(setting) : 'the timeout argument', isExhausted ? ' allows no further retry' : ' ends the call']
-}
-
-/** The difference between the calls of two variants, and which setting ended each. */
-export function apiCallDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  first: number,
-  second: number,
-): ResultDifference {
-  const [from, to] = [first, second].map((variant) => apiCallResult(traces[variant] as Trace).headline)
-  const pair = [first, second] as const
-  return headlineDifference(scenario, traces, pair, [from, to], () =>
-    aboutPair(scenario, pair, (variant) => describeVariantCall(scenario, traces[variant], variant)),
-  )
-}
-
-function describeVariantCall(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
-  const row = callEndRow(trace)
-  if (row < 0) return [`the call does not return within ${formatDuration(scenario.until)}`]
-  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
-  if (wordAt(trace, row, 'outcome') === 'response') return ['the call returns after ', waited]
-  const origin = settingInForce(scenario, variant, ruleOf(trace, row).setting ?? '')?.origin
-  const [limit, verb] = describeCallLimit(scenario, trace, variant)
-  return [limit, ...(origin ? [` (${origin})`] : []), verb, ' after ', waited]
 }
 
 /** What ends a call that gets no response, or would end it in a longer run. */

@@ -7,10 +7,8 @@ import {
   joinRichText,
   type RichTextPart,
   type RichTextParts,
-  strong,
   toPlainText,
 } from '../../../../core/text/richText.ts'
-import { variantName } from '../../../../results/names.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 
@@ -44,21 +42,3 @@ export function joinWithAnd(parts: readonly RichTextPart[][]): RichTextPart[] {
 
 /** Whether two rich texts read the same, even if they link to different rows. */
 export const hasSameText = (a: RichTextParts, b: RichTextParts): boolean => toPlainText(a) === toPlainText(b)
-
-/** `Kafka 3.9: The record fails.` */
-export const aboutVariant = (scenario: Scenario, variant: number, text: RichTextParts): RichTextPart[] => [
-  strong(variantName(scenario, variant)),
-  ': ',
-  ...asSentence(text),
-]
-
-/** Describes each of two variants, or both together if their texts are equal. */
-export function aboutPair(
-  scenario: Scenario,
-  [first, second]: readonly [number, number],
-  textOf: (variant: number) => RichTextParts,
-): RichTextPart[] {
-  const [a, b] = [textOf(first), textOf(second)]
-  if (hasSameText(a, b)) return [strong(variantName(scenario, first)), ' and ', ...aboutVariant(scenario, second, a)]
-  return [...aboutVariant(scenario, first, a), ' ', ...aboutVariant(scenario, second, b)]
-}

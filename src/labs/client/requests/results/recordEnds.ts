@@ -21,9 +21,8 @@ import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { joinSentences, settingCode } from './phrases.ts'
+import { settingCode } from './phrases.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
-import { describeLongestWaits } from './recordTime.ts'
 
 type RecordsByOutcome = {
   readonly count: number
@@ -47,37 +46,6 @@ export function recordsByOutcome(trace: Trace): RecordsByOutcome {
 export function attemptCountOf(trace: Trace, record: number): number {
   const { batch, rowsOf } = recordIndexOf(trace)
   return rowsOf(batch[record] ?? -1).filter((row) => kindOf(trace, row) === kind.SEND).length
-}
-
-/**
- * The record that best explains how a run ended: the first unfinished one, else the last to fail, else the last to
- * succeed. Returns -1 if there are no records.
- */
-export function decisiveRecord(trace: Trace): number {
-  const { ok, failed, open } = recordsByOutcome(trace)
-  const { ended } = recordIndexOf(trace)
-  const lastOf = (records: readonly number[]): number | undefined =>
-    records.reduce<number | undefined>(
-      (last, record) => (last === undefined || (ended[record] ?? -1) > (ended[last] ?? -1) ? record : last),
-      undefined,
-    )
-  return open[0] ?? lastOf(failed) ?? lastOf(ok) ?? -1
-}
-
-/** Describes the longest waits of a record, what ended it, and its exception. */
-export function describeRecord(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
-  if (record < 0) return ['no record is sent']
-  const ending = describeRecordEnd(scenario, trace, variant, record)
-  return joinSentences([
-    describeLongestWaits(scenario, trace, variant, record, ending),
-    [...ending, ...describeException(trace, record)],
-  ])
-}
-
-/** ` (TimeoutException)`. Empty if the record has not failed. */
-export function describeException(trace: Trace, record: number): RichTextPart[] {
-  const outcome = recordOutcomeOf(trace, record) ?? 'ok'
-  return outcome === 'ok' ? [] : [' (', linkedNumber(outcome, recordIndexOf(trace).ended[record]), ')']
 }
 
 /** Describes the setting or other cause that ended a record. For an unfinished record, describes what would end it. */

@@ -1,14 +1,13 @@
 // Describes how a record spent its time.
 
 import { formatDuration } from '../../../../core/text/duration.ts'
-import { linkedNumber, type RichTextPart, type RichTextParts, toPlainText } from '../../../../core/text/richText.ts'
+import { linkedNumber, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
 import { fieldOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import type { IntervalKind } from '../timeSpent/intervals.ts'
 import { recordIntervalsOf, type TimeShare, timeSharesOf } from '../timeSpent/record.ts'
 import { joinWithAnd, settingCode } from './phrases.ts'
-import { recordIndexOf } from './recordIndex.ts'
 
 /** Each text follows `waits`. */
 export const waitTexts: { readonly [what in IntervalKind]: string } = {
@@ -49,23 +48,6 @@ const sharesOf = (trace: Trace, record: number): TimeShare[] =>
   timeSharesOf(recordIntervalsOf(trace, record)).sort((a, b) => b.total - a.total)
 
 const totalOf = (shares: readonly TimeShare[]): number => shares.reduce((sum, { total }) => sum + total, 0)
-
-/** Describes up to 2 waits that each took a quarter of a record's time or more. Does not repeat a setting of `ending`. */
-export function describeLongestWaits(
-  scenario: Scenario,
-  trace: Trace,
-  variant: number,
-  record: number,
-  ending: RichTextParts,
-): RichTextPart[] {
-  const shares = sharesOf(trace, record)
-  const lifetime = totalOf(shares)
-  const longest = shares.slice(0, 2).filter(({ total }) => total * 4 >= lifetime)
-  const subject = recordIndexOf(trace).count > 1 ? `record ${record}` : 'the record'
-  return longest.length === 0
-    ? []
-    : [`${subject} waits `, ...describeShares(scenario, variant, longest, lifetime, toPlainText(ending))]
-}
 
 /** `30 s of 60 s for a response (request.timeout.ms=30000) and 20 s for a connection`. */
 function describeShares(

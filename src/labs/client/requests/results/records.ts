@@ -2,24 +2,16 @@
 
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
-import {
-  joinRichText,
-  linkedNumber,
-  linkedText,
-  type RichTextPart,
-  type RichTextParts,
-} from '../../../../core/text/richText.ts'
+import { linkedNumber, linkedText, type RichTextPart } from '../../../../core/text/richText.ts'
 import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
-import { headlineDifference } from '../../results/compareConnections.ts'
+import type { VariantResult } from '../../../../results/result.ts'
 import { lastRecordEndRow } from '../../results/headlineEvent.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { recordIntervalsOf } from '../timeSpent/record.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
-import { aboutPair, formatRecords, joinSentences, joinWithAnd } from './phrases.ts'
-import { attemptCountOf, decisiveRecord, describeRecord, describeRecordEnd, recordsByOutcome } from './recordEnds.ts'
+import { formatRecords, joinSentences, joinWithAnd } from './phrases.ts'
+import { attemptCountOf, recordsByOutcome } from './recordEnds.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 import { waitTexts } from './recordTime.ts'
 
@@ -121,66 +113,4 @@ function hasFailed(trace: Trace, batch: number): boolean {
     .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
   const state = last === undefined ? undefined : wordAt(trace, last, 'to')
   return state === 'FAILED' || state === 'ABORTED'
-}
-
-/** The difference between two variants' runs of one scenario. */
-export function producerDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  first: number,
-  second: number,
-): ResultDifference {
-  const [a, b] = [first, second].map((variant) => traces[variant] as Trace) as [Trace, Trace]
-  const [from, to] = [a, b].map((trace) => atOfRow(trace, lastRecordEndRow(trace))) as [
-    number | undefined,
-    number | undefined,
-  ]
-  return headlineDifference(scenario, traces, [first, second], [from, to], () =>
-    explainRecordDifference(scenario, traces, first, second),
-  )
-}
-
-const atOfRow = (trace: Trace, row: number): number | undefined => (row < 0 ? undefined : timeOfRow(trace, row))
-
-/** Describes what ended the last record of each variant, and what took most of its time. */
-function explainRecordDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  first: number,
-  second: number,
-): RichTextParts {
-  const runs = [first, second].map((variant) => traces[variant] as Trace)
-  const isAboutFailures = runs.every(headlineHidesFailure) && endAtSameInstant(runs)
-  return aboutPair(scenario, [first, second], (variant) =>
-    isAboutFailures
-      ? describeFailedRecords(scenario, traces[variant], variant)
-      : describeRecord(scenario, traces[variant], variant, decisiveRecord(traces[variant])),
-  )
-}
-
-/** Whether a record failed but another one finished last, so that the headline is not about the failure. */
-function headlineHidesFailure(trace: Trace): boolean {
-  const row = lastRecordEndRow(trace)
-  return (
-    row >= 0 && recordsByOutcome(trace).failed.length > 0 && row !== recordIndexOf(trace).ended[decisiveRecord(trace)]
-  )
-}
-
-const endAtSameInstant = (traces: readonly Trace[]): boolean =>
-  new Set(traces.map((trace) => timeOfRow(trace, lastRecordEndRow(trace)))).size === 1
-
-/** `3 records fail (TimeoutException), the last at 2003 ms, because retries=0 allows no retry`. */
-function describeFailedRecords(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
-  const { failed } = recordsByOutcome(trace)
-  const record = decisiveRecord(trace)
-  const row = recordIndexOf(trace).ended[record] ?? -1
-  const many = failed.length > 1
-  return [
-    `${formatCount(failed.length, 'record')} ${many ? 'fail' : 'fails'} (`,
-    ...joinRichText(describeExceptionCounts(trace, failed), ', '),
-    many ? '), the last at ' : ') at ',
-    linkedNumber(formatDuration(timeOfRow(trace, row)), row),
-    ', because ',
-    ...describeRecordEnd(scenario, trace, variant, record),
-  ]
 }

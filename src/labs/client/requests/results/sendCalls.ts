@@ -5,13 +5,10 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
-import { headlineDifference } from '../../results/compareConnections.ts'
+import type { VariantResult } from '../../../../results/result.ts'
 import { type FailedSend, failedSends, sendHeadline } from '../../results/headlineEvent.ts'
-import { aboutPair, joinSentences } from './phrases.ts'
-import { describeException, describeRecordEnd } from './recordEnds.ts'
-import { recordIndexOf, recordLifetimeOf } from './recordIndex.ts'
+import { joinSentences } from './phrases.ts'
+import { recordIndexOf } from './recordIndex.ts'
 import { producerResult } from './records.ts'
 
 /** The headline is how long after its call the first send() failed. The outcomes of the records follow. */
@@ -87,42 +84,3 @@ function describeMemoryWaits(trace: Trace, records: readonly number[], until: st
 /** `send() waits`, `8 calls of send() wait`. */
 const sendCalls = (count: number, verb: string): RichTextPart[] =>
   count === 1 ? [code('send()'), ` ${verb}s`] : [`${formatCount(count, 'call')} of `, code('send()'), ` ${verb}`]
-
-/**
- * The difference between two variants: how much sooner after its call send() fails in the second, and which setting
- * decides that.
- */
-export function sendDifference(
-  scenario: Scenario,
-  traces: readonly Trace[],
-  first: number,
-  second: number,
-): ResultDifference {
-  const pair = [first, second] as const
-  const [a, b] = pair.map((variant) => traces[variant] as Trace) as [Trace, Trace]
-  const [failsA, failsB] = [sendHeadline(a).headline, sendHeadline(b).headline]
-  const gap = headlineDifference(scenario, traces, pair, [failsA, failsB], () =>
-    aboutPair(scenario, pair, (variant) => describeSendEnd(scenario, traces[variant], variant)),
-  )
-  if (gap.none || !gap.atLeast) return gap
-  // A send() that is still blocked gives a lower bound. If a variant has no failed or blocked send(), there is nothing
-  // to compare.
-  const [waitsA, waitsB] = [failsA ?? longestUnfinishedWait(a), failsB ?? longestUnfinishedWait(b)]
-  return waitsA === undefined || waitsB === undefined ? { ...gap, ms: 0, none: true } : { ...gap, ms: waitsA - waitsB }
-}
-
-/** How long the oldest send() that is still blocked has waited, or undefined if there is none. */
-function longestUnfinishedWait(trace: Trace): number | undefined {
-  const [first] = blockedSends(trace).filter((record) => isStillBlocked(trace, record))
-  return first === undefined ? undefined : trace.until - recordLifetimeOf(trace, first).from
-}
-
-/** Which setting ends the first send() that fails, or would end the first that waits. */
-function describeSendEnd(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
-  const [failed] = failedSends(trace)
-  if (failed)
-    return [...describeRecordEnd(scenario, trace, variant, failed.record), ...describeException(trace, failed.record)]
-  const open = blockedSends(trace).find((record) => isStillBlocked(trace, record))
-  if (open !== undefined) return describeRecordEnd(scenario, trace, variant, open)
-  return blockedSends(trace).length > 0 ? ['each ', code('send()'), ' gets its memory'] : ['the buffer is never full']
-}

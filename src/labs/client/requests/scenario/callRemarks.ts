@@ -4,7 +4,7 @@ import { formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { releaseName } from '../../../../kafka/releases.ts'
-import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
@@ -24,7 +24,7 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
   if (!produce) return []
   const { calls } = produce
   const close = callIndicesByTime(calls).find((index) => calls[index]?.what === 'close')
-  const full = firstCallOverLimit(produce, scenario.until)
+  const full = firstCallOverLimit(produce, endOf(scenario))
   return calls.flatMap((call, index) => {
     const never = skippedCallRemark(call, produce, scenario)
     const says =
@@ -49,11 +49,8 @@ function firstCallOverLimit({ calls, partitions }: ProduceWorkload, until: numbe
 }
 
 /** Explains why a call or its last records are skipped, regardless of other calls. Undefined if nothing is skipped. */
-function skippedCallRemark(
-  call: ProduceCall,
-  { partitions }: ProduceWorkload,
-  { until }: Scenario,
-): string | undefined {
+function skippedCallRemark(call: ProduceCall, { partitions }: ProduceWorkload, scenario: Scenario): string | undefined {
+  const until = endOf(scenario)
   if (call.at > until)
     return `This call at ${formatPreciseDuration(call.at)} is never made. The run ends at ${formatPreciseDuration(until)}.`
   if (call.what !== 'send') return undefined
@@ -72,8 +69,9 @@ function afterCloseRemarks(
   index: number,
   close: number | undefined,
   { calls, partitions }: ProduceWorkload,
-  { until }: Scenario,
+  scenario: Scenario,
 ): string[] {
+  const until = endOf(scenario)
   const call = calls[index]
   const closing = close === undefined ? undefined : calls[close]
   if (

@@ -1,8 +1,8 @@
 // Edits to a producer's workload. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
-import { type Change, setWorld } from '../../../../scenario/edit/edit.ts'
-import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import type { Change } from '../../../../scenario/scenario.ts'
+import { limits, type Scenario, withWorld } from '../../../../scenario/scenario.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
@@ -34,7 +34,7 @@ export function normalizeCall({ at, what, partition, count, every, timeout }: Ca
 
 function editProduce(scenario: Scenario, edit: (produce: ProduceWorkload) => ProduceWorkload): Scenario {
   const produce = produceOf(scenario)
-  return produce ? setWorld(scenario, { workload: edit(produce) }) : scenario
+  return produce ? withWorld(scenario, { workload: edit(produce) }) : scenario
 }
 
 const editCalls = (

@@ -3,7 +3,7 @@
 import { type Bounds, type FieldName, fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
 import { limits } from '../../../../scenario/scenario.ts'
-import type { LabForm } from '../../../lab.ts'
+import type { LabFormat } from '../../../lab.ts'
 import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { normalizeCall } from './editCalls.ts'
 
@@ -94,7 +94,7 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
   return normalizeCall({ at, what, ...Object.assign({}, ...parts) })
 }
 
-export const readRequestWorkload: LabForm['readWorkload'] = (input, path, _, reader) =>
+export const readRequestWorkload: LabFormat['readWorkload'] = (input, path, _, reader) =>
   reader.peek(input, path, 'kind', ['produce']) === 'produce'
     ? readProduce(input, path, reader)
     : readApiCall(input, path, reader)

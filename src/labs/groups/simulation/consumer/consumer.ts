@@ -8,7 +8,7 @@ import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
 import { createProcess, drawUpTo, type Host, isBusy, isSettled, type Process } from './process.ts'
-import { abandonBatch } from './records.ts'
+import { abandonBatch, doneInBatch } from './records.ts'
 
 /** The consumer at `index` of the world. It is down until it is started. */
 export function createConsumer(context: GroupContext, index: number): Consumer {
@@ -96,6 +96,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       if (!self?.running || host.paused || coordinator.sessionStartOf(self) !== undefined) return Infinity
       return host.cutOff && !self.assignment && !self.inbox.first ? Infinity : self.batchEndsAt
     },
+    doneInBatch: () => (self?.running && self.batchSize > 0 ? doneInBatch(self) : 0),
     longBatchLeft: () => (self && isInLongBatch(self) ? self.batchEndsAt - context.now : Infinity),
     skip(length) {
       if (!self || !isInLongBatch(self)) return

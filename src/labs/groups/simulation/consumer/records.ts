@@ -74,15 +74,26 @@ export function markProcessed({ context, owned, position }: Process): void {
   for (const partition of owned) raise(context.offsets.processed, partition, position[partition] as number)
 }
 
+/** The offset that the application has reached in the unfinished batch. */
+function reachedOffset(self: Process, partition: number): number {
+  const share = Math.min(1, (self.context.now - self.polledAt) / (self.batchEndsAt - self.polledAt))
+  const from = self.batchStart[partition]
+  return from + Math.floor((self.position[partition] - from) * share)
+}
+
+export const doneInBatch = (self: Process): number =>
+  self.owned.reduce(
+    (sum, partition) =>
+      sum + (Math.max(0, reachedOffset(self, partition) - self.context.offsets.processed[partition]) || 0),
+    0,
+  )
+
 /** Ends a batch by a crash. The records that the application has not reached are new to the next owner. */
 export function abandonBatch(self: Process): void {
   const { delivered, repeated, processed } = self.context.offsets
-  const share = Math.min(1, (self.context.now - self.polledAt) / (self.batchEndsAt - self.polledAt))
   for (const partition of self.owned) {
-    const from = self.batchStart[partition] as number
-    const to = self.position[partition] as number
-    raise(processed, partition, from + Math.floor((to - from) * share))
-    if (delivered[partition] === to)
-      delivered[partition] = Math.max(processed[partition] as number, repeated[partition] as number)
+    raise(processed, partition, reachedOffset(self, partition))
+    if (delivered[partition] === self.position[partition])
+      delivered[partition] = Math.max(processed[partition], repeated[partition])
   }
 }

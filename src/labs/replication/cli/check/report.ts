@@ -1,8 +1,9 @@
 // Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
 import { formatCount } from '../../../../core/text/grammar.ts'
+import type { SwitchName } from '../../../../scenario/scenario.ts'
+import { switchNamed } from '../../../../scenario/switches.ts'
 import { replicationBehaviors } from '../../behavior/behavior.ts'
-import { behavior } from '../../behavior/switches.ts'
 import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
 import { describeBounds } from '../../promises/table.ts'
 import { scheduleInWords } from '../../scenario/scheduleText.ts'
@@ -107,6 +108,6 @@ export function describeSpec(spec: PartitionSpec): string {
   const { variant, config, order } = spec
   const row = replicationBehaviors[variant]
   const own = Object.entries(effectiveBehavior(spec)).filter(([knob, value]) => value !== row[knob as keyof typeof row])
-  const rules = own.map(([knob, value]) => `${behavior.switches[knob].label}: ${value}`)
+  const rules = own.map(([knob, value]) => `${switchNamed(knob as SwitchName).label}: ${value}`)
   return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }

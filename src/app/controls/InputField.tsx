@@ -1,0 +1,73 @@
+import type { Input } from '../../scenario/inputs/input.ts'
+import { formatInputValue } from '../../scenario/inputs/input.ts'
+import { edit } from '../state/edits.ts'
+import { useAppState } from '../state/state.ts'
+import { applyNamedInput } from '../state/typing.ts'
+import { Field } from './Field.tsx'
+import { formatFieldValue } from './values.ts'
+
+type Props = {
+  readonly input: Input
+  /** The variants that it edits. They have the same value. */
+  readonly variants?: readonly number[]
+  /** The accessible name. */
+  readonly label?: string
+  readonly placeholder?: string
+  /** Shows a duration as a number of ms, with the unit beside it. */
+  readonly isPlain?: boolean
+  /** The id of the element that shows its error, if the caller shows it. */
+  readonly errorId?: string
+  readonly onFocus?: () => void
+}
+
+/** The text field or drop-down list of a named input. */
+export function InputField({
+  input,
+  variants = [0],
+  label = input.label,
+  placeholder = input.whenEmpty,
+  isPlain,
+  errorId,
+  onFocus,
+}: Props) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const [first] = variants
+  const [value, path] = [input.get(scenario, first), input.path(scenario, first)]
+  const { bounds } = input
+  if (!bounds) {
+    const [choices = [], ...others] = variants.map((variant) => input.choices?.(scenario, variant) ?? [])
+    return (
+      <select
+        name={path}
+        aria-label={label}
+        aria-describedby={errorId}
+        value={String(value)}
+        onChange={({ target }) => edit((before) => input.set(before, variants, target.value))}
+      >
+        {choices
+          .filter(([choice]) => others.every((each) => each.some(([other]) => other === choice)))
+          .map(([choice, text]) => (
+            <option key={choice} value={choice}>
+              {text}
+            </option>
+          ))}
+      </select>
+    )
+  }
+  const shown = value === undefined ? '' : isPlain ? formatFieldValue(value) : formatInputValue(input, value)
+  return (
+    <Field
+      label={label}
+      path={path}
+      shown={shown}
+      plain={String(value ?? '')}
+      offersSeconds={bounds.unit === 'ms' && (input.range?.[1] ?? Infinity) > 1000}
+      {...(isPlain && bounds.unit && { unit: bounds.unit })}
+      {...(placeholder && { placeholder })}
+      {...(onFocus && { onFocus })}
+      showsProblem={errorId === undefined}
+      errorId={errorId}
+      onText={(text) => applyNamedInput(input, variants, text)}
+    />
+  )
+}

@@ -1,0 +1,36 @@
+import { useEffect, useRef, useState } from 'react'
+
+/** How long typing must pause before the text counts as complete. */
+const PAUSE_MS = 600
+
+/**
+ * Holds back text while it is typed, so that the 5 of 50 is never simulated. `onText` gets it after a pause, on `flush`,
+ * or when the field disappears.
+ */
+export function useTypedText(onText: (text: string) => void): {
+  type(text: string): void
+  flush(): void
+  cancel(): void
+} {
+  const latest = useRef(onText)
+  latest.current = onText
+  const [typed] = useState(() => {
+    let waiting: { readonly text: string; readonly timer: ReturnType<typeof setTimeout> } | undefined
+    const cancel = (): void => {
+      clearTimeout(waiting?.timer)
+      waiting = undefined
+    }
+    const flush = (): void => {
+      const text = waiting?.text
+      cancel()
+      if (text !== undefined) latest.current(text)
+    }
+    const type = (text: string): void => {
+      cancel()
+      waiting = { text, timer: setTimeout(flush, PAUSE_MS) }
+    }
+    return { type, flush, cancel }
+  })
+  useEffect(() => typed.flush, [typed])
+  return typed
+}

@@ -1,0 +1,88 @@
+import type { Value } from '../../kafka/settings/types.ts'
+import { labOf } from '../../labs/index.ts'
+import { normalizeSpaces } from '../../results/transcript.ts'
+import type { Input } from '../../scenario/inputs/input.ts'
+import { inputsOf } from '../../scenario/inputs/inputs.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import type { Command } from '../command.ts'
+import { EXIT } from '../command.ts'
+import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+
+const formats = new Map([
+  ['text', listAsText],
+  ['json', listAsJson],
+])
+
+const options = {
+  format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' },
+  ...scenarioOptions,
+} as const
+
+export const inputs: Command = {
+  name: 'inputs',
+  usage: 'SCENARIO [options]',
+  summary: 'lists what --set can change in a scenario, and what is measured',
+  help: `Lists the inputs of a scenario with their values in each variant and their bounds, and then its measures.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
+  async run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    const list = choiceOf('--format', values.format ?? 'text', formats)
+    const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    terminal.write(`${normalizeSpaces(list(scenario))}\n`)
+    return EXIT.fine
+  },
+}
+
+const valuesOf = (input: Input, scenario: Scenario): (Value | undefined)[] =>
+  scenario.variants.map((_, variant) => input.get(scenario, variant))
+
+const choicesOf = (input: Input, scenario: Scenario): string[] => [
+  ...new Set(
+    scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant) ?? []).map(([value]) => value),
+  ),
+]
+
+function listAsText(scenario: Scenario): string {
+  const rows = inputsOf(scenario).map((input) => {
+    const { id, label, bounds, whenEmpty } = input
+    const values = valuesOf(input, scenario).map((value) => String(value ?? whenEmpty ?? '-'))
+    const range =
+      bounds &&
+      `${bounds.min}${bounds.max < Number.MAX_SAFE_INTEGER ? ` to ${bounds.max}` : ' or more'} ${bounds.unit}`.trim()
+    const allowed = [...(range ? [range] : choicesOf(input, scenario)), ...(whenEmpty ? [whenEmpty] : [])]
+    return [id, new Set(values).size > 1 ? values.join(' / ') : values[0], allowed.join(', '), label]
+  })
+  const measures = Object.entries(labOf(scenario).measures).map(([id, { label, unit, better }]) => [
+    id,
+    unit,
+    better,
+    label,
+  ])
+  return `${table([['INPUT', 'VALUE', 'ALLOWED', 'LABEL'], ...rows])}\n\n${table([['MEASURE', 'UNIT', 'BETTER', 'LABEL'], ...measures])}`
+}
+
+function table(rows: readonly (readonly string[])[]): string {
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
+  return rows
+    .map((row) =>
+      row
+        .map((cell, column) => cell.padEnd(widths[column]))
+        .join('  ')
+        .trimEnd(),
+    )
+    .join('\n')
+}
+
+/** A variant without a value has null, because JSON has no undefined. */
+function listAsJson(scenario: Scenario): string {
+  const rows = inputsOf(scenario).map((input) => {
+    const { id, label, bounds } = input
+    const allowed = bounds
+      ? { unit: bounds.unit || 'count', min: bounds.min, max: bounds.max }
+      : { choices: choicesOf(input, scenario) }
+    return { id, label, values: valuesOf(input, scenario), ...allowed }
+  })
+  const measures = Object.entries(labOf(scenario).measures).map(([id, measure]) => ({ id, ...measure }))
+  return JSON.stringify({ inputs: rows, measures }, null, 2)
+}

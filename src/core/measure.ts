@@ -1,0 +1,65 @@
+// What can be measured in a run, and what a run yields. Labs declare and read measures. Shared code compares them.
+
+export type Measure = {
+  readonly label: string
+  readonly unit: 'ms' | 'count'
+  readonly better: 'less' | 'more'
+}
+
+/** By id. */
+export type Measures = { readonly [id: string]: Measure }
+
+/**
+ * From least to most serious. `none`: it does not occur. `ordinary`: every run has it, like a response time.
+ * `problem`: the system recovers from it. `failure`: work is lost, or it does not end.
+ */
+export const severities = ['none', 'ordinary', 'problem', 'failure'] as const
+export type Severity = (typeof severities)[number]
+
+/** A measure in one run, with its words. In `predicate` and `figure`, # stands for the amount. */
+export type Reading = {
+  readonly value: number
+  /** The run ended first, so the value is a lower bound. */
+  readonly atLeast?: boolean
+  /** The event that shows it, or -1. */
+  readonly row: number
+  readonly severity: Severity
+  /** A clause for a headline: `the quorum` `has no leader for #`. */
+  readonly subject: string
+  readonly predicate: string
+  /** A few words for a variant's band: `# without a leader`. */
+  readonly figure: string
+  /** What a count counts, in the singular: `election`. It is part of the amount. */
+  readonly noun?: string
+  /** Replaces the color that follows from the severity. */
+  readonly tone?: 'kernel' | 'setting' | 'plain'
+}
+
+/** By the id of the measure. A measure that does not apply to a run is undefined. */
+export type Readings<Declared = Measures> = { readonly [id in keyof Declared]?: Reading | undefined }
+
+/** Whether the outcome of a run is known when it ends. Times are in ms. */
+export type Progress =
+  | {
+      /** A run of this length is enough. */
+      readonly settledAt: number
+    }
+  | {
+      /** What is still going on, as a clause. Undefined if nothing is, but a timer could still expire. */
+      readonly ongoing: string | undefined
+      /** If the run has not settled by then, a longer one is not worth trying. */
+      readonly tryUntil: number
+    }
+
+/** The reading of events that should not occur. `rows` has one row for each. */
+export const countReading = (
+  rows: readonly number[],
+  severity: Severity,
+  words: Pick<Reading, 'subject' | 'predicate' | 'noun'> & Partial<Pick<Reading, 'figure'>>,
+): Reading => ({
+  value: rows.length,
+  row: rows[0] ?? -1,
+  severity: rows.length > 0 ? severity : 'none',
+  figure: '#',
+  ...words,
+})

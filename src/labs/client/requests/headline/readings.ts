@@ -1,0 +1,187 @@
+// Reads the measures of a run in the Requests lab, and whether its outcome is known.
+
+import type { Progress, Reading, Readings, Severity } from '../../../../core/measure.ts'
+import { countReading } from '../../../../core/measure.ts'
+import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
+import type { Trace } from '../../../../core/trace/trace.ts'
+import { timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import type { ClientWorld } from '../../compile/world.ts'
+import { requestMeasures } from '../../measures.ts'
+import { connectionTimeOf, finiteTimeout } from '../../results/readings.ts'
+import { attemptsBefore } from '../explain/callSentences.ts'
+import type { BlockingCall } from '../results/blockingCalls.ts'
+import { blockingCallsOf } from '../results/blockingCalls.ts'
+import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
+import { apiCallIn } from '../timeSpent/apiCall.ts'
+import { durationOf, type Status, statusOf } from './records.ts'
+
+type RequestReadings = Readings<typeof requestMeasures>
+
+export const readingsOf = (trace: Trace, { producer }: ClientWorld): RequestReadings =>
+  producer ? recordReadings(trace) : callReadings(trace)
+
+/** What happens to a record, and how serious that is. */
+const endings: { readonly [status in Status]: readonly [predicate: string, figure: string, severity: Severity] } = {
+  rejected: ['is rejected by send() after #', 'rejected after #', 'failure'],
+  failed: ['fails after #', 'failed after #', 'failure'],
+  blocked: ['waits in send() for #', 'blocked for #', 'failure'],
+  pending: ['is pending for #', 'pending for #', 'failure'],
+  unwritten: ['succeeds after # without being written', 'unwritten', 'failure'],
+  duplicated: ['is duplicated after #', 'duplicated after #', 'problem'],
+  ok: ['is delivered after #', 'delivered after #', 'ordinary'],
+}
+
+function recordReadings(trace: Trace): RequestReadings {
+  const { count, asked, ended } = recordIndexOf(trace)
+  const records = Array.from({ length: count }, (_, record) => ({
+    status: statusOf(trace, record),
+    ms: durationOf(trace, record),
+    row: ended[record] < 0 ? asked[record] : ended[record],
+  }))
+  const slowest = records.reduce((most, each) => (each.ms > most.ms ? each : most), records[0])
+  const counted = (which: readonly Status[], severity: Severity, predicate: string, figure: string): Reading => {
+    const rows = records.filter(({ status }) => which.includes(status)).map(({ row }) => row)
+    const words = { subject: 'the producer', predicate, noun: 'record', figure }
+    // The clause of the slowest record says more about a single record, so that one must be the more serious measure.
+    return count === 1
+      ? countReading(rows, 'none', { ...words, figure: rows.length > 0 ? figure : '' })
+      : countReading(rows, severity, words)
+  }
+  const exceptions = new Set(
+    records.flatMap(({ status }, record) =>
+      status === 'failed' || status === 'rejected' ? (recordOutcomeOf(trace, record) ?? []) : [],
+    ),
+  )
+  const [exception] = exceptions.size === 1 ? exceptions : []
+  const failed = counted(
+    ['failed', 'rejected'],
+    'failure',
+    exception ? `fails # (${exception})` : 'fails #',
+    '# failed',
+  )
+  const [predicate, figure, severity] = endings[slowest?.status ?? 'ok']
+  return {
+    failed:
+      exception && count === 1
+        ? {
+            ...failed,
+            severity: 'problem',
+            subject: 'the record',
+            predicate: `gets ${withArticle(exception)}`,
+            figure: exception,
+          }
+        : failed,
+    unwritten: counted(['unwritten'], 'failure', 'reports success for # missing from the log', '# unwritten'),
+    pending: counted(['pending', 'blocked'], 'failure', 'still waits for #', '# pending'),
+    duplicated: counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
+    slowest: slowest && {
+      value: slowest.ms,
+      atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
+      row: slowest.row,
+      severity,
+      subject: count === 1 ? 'the record' : 'the slowest record',
+      predicate,
+      figure: count === 1 ? figure : `slowest ${figure}`,
+    },
+    blocked: blockedReading(trace),
+  }
+}
+
+/** The longest call. send() blocks until its record is in a batch, or has failed. */
+function blockedReading(trace: Trace): Reading | undefined {
+  const { count, asked, appended, ended } = recordIndexOf(trace)
+  const sends = Array.from({ length: count }, (_, record) => {
+    const end = appended[record] >= 0 ? appended[record] : ended[record]
+    const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, asked[record])
+    const outcome: BlockingCall['outcome'] = end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : 'throws'
+    return { name: 'send()', row: asked[record], end, ms, outcome }
+  })
+  const rank = ({ outcome }: { readonly outcome: string }): number => Number(outcome !== 'returns')
+  const [longest] = [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))
+  return longest && callReading(longest)
+}
+
+function callReading({
+  name,
+  row,
+  end,
+  ms,
+  outcome,
+}: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): Reading {
+  const common = { value: ms, row: end < 0 ? row : end, subject: name }
+  if (outcome === 'blocks')
+    return { ...common, atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #` }
+  if (outcome === 'throws')
+    return { ...common, severity: 'failure', predicate: 'fails after #', figure: `${name} failed after #` }
+  if (ms === 0) return { ...common, severity: 'none', predicate: 'does not block', figure: `${name} did not block` }
+  return {
+    ...common,
+    severity: 'ordinary',
+    tone: 'plain',
+    predicate: 'returns after #',
+    figure: `${name} returned after #`,
+  }
+}
+
+function callReadings(trace: Trace): RequestReadings {
+  const call = apiCallIn(trace)
+  if (!call) return {}
+  const { name, row, end, from, to } = call
+  const outcome = end < 0 ? 'blocks' : wordAt(trace, end, 'outcome') === 'response' ? 'returns' : 'throws'
+  const attempts = attemptsBefore(trace, end < 0 ? trace.rows : end)
+  return {
+    blocked: {
+      ...callReading({ name, row, end, ms: to - from, outcome }),
+      ...(to === from && { severity: 'ordinary' }),
+    },
+    attempts: {
+      value: attempts,
+      row,
+      severity: 'ordinary',
+      tone: 'plain',
+      subject: name,
+      predicate: 'makes #',
+      noun: 'attempt',
+      figure: '#',
+    },
+  }
+}
+
+/** About the time in ms in which a default kernel gives up retransmitting data (tcp_retries2). */
+const KERNEL_DATA_MS = 1_000_000
+
+/** The client has settled when the application has made all its calls, and all calls and records have ended. */
+export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number): Progress {
+  const { producer, apiCall } = world
+  const { pending, blocked } = readingsOf(trace, world)
+  const calledAt = (producer?.calls ?? []).reduce((latest, { at }) => Math.max(latest, at), 0)
+  const ends = [
+    ...recordIndexOf(trace).ended,
+    ...recordIndexOf(trace).written,
+    ...blockingCallsOf(trace).map(({ end }) => end),
+    blocked?.row ?? -1,
+  ]
+  const endedAt = timeOfRow(
+    trace,
+    ends.reduce((last, row) => Math.max(last, row), 0),
+  )
+  const isBlocked = blocked?.atLeast || blockingCallsOf(trace).some(({ end }) => end < 0)
+  const ongoing =
+    (pending?.value && `${formatCount(pending.value, 'record is', 'records are')} pending`) ||
+    (isBlocked && 'the caller is blocked') ||
+    (calledAt > trace.until && 'the application has more calls to make') ||
+    undefined
+  // A broker can still write a request that has timed out, and with acks=0 a record succeeds before it arrives.
+  const slowest = Math.max(
+    ...world.hosts.flatMap(({ conditions }) =>
+      conditions.flat().map(({ latencyOut, service }) => latencyOut + service),
+    ),
+  )
+  const settledAt = Math.max(endedAt, calledAt, faultsEndAt) + slowest
+  if (!ongoing && (settledAt <= trace.until || trace.ended !== 'until')) return { settledAt }
+  const timeouts = producer
+    ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
+    : finiteTimeout(apiCall?.budget)
+  const span = Math.max(connectionTimeOf(world), KERNEL_DATA_MS, 2 * timeouts)
+  return { ongoing, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
+}

@@ -1,0 +1,36 @@
+// What became of each record of a run. The worker uses it too.
+
+import { rules } from '../../../../core/trace/rules.ts'
+import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import { MEMORY_EXHAUSTED } from '../../trace/producerRules.ts'
+import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
+
+/**
+ * What became of a record, the most important first.
+ * rejected, blocked: its send() failed, or still blocks, because buffer.memory is full.
+ * unwritten: it succeeded with acks=0, but is not in the log.
+ */
+export const statuses = ['rejected', 'failed', 'blocked', 'duplicated', 'pending', 'unwritten', 'ok'] as const
+
+export type Status = (typeof statuses)[number]
+
+export function statusOf(trace: Trace, record: number): Status {
+  const { memory, appended, ended } = recordIndexOf(trace)
+  const outcome = recordOutcomeOf(trace, record)
+  const lacksMemory = memory[record] >= 0 && appended[record] < 0
+  if (outcome === undefined) return lacksMemory ? 'blocked' : 'pending'
+  if (outcome !== 'ok')
+    return lacksMemory || ruleOf(trace, ended[record]) === rules[MEMORY_EXHAUSTED] ? 'rejected' : 'failed'
+  const copies = copiesOf(trace, record)
+  return copies === 1 ? 'ok' : copies === 0 ? 'unwritten' : 'duplicated'
+}
+
+export function copiesOf(trace: Trace, record: number): number {
+  const { batch, copies } = recordIndexOf(trace)
+  return copies[batch[record]] ?? 0
+}
+
+export function durationOf(trace: Trace, record: number): number {
+  const { from, to } = recordLifetimeOf(trace, record)
+  return to - from
+}

@@ -1,0 +1,57 @@
+// Prepares the runs of the `requests` lab and puts them into words.
+
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { LabModel, SettingMark } from '../../model.ts'
+import { causeChainOf } from '../explain/causes.ts'
+import { topics } from '../explain/topics.ts'
+import { transcript } from '../explain/transcript.ts'
+import { model as client } from '../model.ts'
+import { addRuleTexts } from '../trace/ruleTexts.ts'
+import { clientInputOf } from './compile/compile.ts'
+import { decidedForRecords } from './explain/decidingSetting.ts'
+import { recordCause } from './explain/recordCause.ts'
+import { requestRuleTexts } from './explain/ruleTexts.ts'
+import { requestSentence } from './explain/sentences.ts'
+import { compare } from './headline/comparison.ts'
+import { firstEvent } from './headline/firstEvent.ts'
+import { reasonOf } from './headline/reason.ts'
+import { resultOf } from './results/result.ts'
+
+export const model: LabModel = {
+  ...client,
+  compile: clientInputOf,
+  settingMarks,
+  resultOf,
+  reason: ({ scenario, traces }, _, variants) => reasonOf(scenario, compare(scenario, traces, variants)),
+  firstEvent,
+  events: {
+    ...client.events,
+    sentence: requestSentence,
+    causes: (trace, row) => causeChainOf(trace, row, requestSentence, recordCause),
+    transcript: (trace, line) => transcript(requestSentence, trace, line),
+    decided: decidedForRecords,
+    topics,
+  },
+  legend: [
+    ['kernel', 'kernel decides'],
+    ['setting', 'setting decides'],
+    ['plain', 'waiting'],
+    ['backoff', 'backoff'],
+    ['healthy', 'OK'],
+    ['failed', 'failed'],
+  ],
+}
+
+addRuleTexts(requestRuleTexts)
+
+/** Memory settings have no effect unless records have a size. */
+function settingMarks({ world: { workload } }: Scenario): SettingMark[] {
+  if (workload.kind !== 'produce' || workload.recordSize !== undefined) return []
+  const text = 'This setting applies only if records have a size. Set one under Application.'
+  return ['batch.size', 'buffer.memory', 'block.on.buffer.full'].map((key) => ({
+    key,
+    label: 'needs a record size',
+    text,
+    isUnused: true,
+  }))
+}

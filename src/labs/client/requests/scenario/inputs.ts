@@ -1,0 +1,108 @@
+// The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
+
+import type { Input } from '../../../../scenario/inputs/input.ts'
+import { sharedInput } from '../../../../scenario/inputs/input.ts'
+import type { FieldName } from '../../../../scenario/parse/fields.ts'
+import { fieldBounds } from '../../../../scenario/parse/fields.ts'
+import { fieldIn } from '../../../../scenario/parse/reader.ts'
+import type { Scenario } from '../../../../scenario/scenario.ts'
+import { limits, withWorld } from '../../../../scenario/scenario.ts'
+import type { ApiWorkload, ProduceCall } from '../../scenario/types.ts'
+import { produceOf, setProduce, updateCall } from './editCalls.ts'
+
+type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty'>
+
+const ofTopic = (
+  name: 'partitions' | 'recordsPerBatch' | 'recordSize' | 'metadataLag',
+  about: About,
+  usual?: number,
+): Input =>
+  sharedInput({
+    ...about,
+    id: name,
+    path: `world.workload.${name}`,
+    bounds: fieldBounds[name],
+    get: (scenario) => produceOf(scenario)?.[name] ?? usual,
+    set: (scenario, value) => setProduce(scenario, { [name]: value }),
+  })
+
+const topicInputs: readonly Input[] = [
+  ofTopic('partitions', {
+    label: 'Partitions',
+    help: 'Leaders are assigned round-robin. The first broker leads partition 0, the second partition 1, and so on. A fault can move a partition.',
+    range: [1, limits.partitions],
+  }),
+  ofTopic('recordsPerBatch', {
+    label: 'Max records per batch',
+    help: 'A batch is full with this many records.',
+    whenEmpty: 'no limit',
+  }),
+  ofTopic('recordSize', {
+    label: 'Record size',
+    help: 'With a size, records count against batch.size and buffer.memory.',
+    whenEmpty: 'none',
+  }),
+  ofTopic(
+    'metadataLag',
+    {
+      label: 'Metadata delay',
+      help: 'Metadata responses name the old leader for this long after a change. The old leader rejects PRODUCE requests immediately.',
+      range: [0, 60_000],
+    },
+    0,
+  ),
+]
+
+/** `call.1.at`, `call.1.count` and so on. */
+function callInputs(call: ProduceCall, index: number, calls: readonly ProduceCall[]): Input[] {
+  const ofCall = (name: string, bounds: FieldName, { label, ...about }: About, usual?: number): Input =>
+    sharedInput({
+      ...about,
+      id: `call.${index + 1}.${name}`,
+      label: calls.length > 1 ? `${label} of call ${index + 1}` : label,
+      path: `world.workload.calls.${index}.${name}`,
+      bounds: fieldBounds[bounds],
+      get: (scenario) => (fieldIn(produceOf(scenario)?.calls[index], name) as number | undefined) ?? usual,
+      set: (scenario, value) => updateCall(scenario, index, { [name]: value }),
+    })
+  const at = ofCall('at', 'callAt', { label: 'Start', help: `When the application calls ${call.what}().` })
+  if (call.what === 'close')
+    return [
+      at,
+      ofCall('timeout', 'closeTimeout', {
+        label: 'Timeout',
+        help: 'The argument of close().',
+        whenEmpty: 'no timeout',
+      }),
+    ]
+  if (call.what !== 'send') return [at]
+  return [
+    at,
+    ofCall('count', 'callCount', { label: 'Records', help: 'How many records the application sends.' }, 1),
+    ofCall('every', 'callEvery', { label: 'Time between records', help: 'With 0, all records are sent at once.' }, 0),
+    ofCall('partition', 'callPartition', {
+      label: 'Partition',
+      help: 'The partition of the records.',
+      whenEmpty: 'round-robin',
+    }),
+  ]
+}
+
+const callTimeout = sharedInput({
+  id: 'call.timeout',
+  label: 'Timeout argument of the call',
+  help: 'It overrides the settings in the releases that have it.',
+  path: 'world.workload.timeout',
+  bounds: fieldBounds.closeTimeout,
+  whenEmpty: 'not set',
+  get: ({ world: { workload } }) => ('known' in workload ? workload.timeout : undefined),
+  set(scenario, timeout) {
+    const { kind, known } = scenario.world.workload as ApiWorkload
+    return withWorld(scenario, { workload: { kind, known, ...(timeout !== undefined && { timeout }) } })
+  },
+})
+
+export function requestInputs(scenario: Scenario): readonly Input[] {
+  const produce = produceOf(scenario)
+  return produce ? [...topicInputs, ...produce.calls.flatMap(callInputs)] : [callTimeout]
+}

@@ -1,0 +1,22 @@
+// What the result of a run with a leader measures, and the attempts that belong to it.
+
+import type { ConnectionAttempt } from './connectionAttempts.ts'
+import { firstEndedAttempt } from './connections.ts'
+
+/** What the result measures. With a leader, that depends on what happens to the first connection. */
+export type Goal = 'metadata' | 'connect' | 'detect' | 'reconnect'
+
+type Attempts = {
+  readonly goal: Goal
+  readonly attempts: readonly ConnectionAttempt[]
+  readonly lost?: ConnectionAttempt
+}
+
+/** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */
+export function goalOf(all: readonly ConnectionAttempt[], leader: string | undefined): Attempts {
+  if (leader === undefined) return { goal: 'metadata', attempts: all }
+  const attempts = all.filter(({ name }) => name === leader)
+  const ended = firstEndedAttempt(attempts)
+  if (ended?.readyAt === undefined) return { goal: ended ? 'detect' : 'connect', attempts }
+  return { goal: 'reconnect', attempts: attempts.filter(({ row }) => row > ended.endRow), lost: ended }
+}

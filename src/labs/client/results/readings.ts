@@ -1,0 +1,101 @@
+// Reads the measures of a run in the Connections lab, and whether its outcome is known.
+
+import type { Progress, Reading, Readings } from '../../../core/measure.ts'
+import { countReading } from '../../../core/measure.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { limits } from '../../../scenario/scenario.ts'
+import type { ClientWorld } from '../compile/world.ts'
+import { connectionMeasures } from '../measures.ts'
+import { connectionAttemptsIn } from './connectionAttempts.ts'
+import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
+import { goalOf } from './goal.ts'
+import { firstMetadataRow, leaderHeadlineRow } from './headlineEvent.ts'
+
+const subject = 'the client'
+
+const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
+  connect: ['connects to its leader after # and stays connected', 'has no connection to its leader for #'],
+  detect: ['detects the failed connection after #', ''],
+  reconnect: ['reconnects to its leader at #', 'has not reconnected after #'],
+}
+
+/** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */
+export function readingsOf(trace: Trace, leader: string | undefined): Readings<typeof connectionMeasures> {
+  const row = leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
+  const at = row < 0 ? undefined : timeOfRow(trace, row)
+  const all = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
+  const failed = all.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined)
+  const send = sendOutcomeOf(trace)
+  const id = producerIdOutcomeOf(trace, at)
+  const decider = failed
+    .map(({ endRow }) => ruleOf(trace, endRow).owner)
+    .findLast((owner) => owner === 'kernel' || owner === 'setting')
+  const wait: Omit<Reading, 'predicate'> = {
+    value: at ?? trace.until,
+    atLeast: at === undefined,
+    row,
+    severity: at === undefined || send?.state === 'failed' ? 'failure' : failed.length > 0 ? 'problem' : 'ordinary',
+    subject,
+    figure: '#',
+    ...(at !== undefined && (failed.length > 0 || send?.state === 'failed') && { tone: decider ?? 'plain' }),
+  }
+  return {
+    ...(leader === undefined
+      ? { metadata: { ...wait, predicate: 'waits # for metadata' } }
+      : { leader: { ...wait, predicate: leaderWords[goalOf(all, leader).goal][Number(at === undefined)] } }),
+    blocked: send && {
+      value: send.waited,
+      atLeast: send.state === 'blocked',
+      row: send.row,
+      severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
+      subject: 'send()',
+      predicate: { continued: 'succeeds after #', failed: 'fails after #', blocked: 'blocks for #' }[send.state],
+      figure: { continued: 'send() succeeded', failed: 'send() failed after #', blocked: 'send() is still blocked' }[
+        send.state
+      ],
+    },
+    producerId: id && {
+      value: id.at ?? trace.until,
+      atLeast: id.at === undefined,
+      row: id.row,
+      severity: id.at === undefined ? 'failure' : id.isLate ? 'problem' : 'ordinary',
+      subject,
+      predicate: 'waits # for its producer ID',
+      figure: id.at === undefined ? 'no producer ID' : 'producer ID after #',
+    },
+    attempts: countReading(
+      failed.map(({ endRow }) => endRow),
+      'problem',
+      { subject, predicate: 'has #', noun: 'failed attempt' },
+    ),
+  }
+}
+
+/** About the time in ms in which a default kernel gives up an attempt. */
+const KERNEL_ATTEMPT_MS = 135_000
+
+/** How long to follow a client that keeps trying: until the kernel could have given up on each address, and 1 more. */
+export const connectionTimeOf = ({ hosts }: ClientWorld): number =>
+  KERNEL_ATTEMPT_MS * (1 + hosts.reduce((sum, { conditions }) => sum + conditions.length, 0))
+
+/** A timeout of more than half the longest run counts as no timeout. */
+export const finiteTimeout = (ms: number | undefined = 0): number => (ms <= limits.untilMs / 2 ? ms : 0)
+
+/** The client has settled when it has reached its goal, and send() has returned. */
+export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
+  const { metadata, leader, blocked, producerId } = readings
+  const ongoing =
+    (metadata?.atLeast && 'the client has no metadata') ||
+    (leader?.atLeast && 'the client has no connection to its leader') ||
+    (blocked?.atLeast && 'send() is blocked') ||
+    (producerId?.atLeast && 'the producer has no ID') ||
+    undefined
+  if (ongoing && trace.ended !== 'thrown')
+    return {
+      ongoing,
+      tryUntil: faultsEndAt + Math.max(connectionTimeOf(world), 1.1 * finiteTimeout(world.caller.maxBlock)),
+    }
+  if (ongoing) return { ongoing, tryUntil: 0 }
+  return { settledAt: Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0)) }
+}

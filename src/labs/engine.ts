@@ -1,0 +1,37 @@
+// The part of a lab that runs in a worker. It imports no other lab and no `Lab`, so that the worker stays small.
+
+import type { Simulation } from '../core/engine/simulation.ts'
+import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
+import type { Progress, Readings } from '../core/measure.ts'
+import type { Trace } from '../core/trace/trace.ts'
+
+/** What `LabModel.compile` returns. Only the lab's own engine reads it. */
+export type RunInput = object
+
+export type LabEngine = {
+  /** Starts a run that ends at `until` ms, which is not after the end of the compiled scenario. */
+  begin(input: RunInput, until: number): Simulation
+  /** Reads the lab's measures from a finished run. */
+  measure(trace: Trace, input: RunInput): Readings
+  /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
+  progress(trace: Trace, input: RunInput, faultsEndAt: number): Progress
+  /**
+   * Starts building the lanes of a finished run. `opens` is what to show first, and `panelData` is plain data for the
+   * lab's own panels. For the level `main`, a lab that has `allLanes` may leave out the detail lanes.
+   */
+  lanes(
+    trace: Trace,
+    input: RunInput,
+    level?: 'main' | 'all',
+  ): { readonly builder: LaneBuilder; readonly opens?: InitialView; readonly panelData?: unknown }
+}
+
+/** What to show first: an event and the time range around it. The variant with the highest `rank` is shown. */
+export type InitialView = {
+  /** If absent, `LabModel.firstEvent` chooses the event. */
+  readonly row?: number
+  readonly at: number
+  readonly from: number
+  readonly to: number
+  readonly rank: number
+}

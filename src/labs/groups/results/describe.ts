@@ -1,0 +1,15 @@
+// Describes a scenario for exports.
+
+import { formatMillis, formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { groupOf } from '../scenario/edit.ts'
+
+export function describe(scenario: Scenario): readonly string[] {
+  const { nodes, latency } = scenario.world
+  const { partitions, recordEvery, timePerRecord } = groupOf(scenario)
+  return [
+    `The group has ${formatCount(nodes.length, 'consumer')} and reads ${formatCount(partitions, 'partition')}. The one-way latency is ${formatMillis(latency)}.`,
+    `Each partition gets a record every ${formatPreciseDuration(recordEvery)}. Processing a record takes ${formatPreciseDuration(timePerRecord)}.`,
+  ]
+}

@@ -1,0 +1,40 @@
+// A run of a group together with its input and its measurements. The worker uses it too.
+
+import { causeOf, type Trace } from '../../../core/trace/trace.ts'
+import { hasKind, hasRule } from '../explain/rows.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import type { GroupTotals } from '../trace/events.ts'
+import { POLL_TIMEOUT, REVOKED } from '../trace/events.ts'
+import { EAGER_REVOKE, LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
+import { analyzeRun } from './analysis.ts'
+import { lengthOf } from './gaps.ts'
+import type { Gap, GroupMetrics } from './metrics.ts'
+
+export type GroupRun = GroupMetrics &
+  GroupTotals & {
+    readonly trace: Trace
+    readonly world: GroupWorld
+    /** One row for each time that a timeout removes a member: POLL_TIMEOUT if it leaves, otherwise REMOVED. */
+    readonly timeouts: readonly number[]
+    /** The longest gap that starts when a consumer revokes its partitions for an eager rebalance. */
+    readonly longestStop: Gap | undefined
+  }
+
+export function measureGroup(trace: Trace, world: GroupWorld): GroupRun {
+  const metrics = analyzeRun(trace, world)
+  const [longestStop] = metrics.gaps
+    .filter(({ startRow }) => isEagerRevocation(trace, causeOf(trace, startRow)))
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+  const timeouts = metrics.removals.flatMap((row) => timeoutOf(trace, row) ?? [])
+  return { ...metrics, ...(trace.totals as GroupTotals), longestStop, trace, world, timeouts }
+}
+
+function timeoutOf(trace: Trace, removal: number): number | undefined {
+  if (hasRule(trace, removal, SESSION_TIMEOUT) || hasRule(trace, removal, REBALANCE_TIMEOUT)) return removal
+  if (!hasRule(trace, removal, LEFT_GROUP)) return undefined
+  const causeOfRequest = causeOf(trace, causeOf(trace, removal))
+  return hasKind(trace, causeOfRequest, POLL_TIMEOUT) ? causeOfRequest : undefined
+}
+
+const isEagerRevocation = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, REVOKED) && hasRule(trace, row, EAGER_REVOKE)

@@ -1,0 +1,43 @@
+// Whether a group keeps up with its records.
+
+import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { hasRule } from '../explain/rows.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import { BATCH_SIZE } from '../trace/rules.ts'
+import type { GroupRun } from './groupRun.ts'
+
+/** Timeouts have removed consumers repeatedly, and ordinary batches are still too long when the run ends. */
+export function keepsRebalancing({ trace, world, timeouts, longBatches }: GroupRun): boolean {
+  const last = longBatches.at(-1)
+  if (last === undefined || timeouts.length <= world.consumers.length) return false
+  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 'takes') >= trace.until
+}
+
+/** The consumers that no fault stops for good. */
+export function workingConsumers({ consumers, faults }: GroupWorld): number {
+  const lasting = faults.filter(
+    ({ kind, until }) => until === Infinity && !['start', 'slow link', 'move coordinator'].includes(kind),
+  )
+  return consumers.length - new Set(lasting.map(({ consumer }) => consumer)).size
+}
+
+/** Whether the records of the busiest consumer arrive faster than it processes them. Assignors balance within 1 partition. */
+export function isOverloaded(world: GroupWorld): boolean {
+  const { partitions, timePerRecord, recordEvery, latency, config, consumers } = world
+  const working = workingConsumers(world)
+  const commitPerRecord = consumers[0].commitsSync ? (2 * latency) / config.maxPollRecords : 0
+  return working > 0 && Math.ceil(partitions / working) * (timePerRecord + commitPerRecord) > recordEvery
+}
+
+/** The most records that a group which keeps up can have waiting. */
+export function usualLagOf({ partitions, recordEvery, latency, faults, consumers }: GroupWorld): number {
+  const roundTrip = 2 * (latency + Math.max(0, ...faults.map(({ slower }) => slower)))
+  return partitions * (2 + (consumers[0].commitsSync ? 10 * Math.ceil(roundTrip / recordEvery) : 0))
+}
+
+/** The records per minute that the lag has gained since the last fault. 0 if it only grows until a consumer takes over. */
+export function lagGrowthOf(run: GroupRun): number {
+  const { world, lag, lagGained, gainedIn } = run
+  const grows = (isOverloaded(world) || keepsRebalancing(run)) && lagGained > 0 && lag > 2 * world.partitions
+  return grows ? Math.max(1, Math.round((60_000 * lagGained) / Math.max(gainedIn, 1))) : 0
+}

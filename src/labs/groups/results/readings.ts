@@ -1,0 +1,134 @@
+// Reads the measures of a group's run, and whether its outcome is known.
+
+import type { Progress, Readings } from '../../../core/measure.ts'
+import { countReading } from '../../../core/measure.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { timeOfRow } from '../../../core/trace/trace.ts'
+import { limits } from '../../../scenario/scenario.ts'
+import { groupMeasures } from '../measures.ts'
+import { decidingRowOf } from './decidingEvent.ts'
+import { lengthOf } from './gaps.ts'
+import type { GroupRun } from './groupRun.ts'
+import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
+
+const subject = 'the group'
+
+/** Any eager rebalance stops the consumers for a few round trips. */
+const NOTABLE_STOP_MS = 1000
+
+export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
+  const { longestGap: gap, longestStop, stoodStill, processedTwice, lag, world } = run
+  const growth = lagGrowthOf(run)
+  const isEndless = keepsRebalancing(run)
+  const isOpen = gap?.endRow === -1
+  return {
+    lagGrowth: {
+      value: growth,
+      row: growth > 0 ? (run.longBatches[0] ?? -1) : -1,
+      severity: growth > 0 ? 'failure' : 'none',
+      subject,
+      noun: 'record',
+      predicate: growth > 0 ? 'falls behind by # per minute' : 'keeps up',
+      figure: growth > 0 ? 'lag grows by # per minute' : 'lag does not grow',
+    },
+    unread: gap
+      ? {
+          value: lengthOf(gap),
+          atLeast: isOpen,
+          row: decidingRowOf(run.trace, gap),
+          severity: isOpen && growth === 0 ? 'failure' : 'problem',
+          subject: 'nobody',
+          predicate: `reads ${describeUnread(run)} #`,
+          figure: '# unread',
+        }
+      : {
+          value: 0,
+          row: -1,
+          severity: 'none',
+          subject: 'every partition',
+          predicate: 'is always read',
+          figure: 'nothing unread',
+        },
+    removals: countReading(run.timeouts, isEndless ? 'failure' : 'problem', {
+      subject: 'a timeout',
+      predicate: 'removes #',
+      noun: 'consumer',
+      figure: '# removed',
+    }),
+    duplicates: {
+      ...countReading(run.repeats, 'problem', {
+        subject,
+        predicate: 'processes # twice',
+        noun: 'record',
+        figure: '# processed twice',
+      }),
+      value: processedTwice,
+    },
+    rebalances: countReading(run.rebalances, isEndless ? 'failure' : 'problem', {
+      subject,
+      predicate: 'has #',
+      noun: 'rebalance',
+    }),
+    stopped: {
+      value: stoodStill,
+      atLeast: longestStop?.endRow === -1,
+      row: longestStop?.startRow ?? -1,
+      severity: stoodStill >= NOTABLE_STOP_MS ? 'problem' : stoodStill > 0 ? 'ordinary' : 'none',
+      subject: 'other consumers',
+      predicate: stoodStill > 0 ? 'stop for #' : 'never stop',
+      figure: stoodStill > 0 ? 'others stop for #' : 'others never stop',
+    },
+    lag: {
+      value: lag,
+      row: -1,
+      severity: lag > usualLagOf(world) ? 'problem' : 'ordinary',
+      subject,
+      noun: 'record',
+      predicate: lag > usualLagOf(world) ? 'ends with a lag of #' : 'keeps up',
+      figure: lag > usualLagOf(world) ? 'lag of #' : 'keeps up',
+    },
+  }
+}
+
+/** The partitions that are unread for more than half of the longest gap: `2 partitions for`, `5 partitions for up to`. */
+export function describeUnread({ gaps, longestGap: longest }: GroupRun): string {
+  const together = gaps.filter(
+    ({ from, to }) => longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > lengthOf(longest),
+  )
+  const isExact = longest?.endRow === -1 || together.every((gap) => longest && lengthOf(gap) > 0.9 * lengthOf(longest))
+  const count = together.reduce((sum, { partitions }) => sum + partitions.length, 0)
+  return `${formatCount(count, 'partition')} for${isExact ? '' : ' up to'}`
+}
+
+/** An overloaded group is followed for this many poll intervals, so that its batches can outgrow that timeout. */
+const POLL_INTERVALS = 6
+const SHORTEST_TRY_MS = 600_000
+
+/** A group has settled when it reads all partitions, has no backlog, and no timer of an earlier change is running. */
+export function progressOf(run: GroupRun, faultsEndAt: number): Progress {
+  const { trace, world, gaps, lag } = run
+  const { sessionTimeout, maxPollInterval, heartbeatInterval } = world.config
+  const hasUnnoticedFault =
+    world.faults.some(({ kind }) => kind !== 'start' && kind !== 'close') && run.removals.length === 0
+  const changedAt = Math.max(
+    faultsEndAt,
+    ...[run.rebalances, run.removals, run.repeats].map((rows) =>
+      rows.length > 0 ? timeOfRow(trace, rows[rows.length - 1]) : 0,
+    ),
+    ...gaps.map(({ to }) => to),
+  )
+  // A consumer without partitions leaves no gap, so only its session timeout shows that it is gone.
+  const hasIdleConsumer = world.consumers.length > world.partitions
+  const needsSession = world.faults.length === 0 || hasIdleConsumer || (hasUnnoticedFault && gaps.length === 0)
+  const settledAt = changedAt + 2 * heartbeatInterval + (needsSession ? sessionTimeout : 0)
+  const ongoing =
+    (lagGrowthOf(run) > 0 && 'the lag keeps growing') ||
+    (gaps.some(({ endRow }) => endRow < 0) && 'a partition is not read') ||
+    (lag > usualLagOf(world) && `the group still has a lag of ${formatCount(lag, 'record')}`) ||
+    undefined
+  if (ongoing === undefined && settledAt <= trace.until && !isOverloaded(world)) return { settledAt }
+  const span = Math.max(SHORTEST_TRY_MS, 2 * sessionTimeout, POLL_INTERVALS * Math.min(maxPollInterval, 3_600_000))
+  const { lagGained, gainedIn } = run
+  const caughtUpAt = lagGained < 0 && !isOverloaded(world) ? trace.until + (1.2 * lag * gainedIn) / -lagGained : 0
+  return { ongoing, tryUntil: Math.max(faultsEndAt + span, caughtUpAt <= limits.untilMs ? caughtUpAt : 0) }
+}

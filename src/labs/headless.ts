@@ -1,0 +1,23 @@
+// The models and engines of all labs, for the command and the library.
+
+import { engine as clientEngine } from './client/engine.ts'
+import { model as client } from './client/model.ts'
+import { engine as requestsEngine } from './client/requests/engine.ts'
+import { model as requests } from './client/requests/model.ts'
+import type { LabEngine } from './engine.ts'
+import { engine as groupsEngine } from './groups/engine.ts'
+import { model as groups } from './groups/model.ts'
+import type { LabModel } from './model.ts'
+import { engine as quorumEngine } from './quorum/engine.ts'
+import { model as quorum } from './quorum/model.ts'
+import { engine as replicationEngine } from './replication/engine.ts'
+import { model as replication } from './replication/model.ts'
+
+/** By the name of the lab. */
+export const headlessLabs: { readonly [lab: string]: { readonly model: LabModel; readonly engine: LabEngine } } = {
+  client: { model: client, engine: clientEngine },
+  requests: { model: requests, engine: requestsEngine },
+  quorum: { model: quorum, engine: quorumEngine },
+  replication: { model: replication, engine: replicationEngine },
+  groups: { model: groups, engine: groupsEngine },
+}

@@ -1,0 +1,94 @@
+// The part of a lab that prepares runs and puts them into words. `load.ts` returns it, and each run carries it.
+
+import type { LaneGroup, Tone } from '../core/lanes/lane.ts'
+import type { RichTextParts } from '../core/text/richText.ts'
+import type { RuleText } from '../core/trace/rules.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import type {
+  ArmedTimer,
+  CauseLink,
+  ComparedVariant,
+  DecidingFactor,
+  EventRef,
+  VariantResult,
+} from '../results/result.ts'
+import type { Sequence } from '../results/sequence.ts'
+import type { FaultRemark } from '../scenario/faultRemarks.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { RunInput } from './engine.ts'
+
+export type LabModel = {
+  /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
+  compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
+  /** The cluster and the workload, in sentences. */
+  describe(scenario: Scenario): readonly string[]
+  /** Notes on a variant's settings, each with a short label and a sentence. */
+  settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
+  /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
+  faultRemarks?(scenario: Scenario): readonly FaultRemark[]
+  /** How each release differs from the previous one in the list. */
+  readonly releaseNotes: { readonly [id: string]: string }
+  /** The result of a variant in full. */
+  resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
+  /** What decides a measure in one or two variants. */
+  reason(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): RichTextParts
+  /** The event to show first. It belongs to one of the variants. */
+  firstEvent(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): EventRef | undefined
+  readonly events: LabEvents
+  /** The legend of the timeline: a tone, and its meaning in one or two words. */
+  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
+  /** Builds all lanes on the page, when a partial lane group is not enough. */
+  allLanes?(trace: Trace, input: RunInput): LaneGroup
+}
+
+/** A scenario and the trace of each variant. */
+export type RunTraces = { readonly scenario: Scenario; readonly traces: readonly Trace[] }
+
+export type SettingMark = {
+  readonly key: string
+  readonly label: string
+  readonly text: string
+  /** The setting has no effect in this variant. */
+  readonly isUnused?: true
+}
+
+/** Describes, explains and compares events. */
+export type LabEvents = {
+  sentence(trace: Trace, row: number): string
+  /** The chain of causes, the event itself first. */
+  causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[]
+  /** What decided the duration of the wait that ended with this event. */
+  decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
+  ruleText(trace: Trace, row: number): RuleText
+  /** The labels for a wait that no setting and no kernel decides. */
+  readonly deciders: { readonly world: string; readonly client: string }
+  /** The timers that are running at an instant, earliest deadline first. */
+  timers?(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
+  /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
+  readonly topics: readonly string[]
+  topicOf(kind: number): string
+  /** The singular and plural names of the events that a range summary mentions. `notableOf` classifies an event. */
+  readonly notable?: readonly (readonly [one: string, many: string])[]
+  notableOf?(trace: Trace, row: number): string | undefined
+  /** A short label for an event that a fault's edge can snap to. */
+  snapText?(trace: Trace, row: number): string | undefined
+  /** How to compare two runs. By default, all fields of each event are compared. */
+  readonly comparison?: ComparisonRules
+  /** Whether the fault that started at event `began` affected anything. By default, any event of its broker counts. */
+  isMet?(trace: Trace, began: number): boolean
+  /** In a lab that counts steps: the most relevant event of the step at an instant. */
+  eventAt?(traces: readonly Trace[], at: number): EventRef | undefined
+  /** The messages and notes for a sequence diagram. By default, they are read from the lanes. */
+  sequence?(trace: Trace): Sequence
+  /** Writes a custom transcript. The default has one line per event. */
+  transcript?(trace: Trace, line: (at: number, who: string, text: string) => void): void
+}
+
+export type ComparisonRules = {
+  /** True for routine loop events that affect nothing else. */
+  ignores(kind: number): boolean
+  /** The additional values of an event to compare. */
+  restOf?(trace: Trace, row: number): readonly number[] | undefined
+  /** Classifies an event that comes from the run's input. Undefined if the simulation produced it. */
+  given(trace: Trace, row: number): 'faults' | 'starts' | undefined
+}

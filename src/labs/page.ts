@@ -1,0 +1,54 @@
+// A lab as the page loads it: its model and its React panels, in one value.
+
+import type { ComponentType, ReactNode } from 'react'
+import type { Run } from '../results/run.ts'
+import type { SwitchTexts } from './lab.ts'
+import type { LabModel } from './model.ts'
+
+export type LabPage = {
+  readonly model: LabModel
+  /** The lab's part of "All settings". It may be lazy. */
+  readonly World: ComponentType
+  /** Advice derived from the settings alone, without a run. */
+  readonly Advice?: ComponentType
+  /** By the id of an input: adds to its row in the scenario panel, or replaces it. `children` is the usual row. */
+  readonly inputRows?: { readonly [id: string]: ComponentType<{ readonly children: ReactNode }> }
+  /** Takes the place of the faults in the scenario panel, in a lab that has none. */
+  readonly Schedule?: ComponentType
+  /** The lab's sections below the timeline. They are closed at first. */
+  readonly sections: readonly Section[]
+  readonly help: LabHelp
+  /** The state at the cursor, shown next to the running timers. */
+  readonly AtCursor?: ComponentType<{ readonly run: Run }>
+}
+
+export type Section = {
+  readonly id: string
+  readonly title: string
+  /** Further words that the search matches. */
+  readonly keywords: string
+  /** The body, without a heading or a frame. It is mounted while the section is open, and may be lazy. */
+  readonly Contents: ComponentType
+}
+
+/** A lab's part of the help dialog. */
+export type LabHelp = {
+  /** What the lab simulates: a sentence without its period. */
+  readonly subject: string
+  /** The legend: the name of a color in theme.css, and what it means. */
+  readonly colors: readonly (readonly [tint: string, meaning: string])[]
+  /** The keys of its own panels. */
+  readonly keys?: readonly KeyGroup[]
+}
+
+export type KeyGroup = readonly [
+  title: string,
+  ...keys: readonly (readonly [keys: readonly string[], action: string])[],
+]
+
+/** What a lab simulates and what it leaves out. Exported as `modeled` by its optional `panels/Modeled.tsx`. */
+export type Modeled = {
+  readonly chapters: readonly { readonly title: string; readonly Contents: () => ReactNode }[]
+  readonly switches: { readonly [name: string]: SwitchTexts }
+  readonly gaps: readonly string[]
+}

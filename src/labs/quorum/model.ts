@@ -1,0 +1,102 @@
+// Prepares the runs of the `quorum` lab and puts them into words.
+
+import { FAULT } from '../../core/trace/eventKinds.ts'
+import { rules } from '../../core/trace/rules.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import { subjectAt } from '../../results/names.ts'
+import { notableRows } from '../../results/notableEvents.ts'
+import { seedOf } from '../../scenario/variantWorld.ts'
+import type { LabEvents, LabModel } from '../model.ts'
+import { displayedRule } from './explain/decidingTimer.ts'
+import { faultHadEffect } from './explain/faultEffect.ts'
+import { fullText, sentence } from './explain/sentences.ts'
+import { snapText } from './explain/snapText.ts'
+import { quorumTimersAt } from './explain/timers.ts'
+import { topicOf, topics } from './explain/topics.ts'
+import { causes, decided } from './explain/why.ts'
+import { releaseNotes } from './releaseNotes.ts'
+import { describe } from './results/describe.ts'
+import { openingViewOf } from './results/openingView.ts'
+import { reasonFor } from './results/reason.ts'
+import { quorumResult } from './results/result.ts'
+import { quorumVariantRuns, quorumWorldOf } from './results/variantRuns.ts'
+import { proposedBoundMarks, quorumFaultRemarks } from './scenario/advice.ts'
+import { quorumInputOf } from './scenario/compile.ts'
+import type { QuorumWorld } from './scenario/world.ts'
+import { HAPPENED, SENT, SPIN } from './trace/events.ts'
+import { AT_START, ROLE_AT_START } from './trace/rules.ts'
+import { textOf } from './trace/ruleTexts.ts'
+
+const events: LabEvents = {
+  sentence,
+  causes,
+  decided,
+  ruleText: (trace, row) => textOf(displayedRule(trace, row)),
+  deciders: {
+    world: 'The scenario decides, not a timeout',
+    client: 'The node decides, not a timeout',
+  },
+  comparison: {
+    // A busy loop does not affect other nodes, so it is not a difference.
+    ignores: (kind) => kind === SPIN,
+    restOf: comparedFetchFields,
+    given(trace, row) {
+      if (kindOf(trace, row) === HAPPENED) return 'faults'
+      return [rules[AT_START], rules[ROLE_AT_START]].includes(ruleOf(trace, row)) ? 'starts' : undefined
+    },
+  },
+  isMet: faultHadEffect,
+  timers(trace, at, scenario, variant) {
+    const world = quorumWorldOf(scenario, variant)
+    return world ? quorumTimersAt(trace, at, world.config.requestTimeout) : []
+  },
+  topics,
+  topicOf,
+  notable: [['fault starts', 'faults start']],
+  notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault starts' : undefined),
+  snapText,
+  transcript(trace, line) {
+    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+  },
+}
+
+/**
+ * The fields of a Fetch to compare. Omits the high watermark: only newer releases send it, so every Fetch would differ.
+ */
+function comparedFetchFields(trace: Trace, row: number): readonly number[] | undefined {
+  return kindOf(trace, row) === SENT && wordAt(trace, row, 'message') === 'Fetch'
+    ? restFieldsOf(trace, row).slice(0, 2)
+    : undefined
+}
+
+export const model: LabModel = {
+  compile: quorumInputOf,
+  describe,
+  settingMarks: proposedBoundMarks,
+  faultRemarks: quorumFaultRemarks,
+  releaseNotes,
+  resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
+  reason({ scenario, traces }, _, variants) {
+    const runs = quorumVariantRuns(scenario, traces)
+    const [a, b = a] = variants.map(({ index, name }) => ({
+      ...runs[index],
+      index,
+      name,
+      seed: seedOf(scenario, index),
+    }))
+    return reasonFor(a, b)
+  },
+  // Each run suggests its own first event, so this is only needed for a single variant.
+  firstEvent({ scenario, traces }, _, [{ index }]) {
+    const { trace, world } = quorumVariantRuns(scenario, traces)[index]
+    return { variant: index, row: openingViewOf(trace, world).row }
+  },
+  events,
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'follower'],
+    ['seeks', 'candidate'],
+    ['setting', 'timer'],
+    ['failed', 'failed'],
+  ],
+}

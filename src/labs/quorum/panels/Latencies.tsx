@@ -1,0 +1,109 @@
+// The latency of each link: a table, and the way to it from the scenario panel.
+
+import { type ReactNode, useState } from 'react'
+import { InputField } from '../../../app/controls/InputField.tsx'
+import { Row } from '../../../app/controls/Row.tsx'
+import { FormDialog } from '../../../app/scenario/form/FormDialog.tsx'
+import { edit } from '../../../app/state/edits.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { quorumOf, setQuorum } from '../scenario/edit.ts'
+import { describeLatency, directionInput, pairInput, pairsOf } from '../scenario/inputs.ts'
+
+/** The row of the latency in the scenario panel. The common latency is shown only if a link has it. */
+export function LatencyRow({ children }: { readonly children: ReactNode }) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const [isOpen, setOpen] = useState(false)
+  const own = quorumOf(scenario)?.links?.length ?? 0
+  const links = 2 * pairsOf(scenario).length
+  const button = (
+    <button type="button" className="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      {own > 0 ? describeLatency(scenario) : 'Latency per link'}
+    </button>
+  )
+  return (
+    <>
+      {(own < links || links === 0) && children}
+      {own > 0 ? (
+        <Row
+          name={
+            <>
+              Latency per link <small>one way</small>
+            </>
+          }
+        >
+          {button}
+        </Row>
+      ) : (
+        links > 0 && <p className="row-link">{button}</p>
+      )}
+      {isOpen && (
+        <FormDialog title="Latency per link" kind="latencies" onClose={() => setOpen(false)}>
+          <LatencyTable />
+        </FormDialog>
+      )}
+    </>
+  )
+}
+
+/** The one-way latency between each pair of nodes. */
+export function LatencyTable() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { nodes, latency } = scenario.world
+  const isSymmetric = pairsOf(scenario).every(
+    ([a, b]) => directionInput(a, b).get(scenario, 0) === directionInput(b, a).get(scenario, 0),
+  )
+  const [wantsBoth, setWantsBoth] = useState(true)
+  const isBoth = wantsBoth && isSymmetric
+  const cell = (from: number, to: number): ReactNode => {
+    if (from === to || (isBoth && from > to)) return null
+    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={String(latency)} />
+  }
+  return (
+    <div className="part">
+      <div className="ways">
+        <table>
+          <caption className="unseen">One-way latency between each pair of nodes</caption>
+          <thead>
+            <tr>
+              <th scope="col">from \ to</th>
+              {nodes.map(({ name }) => (
+                <th key={name} scope="col">
+                  {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {nodes.map(({ name }, from) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {nodes.map((node, to) => (
+                  <td key={node.name}>{cell(from, to)}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <p className="quiet kind-help">A message takes this long in one direction. That is half of a ping.</p>
+      {isSymmetric && (
+        <label className="row">
+          <span className="row-name">Same in both directions</span>
+          <input type="checkbox" checked={isBoth} onChange={(event) => setWantsBoth(event.target.checked)} />
+        </label>
+      )}
+      {quorumOf(scenario)?.links && (
+        <button
+          type="button"
+          className="link"
+          onClick={(event) => {
+            event.currentTarget.parentElement?.querySelector('input')?.focus()
+            edit((before) => setQuorum(before, { links: undefined }))
+          }}
+        >
+          Reset all links
+        </button>
+      )}
+    </div>
+  )
+}

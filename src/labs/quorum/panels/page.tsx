@@ -1,0 +1,34 @@
+// The panels of the lab `quorum`.
+
+import { lazy } from 'react'
+import type { LabPage } from '../../page.ts'
+import { model } from '../model.ts'
+import { LatencyRow } from './Latencies.tsx'
+import NodeStates from './NodeStates.tsx'
+
+export const page: LabPage = {
+  model,
+  World: lazy(() => import('./World.tsx')),
+  Advice: lazy(() => import('./Advice.tsx')),
+  inputRows: { latency: LatencyRow },
+  AtCursor: NodeStates,
+  sections: [
+    {
+      id: 'margins',
+      title: 'Margins and elections',
+      keywords: 'formula fetch timeout votes epoch',
+      Contents: lazy(() => import('./Margins.tsx')),
+    },
+  ],
+  help: {
+    subject: 'This lab simulates a KRaft quorum whose nodes fail or lose messages, millisecond by millisecond',
+    colors: [
+      ['leads', 'Violet: the leader, or an EndQuorumEpoch request'],
+      ['ready', 'Green: a follower, or a Fetch response'],
+      ['kernel', 'Amber: a candidate, or a Vote or PreVote request and its response'],
+      ['config', 'Blue: a timer that a Kafka setting decides, or a Fetch or UpdateRaftVoter request'],
+      ['edge', 'Dashed gray: BeginQuorumEpoch and its response, which reset no timer'],
+      ['fail', 'Red: a fault, a failure or no leader. A cross marks a lost message'],
+    ],
+  },
+}

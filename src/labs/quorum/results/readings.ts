@@ -1,0 +1,149 @@
+// Reads the measures of a quorum's run, and whether its outcome is known.
+
+import type { Progress, Reading, Readings } from '../../../core/measure.ts'
+import { countReading } from '../../../core/measure.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { kindOf } from '../../../core/trace/trace.ts'
+import { quorumMeasures } from '../measures.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
+import { SPIN } from '../trace/events.ts'
+import { firstRow } from './delayedFetch.ts'
+import { electionsOf, fetchTimeouts } from './elections.ts'
+import { observerRecovery, quorumHistory } from './history.ts'
+import { busyLoopDuration, quorumMetric } from './metric.ts'
+import { leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
+
+const subject = 'the quorum'
+
+export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof quorumMeasures> {
+  const all = electionsOf(trace, world)
+  const noun =
+    all.length > 0 && all.every(({ need }) => need === 'unnecessary')
+      ? 'unnecessary election'
+      : all.length > 0 && all.every(({ won }) => !won)
+        ? 'failed election'
+        : 'election'
+  // If the leader is gone, an election is the remedy, and only its duration matters.
+  const isAvoidable = all.some(({ need, isHeard }) => isHeard && (need === 'unnecessary' || need === 'paused'))
+  const timeouts = fetchTimeouts(trace).map(({ row }) => row)
+  const busyLoop = busyLoopDuration(trace)
+  const observer = observerRecovery(trace, world.observers)
+  return {
+    elections: countReading(
+      all.map(({ row }) => row),
+      isAvoidable ? 'problem' : 'ordinary',
+      { subject, predicate: 'holds #', noun },
+    ),
+    leaderless: leaderlessReading(trace, world),
+    timeouts: countReading(timeouts, all.some(({ won }) => won) ? 'ordinary' : 'problem', {
+      subject,
+      predicate: 'has #',
+      noun: 'fetch timeout',
+    }),
+    busyLoop: {
+      value: busyLoop,
+      row: firstRow(trace, (row) => kindOf(trace, row) === SPIN),
+      severity: busyLoop > 0 ? 'ordinary' : 'none',
+      ...(busyLoop > 0 && { tone: 'plain' }),
+      subject: 'a Raft thread',
+      predicate: busyLoop > 0 ? 'runs a busy loop for #' : 'runs no busy loop',
+      figure: busyLoop > 0 ? '# busy loop' : 'no busy loop',
+    },
+    margin: marginReading(trace, world),
+    observer: observer && {
+      value: observer.at,
+      row: observer.row,
+      severity: 'ordinary',
+      tone: 'setting',
+      subject: 'an observer',
+      predicate: 'finds the new leader at #',
+      figure: 'observer follows at #',
+    },
+  }
+}
+
+function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
+  const gaps = withoutWorkingLeader(trace, world)
+  const elections = electionsOf(trace, world)
+  const common = { value: leaderlessTime(trace, world), row: gaps[0]?.row ?? -1, subject }
+  const last = gaps.at(-1)
+  if (!last) return { ...common, severity: 'none', predicate: 'always has a leader', figure: 'leader kept' }
+  const atLeast = last.to === trace.until
+  if (!atLeast && elections.length === 0)
+    return {
+      ...common,
+      severity: 'ordinary',
+      tone: 'plain',
+      predicate: 'keeps its leader, which is unavailable for #',
+      figure: 'leader unavailable for #',
+    }
+  // A quorum that changes its leader again and again can end between 2 leaders by chance.
+  const isLost = atLeast && (gaps.length === 1 || last.to - last.from > quietTimeOf(world))
+  return {
+    ...common,
+    atLeast,
+    severity: isLost ? 'failure' : 'problem',
+    predicate: 'has no leader for #',
+    figure: '# without a leader',
+  }
+}
+
+/** The margin is 0 once a fetch timer has expired or the leader is gone. Without any Fetch, there is none. */
+function marginReading(trace: Trace, world: QuorumWorld): Reading | undefined {
+  const metric = quorumMetric(trace, world)
+  if (metric.of === 'margin')
+    return {
+      value: metric.ms,
+      row: metric.reset.row,
+      severity: 'ordinary',
+      subject,
+      predicate: 'has # margin',
+      figure: '# margin',
+    }
+  const isUsedUp = metric.ms > 0 || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
+  return isUsedUp
+    ? { value: 0, row: -1, severity: 'none', tone: 'plain', subject, predicate: 'has no margin', figure: 'no margin' }
+    : undefined
+}
+
+/** In ms. Within this time, every timer that a change starts has expired: check-quorum takes 1.5 fetch timeouts. */
+function quietTimeOf({ config, latency, latencies }: QuorumWorld): number {
+  const roundTrip = 2 * Math.max(latency, ...latencies.map((each) => each.latency))
+  return (
+    Math.max(1.5 * config.fetchTimeout, 2 * config.electionTimeout, config.requestTimeout) +
+    config.maxFetchWait +
+    roundTrip
+  )
+}
+
+/** A quorum that has not settled after this many quiet times is not followed further. */
+const QUIET_TIMES = 8
+
+/** A quorum has settled when it has a working leader, and no node has changed its state or timed out for a while. */
+export function progressOf(trace: Trace, world: QuorumWorld, faultsEndAt: number): Progress {
+  const quietTime = quietTimeOf(world)
+  // A message is lost only when it is sent, which can be many Fetch cycles after the start of its fault.
+  const lossesEndAt = Math.max(
+    0,
+    ...world.losses.map(({ since, until, nth }) =>
+      Math.min(until, since + nth * (world.config.maxFetchWait + 2 * world.latency)),
+    ),
+  )
+  const start = Math.max(faultsEndAt, lossesEndAt)
+  const changes = [...quorumHistory(trace).stays, ...fetchTimeouts(trace)]
+  const changedAt = changes.reduce((latest, { at }) => Math.max(latest, at), 0)
+  const settledAt = Math.max(start, changedAt) + quietTime
+  const isLeaderless = withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
+  if (!isLeaderless && settledAt <= trace.until) return { settledAt }
+  const isRepeating =
+    changedAt > start + 2 * quietTime ||
+    (changedAt > trace.until - quietTime && fetchTimeouts(trace).length > 2 * world.voters.length)
+  const recent = electionsOf(trace, world).filter(({ at }) => at > trace.until - quietTime)
+  const ongoing =
+    (isLeaderless && leaderlessReading(trace, world).severity === 'failure' && 'the quorum has no leader') ||
+    ((isLeaderless || isRepeating) && recent.some(({ isHeard }) => isHeard) && 'the elections continue') ||
+    (isLeaderless && 'the quorum has no leader') ||
+    (isRepeating && 'a node keeps timing out') ||
+    undefined
+  return { ongoing, tryUntil: start + QUIET_TIMES * quietTime }
+}

@@ -1,0 +1,94 @@
+// The inputs of a quorum: its voters, its initial state, and the latency of each link.
+
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
+import { sharedInput } from '../../../scenario/inputs/input.ts'
+import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/scenario.ts'
+import { linkLatencyOf, quorumOf, setLinkLatency, setQuorum, setVoters, voterCount } from './edit.ts'
+
+const voters = sharedInput({
+  id: 'nodes',
+  label: 'Voters',
+  help: 'The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults.',
+  path: 'world.nodes',
+  bounds: fieldBounds.voters,
+  range: [1, limits.voters],
+  get: ({ world }) => voterCount(world.nodes),
+  set: setVoters,
+})
+
+const start = sharedInput({
+  id: 'start',
+  label: 'Initial state',
+  help: 'The first voter is the leader in epoch 1, or has just won that election.',
+  path: 'world.workload.start',
+  choices: [
+    ['steady', 'stable leader'],
+    ['elected', 'newly elected leader'],
+  ],
+  get: (scenario) => quorumOf(scenario)?.start,
+  set: (scenario, value) => setQuorum(scenario, { start: value }),
+})
+
+const ownLatency = (scenario: Scenario, from: number, to: number): number | undefined => {
+  const quorum = quorumOf(scenario)
+  return quorum && linkLatencyOf(quorum, from, to)
+}
+
+const link = {
+  help: 'The one-way latency of this link, in place of the common one.',
+  bounds: fieldBounds.latency,
+  range: [0, 1000],
+  whenEmpty: 'common',
+} as const
+
+/** `latency.n1-n2` for both directions. It has no value if they differ. Nodes are given by their index. */
+export const pairInput = (a: number, b: number): Input =>
+  sharedInput({
+    ...link,
+    id: `latency.n${a + 1}-n${b + 1}`,
+    label: `Latency between n${a + 1} and n${b + 1}`,
+    path: `world.workload.links.${a}-${b}`,
+    get: (scenario) =>
+      ownLatency(scenario, a, b) === ownLatency(scenario, b, a) ? ownLatency(scenario, a, b) : undefined,
+    set: (scenario, ms) => setLinkLatency(setLinkLatency(scenario, a, b, ms), b, a, ms),
+  })
+
+/** `latency.n1-to-n2` for one direction. */
+export const directionInput = (from: number, to: number): Input =>
+  sharedInput({
+    ...link,
+    id: `latency.n${from + 1}-to-n${to + 1}`,
+    label: `Latency from n${from + 1} to n${to + 1}`,
+    path: `world.workload.links.${from}-${to}`,
+    get: (scenario) => ownLatency(scenario, from, to),
+    set: (scenario, ms) => setLinkLatency(scenario, from, to, ms),
+  })
+
+/** The pairs of nodes, by index. */
+export const pairsOf = ({ world: { nodes } }: Scenario): (readonly [number, number])[] =>
+  nodes.flatMap((_, a) => nodes.slice(a + 1).map((_, offset) => [a, a + 1 + offset] as const))
+
+export function quorumInputs(scenario: Scenario): Input[] {
+  const links = pairsOf(scenario).flatMap(([a, b]) => {
+    const pair = pairInput(a, b)
+    // The pair already states what both directions have.
+    const directions = [directionInput(a, b), directionInput(b, a)]
+    return [
+      pair,
+      ...directions.map((each): Input => (pair.get(scenario, 0) === undefined ? each : { ...each, isImplied: true })),
+    ]
+  })
+  return [voters, start, ...links]
+}
+
+/** The one-way latencies that the links have: `1 ms`, `40 to 120 ms`. */
+export function describeLatency(scenario: Scenario): string {
+  const all = pairsOf(scenario).flatMap(([a, b]) => [ownLatency(scenario, a, b), ownLatency(scenario, b, a)])
+  const latencies = (all.length > 0 ? all : [undefined]).map((ms) => ms ?? scenario.world.latency)
+  const [least, most] = [Math.min(...latencies), Math.max(...latencies)]
+  return least === most ? formatMillis(most) : `${formatNumber(least)} to ${formatMillis(most)}`
+}

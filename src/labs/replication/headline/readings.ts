@@ -1,0 +1,59 @@
+// Reads the measures of a partition's run.
+
+import type { Reading, Readings, Severity } from '../../../core/measure.ts'
+import { countReading } from '../../../core/measure.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import type { PartitionMeasure } from '../measures.ts'
+import { partitionMeasures } from '../measures.ts'
+import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
+
+const subject = 'the partition'
+
+/** For each measure, one event for each record or write that counts. */
+export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: readonly number[] } {
+  const { records, blockedIntervals, refused, leaderless } = partitionOutcomes(trace)
+  const ofRecords = (event: 'lost' | 'unseen' | 'failed' | 'acked'): number[] =>
+    records.flatMap((record) => record[event] ?? [])
+  return {
+    lost: ofRecords('lost'),
+    blocked: blockedIntervals.flatMap(({ from, to }) => (to === undefined ? [from] : [])),
+    visible: ofRecords('unseen'),
+    rejected: refused,
+    failed: ofRecords('failed'),
+    paused: blockedIntervals.flatMap(({ from, to }) => (to === undefined ? [] : [from])).slice(0, 1),
+    leaderless,
+    acked: ofRecords('acked'),
+  }
+}
+
+export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
+  const rows = rowsOf(trace)
+  const success = successWord(trace)
+  const counted = (
+    id: PartitionMeasure,
+    severity: Severity,
+    predicate: string,
+    noun: string,
+    figure: string,
+  ): Reading => countReading(rows[id], severity, { subject, predicate, noun, figure })
+  const blocking = (id: PartitionMeasure, severity: Severity, how: string): Reading =>
+    rows[id].length > 0
+      ? counted(id, severity, `blocks writes${how}`, '', `writes blocked${how}`)
+      : counted(id, severity, 'does not block them', '', 'writes not blocked')
+  const isSafe = rows.lost.length === 0 && rows.acked.length > 0
+  return {
+    lost: counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),
+    blocked: blocking('blocked', 'failure', ''),
+    visible: counted('visible', 'problem', 'loses #', 'readable record', '# lost'),
+    rejected: counted('rejected', 'problem', 'rejects #', 'write', '# rejected'),
+    failed: counted('failed', 'problem', 'fails # after the append', 'write', '# failed'),
+    // Next to writes that stay blocked, an earlier pause would seem to contradict them.
+    paused: blocking('paused', rows.blocked.length > 0 ? 'none' : 'problem', ' temporarily'),
+    leaderless: counted('leaderless', 'problem', 'has no leader for #', 'write', 'no leader for #'),
+    acked: {
+      ...counted('acked', 'ordinary', isSafe ? 'keeps #' : 'has #', `${success} record`, isSafe ? '# kept' : '#'),
+      severity: 'ordinary',
+      ...(!isSafe && { tone: 'plain' }),
+    },
+  }
+}

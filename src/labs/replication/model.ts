@@ -1,0 +1,73 @@
+// Prepares the runs of the `replication` lab and puts them into words.
+
+import { RUN } from '../../core/trace/eventKinds.ts'
+import { kindOf, timeOfRow } from '../../core/trace/trace.ts'
+import { subjectAt } from '../../results/names.ts'
+import { withSetting } from '../../results/result.ts'
+import { settingValue } from '../../results/settingValue.ts'
+import type { LabEvents, LabModel } from '../model.ts'
+import { firstEvent, reason } from './headline/headline.ts'
+import { releaseNotes } from './releaseNotes.ts'
+import { decidingRule, partitionCauses } from './results/causes.ts'
+import { effectiveRule } from './results/history.ts'
+import { mainEventOfStep } from './results/mainEvent.ts'
+import { stepOfInstant } from './results/recordOutcomes.ts'
+import { partitionResult } from './results/result.ts'
+import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
+import { sequence } from './results/sequence.ts'
+import { topicOf, topics } from './results/topics.ts'
+import { partitionInputOf } from './scenario/compile.ts'
+import { replicationOf } from './scenario/edit.ts'
+import { scheduleInWords } from './scenario/scheduleText.ts'
+import { partitionRuleText } from './trace/rules.ts'
+
+const events: LabEvents = {
+  sentence,
+  causes: partitionCauses,
+  decided(trace, row, scenario, variant) {
+    const rule = decidingRule(trace, row)
+    // The panel shows the text of the event's own rule, which is not always the deciding one.
+    const details = rule === effectiveRule(trace, row) ? describeRow(trace, row)[1] : partitionRuleText(rule).says
+    return withSetting({ owner: rule.owner, rule, ...(details && { says: [details] }) }, (key) =>
+      settingValue(scenario, variant, key),
+    )
+  },
+  ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
+  deciders: {
+    world: 'The schedule decides',
+    client: 'Kafka’s built-in behavior decides',
+  },
+  eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at), 0),
+  topics,
+  topicOf,
+  sequence,
+  transcript(trace, line) {
+    for (let row = 0; row < trace.rows; row++)
+      if (kindOf(trace, row) !== RUN) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+  },
+}
+
+export const model: LabModel = {
+  compile: partitionInputOf,
+  describe(scenario) {
+    const { order = 'ABC', schedule = '' } = replicationOf(scenario) ?? {}
+    return [
+      `One partition has the replicas ${order.split('').join(', ')}. ${INITIAL_STATE_TEXT}`,
+      `Schedule: ${scheduleInWords(schedule) || 'no steps'}.`,
+    ]
+  },
+  releaseNotes,
+  resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
+  reason,
+  firstEvent,
+  events,
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'in sync'],
+    ['seeks', 'eligible'],
+    ['backoff', 'out of sync'],
+    ['plain', 'down'],
+    ['setting', 'unacknowledged'],
+    ['failed', 'lost, failed'],
+  ],
+}

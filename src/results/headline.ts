@@ -1,0 +1,153 @@
+// The grammar of all headlines. A lab supplies the clause of each reading, and this joins the clauses of 1 or 2 variants.
+
+import type { Reading } from '../core/measure.ts'
+import { severities } from '../core/measure.ts'
+import { formatDuration, formatResultDuration } from '../core/text/duration.ts'
+import { capitalize, formatCount } from '../core/text/grammar.ts'
+import { letterOf } from '../core/text/letter.ts'
+import { formatNumber } from '../core/text/number.ts'
+import { sourcePresetOf } from '../scenario/findPreset.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { amountOf, differenceOf, measureOf, measuresBySeverity, rankOf, toneOf } from './measures.ts'
+import type { Compared, ComparedVariant, Headline } from './result.ts'
+import type { Run } from './run.ts'
+import { isStopped } from './run.ts'
+import { variantNamesOf } from './variantNames.ts'
+
+const [NONE, ORDINARY, PROBLEM] = severities.keys()
+
+type Sentence = Headline['sentence']
+type Results = Pick<Run, 'scenario' | 'readings'>
+
+/** The headline about the compared variants, and what decides. */
+export function headlineOf(run: Run, compared: Compared): Headline {
+  const { variants } = nameCompared(run.scenario, compared)
+  const stopped = variants.find(({ index }) => isStopped(run, index))
+  const reason = run.model.reason(run, measureOf(run), variants)
+  if (!stopped) return { sentence: sentenceOf(run, compared), reason }
+  const text = `stops at ${formatResultDuration(run.traces[stopped.index].until)}`
+  return {
+    sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`],
+    reason,
+  }
+}
+
+export const headlineText = ({ sentence }: Pick<Headline, 'sentence'>): string =>
+  sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('')
+
+/** One sentence without its period. */
+export function sentenceOf(results: Results, compared: Compared): Sentence {
+  const { context, variants } = nameCompared(results.scenario, compared)
+  const [start, ...rest] = clausesOf(results, variants).filter((part) => part !== '')
+  const first = typeof start === 'string' ? capitalize(start) : start
+  return [...(context ? [`${capitalize(context)}: `] : []), first, ...rest]
+}
+
+function clausesOf(results: Results, [a, b]: readonly ComparedVariant[]): Sentence {
+  const { scenario, readings } = results
+  const indexes = b ? [a.index, b.index] : [a.index]
+  const [ofA, ofB] = [readings[a.index], readings[(b ?? a).index]]
+  const ranked = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
+  const worst = (id: string): number => Math.max(rankOf(ofA[id]), rankOf(ofB[id]))
+  const chosen = measureOf(results)
+  const isChosen = chosen === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
+  // What occurs only in a third variant says nothing about these two.
+  const main = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
+  if (main === undefined) return ['The variants have nothing to compare']
+  // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
+  const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)
+  const details = others.filter((id) => worst(id) >= Math.min(Math.max(worst(main), ORDINARY), PROBLEM))
+  const same = (id: string): boolean =>
+    indexes.every((index) => amountOf(results, id, index) === amountOf(results, id, a.index))
+  const differs = (id: string): boolean => differenceOf(ofA[id], ofB[id]) > 0
+
+  if (b && (differs(main) || (!same(main) && isChosen)))
+    return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
+  const shared = clauseOf(results, main, a.index, { isRounded: !same(main) })
+  const different = others.find((id) => differs(id) && (same(main) || details.includes(id)))
+  if (b && different) return [...shared, ' in both variants, but ', ...contrast(results, different, a, b, ofA[main])]
+  const detail = details.find((id) => same(id) && !repeats(ofA[id], ofA[main]))
+  if (b && !detail && !same(main)) return contrast(results, main, a, b)
+  const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after: ofA[main] })] : []
+  return [b ? 'in both variants, ' : '', ...shared, ...more]
+}
+
+/** Whether a second clause would only repeat the first one's amount, or its verb. */
+const repeats = (second: Reading | undefined, first: Reading | undefined): boolean =>
+  second?.value === first?.value ||
+  (second?.subject === first?.subject && second?.predicate.split(' ')[0] === first?.predicate.split(' ')[0])
+
+/** `the client waits 131 s with Kafka 2.6, and 20 s with Kafka 2.7`. A variant in which nothing occurs comes last. */
+function contrast(results: Results, id: string, a: ComparedVariant, b: ComparedVariant, after?: Reading): Sentence {
+  const [first, second] = results.readings[a.index][id]?.severity === 'none' ? [b, a] : [a, b]
+  return [
+    ...clauseOf(results, id, first.index, { after }),
+    ` ${withVariant(first.name)}, and `,
+    ...clauseOf(results, id, second.index, { after: results.readings[first.index][id] }),
+    ` ${withVariant(second.name)}`,
+  ]
+}
+
+/** If one variant avoids the main problem: the most serious other problem that only it has. */
+function costOf(results: Results, main: string, others: readonly string[], ...pair: ComparedVariant[]): Sentence {
+  const [spared, hit] = pair
+    .map(({ index }) => index)
+    .sort((x, y) => rankOf(results.readings[x][main]) - rankOf(results.readings[y][main]))
+  const [own, other] = [results.readings[spared], results.readings[hit]]
+  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && other[id]?.severity === 'none')
+  if (own[main]?.severity !== 'none' || cost === undefined) return []
+  const isSameSubject = own[cost]?.subject === own[main]?.subject
+  return [isSameSubject ? ', where it ' : ', where ', ...clauseOf(results, cost, spared, { after: own[main] })]
+}
+
+type ClauseOptions = {
+  /** The reading of the clause before it. The words that they share are left out. */
+  readonly after?: Reading | undefined
+  readonly isRounded?: boolean
+}
+
+function clauseOf(results: Results, id: string, variant: number, { after, isRounded }: ClauseOptions): Sentence {
+  const { subject, predicate, value, noun } = results.readings[variant][id] as Reading
+  const tone = toneOf(results, id, variant)
+  const start = subject === after?.subject ? '' : `${subject} `
+  const [verb, object] = predicate.split('#')
+  if (object === undefined) return [start, { text: predicate, tone }]
+  const rounded = Number(value.toPrecision(2))
+  const text = isRounded
+    ? `about ${noun ? formatCount(rounded, noun) : formatDuration(rounded)}`
+    : amountOf(results, id, variant)
+  if (start !== '' || predicate !== after?.predicate) return [start + verb, { text, tone }, object]
+  if (noun && (value === 0 || noun === after.noun)) return [{ text: value === 0 ? 'none' : formatNumber(value), tone }]
+  return [/\b(?:for|after|at|by) $/.exec(verb)?.[0] ?? '', { text, tone }]
+}
+
+/** `with Kafka 3.0`, `with a 10 s session timeout`, `when n1 stops at 2 s`. */
+function withVariant(name: string): string {
+  if (/^\d[\d.,]* m?s [\w ]*(timeout|delay|interval|pause|path|backoff)\b/.test(name))
+    return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
+  if (/^(KIP-\d+ draft|consumer protocol)/.test(name)) return `with the ${name}`
+  return /^((broker |consumer |n)\d+|the coordinator) [a-z]+s\b|is lost/.test(name) ? `when ${name}` : `with ${name}`
+}
+
+/**
+ * Shortens names such as `Kafka 3.9, acks=1` to the parts in which the two differ. `context` is what they share with
+ * each other, but not with all variants.
+ */
+export function nameCompared(
+  scenario: Scenario,
+  [first, second]: Compared,
+): { context: string; variants: ComparedVariant[] } {
+  const parts = variantNamesOf(scenario).map((name, index) =>
+    (name.trim() || `Variant ${letterOf(index)}`).split(/, | with /),
+  )
+  const indexes = second === undefined ? [first] : [first, second]
+  const common = parts[first].filter((part) => indexes.every((index) => parts[index].includes(part)))
+  const dropped = indexes.every((index) => parts[index].some((part) => !common.includes(part))) ? common : []
+  return {
+    context: dropped.filter((part) => !parts.every((name) => name.includes(part))).join(', '),
+    variants: indexes.map((index) => {
+      const [head, ...rest] = parts[index].filter((part) => !dropped.includes(part))
+      return { index, name: rest.length > 0 ? `${head} (${rest.join(', ')})` : head }
+    }),
+  }
+}

@@ -1,0 +1,149 @@
+// Chooses the measure that a run is about and the variants to compare, and formats readings.
+
+import type { Measure, Reading } from '../core/measure.ts'
+import { severities } from '../core/measure.ts'
+import { formatMillis, formatResultDuration } from '../core/text/duration.ts'
+import { formatCount } from '../core/text/grammar.ts'
+import { formatNumber } from '../core/text/number.ts'
+import type { RunEndReason } from '../core/trace/trace.ts'
+import { labOf } from '../labs/index.ts'
+import { differsFromPreset, keepsPremise, sourcePresetOf } from '../scenario/findPreset.ts'
+import type { Compared, ResultTone, ShortResult } from './result.ts'
+import type { Run } from './run.ts'
+import { isStopped } from './run.ts'
+
+type Results = Pick<Run, 'scenario' | 'readings'>
+
+/** Values that differ by less than this fraction count as about the same. */
+const NOTABLE_FRACTION = 0.05
+
+export const rankOf = (reading: Reading | undefined): number => (reading ? severities.indexOf(reading.severity) : -1)
+
+/** The ids of the measures that apply to any of these variants, the most serious one first. */
+export function measuresBySeverity(
+  { scenario, readings }: Results,
+  variants: readonly number[] = [...readings.keys()],
+): string[] {
+  const worst = (id: string): number => Math.max(...variants.map((variant) => rankOf(readings[variant][id])))
+  return Object.keys(labOf(scenario).measures)
+    .filter((id) => worst(id) >= 0)
+    .sort((a, b) => worst(b) - worst(a))
+}
+
+/**
+ * The measure that all variants are compared on: the user's choice, else that of the preset, else the most serious one.
+ * The preset's measure gives way if an edit removes its premise, makes it 0, or causes a failure of another kind.
+ */
+export function measureOf(results: Results): string {
+  const { scenario, readings } = results
+  const ranked = measuresBySeverity(results)
+  if (scenario.measure !== undefined && ranked.includes(scenario.measure)) return scenario.measure
+  const preset = sourcePresetOf(scenario)
+  if (preset?.measure === undefined || !ranked.includes(preset.measure)) return ranked[0]
+  if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
+  const worst = (id: string): number => Math.max(...readings.map((each) => rankOf(each[id])))
+  const needed = worst(ranked[0]) === severities.indexOf('failure') ? worst(ranked[0]) : 1
+  return keepsPremise(preset, scenario) && worst(preset.measure) >= needed ? preset.measure : ranked[0]
+}
+
+/** How much two readings differ: 2 in kind, 1 in amount or wording, 0 hardly or not at all. */
+export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
+  if (!a || !b) return 0
+  if ((a.severity === 'none') !== (b.severity === 'none') || Boolean(a.atLeast) !== Boolean(b.atLeast)) return 2
+  if (a.severity !== b.severity && [a, b].some(({ severity }) => severity === 'failure')) return 2
+  const isNotable = Math.abs(a.value - b.value) > NOTABLE_FRACTION * Math.max(a.value, b.value)
+  return isNotable || a.predicate !== b.predicate ? 1 : 0
+}
+
+/** The two variants that differ most, on the main measure if they can. Among equal choices, the preset's pair comes first. */
+export function chooseCompared(results: Results): Compared {
+  const { scenario, readings } = results
+  if (readings.length < 3) return readings.length === 1 ? [0] : [0, 1]
+  const preset = sourcePresetOf(scenario)
+  if (preset?.compare && !scenario.measure && !differsFromPreset(preset.scenario, scenario)) return preset.compare
+  const main = measureOf(results)
+  const others = measuresBySeverity(results)
+  const scoresOf = (pair: readonly [number, number]): number[] => {
+    const [a, b] = pair.map((variant) => readings[variant])
+    return [
+      differenceOf(a[main], b[main]),
+      Number(pair.join() === preset?.compare?.join() && differenceOf(a[main], b[main]) > 0),
+      Math.max(...others.map((id) => differenceOf(a[id], b[id]))),
+      Math.abs((a[main]?.value ?? 0) - (b[main]?.value ?? 0)),
+    ]
+  }
+  const pairs = readings.flatMap((_, second) => readings.slice(0, second).map((_, first) => [first, second] as const))
+  return pairs.reduce((best, pair) => {
+    const before = scoresOf(best)
+    const gain = scoresOf(pair)
+      .map((score, n) => score - before[n])
+      .find((each) => each !== 0)
+    return gain !== undefined && gain > 0 ? pair : best
+  })
+}
+
+/** The amount of a measure in a variant: `2 elections`, `at least 25 s`. All variants get the same unit. */
+export function amountOf({ scenario, readings }: Results, id: string, variant: number): string {
+  const { value = 0, atLeast = false, noun = '' } = readings[variant][id] ?? {}
+  const all = readings.map((each) => each[id]?.value)
+  const amount =
+    labOf(scenario).measures[id].unit === 'ms' ? formatResultDuration(value, all) : formatCount(value, noun).trim()
+  return atLeast && value > 0 ? `at least ${amount}` : amount
+}
+
+/** A measure in a few words: `600 ms margin`. Empty if it does not apply to the variant. */
+export const figureOf = (results: Results, id: string, variant: number): string =>
+  results.readings[variant][id]?.figure.replace('#', amountOf(results, id, variant)) ?? ''
+
+/** A problem is shown in a neutral color if another variant has at least twice as much of it. */
+export function toneOf({ readings }: Results, id: string, variant: number): ResultTone {
+  const reading = readings[variant][id]
+  if (!reading) return 'plain'
+  if (reading.tone) return reading.tone
+  if (reading.severity === 'none' || reading.severity === 'ordinary') return 'good'
+  const isSmaller = readings.some((each) => (each[id]?.value ?? 0) >= 2 * reading.value && reading.value > 0)
+  return reading.severity === 'problem' && isSmaller ? 'plain' : 'bad'
+}
+
+/** The result of each variant for its band: the main measure, and the most serious other one. */
+export function shortResultsOf(run: Run): readonly ShortResult[] {
+  const main = measureOf(run)
+  return run.traces.map((trace, variant) => {
+    if (isStopped(run, variant))
+      return {
+        figure: `stopped at ${formatResultDuration(trace.until)}`,
+        outcome: stopReasons[trace.ended],
+        tone: 'plain',
+      }
+    const figure = figureOf(run, main, variant)
+    const others = measuresBySeverity(run, [variant]).map((id) => (id === main ? '' : figureOf(run, id, variant)))
+    const outcome = others.find((each) => each !== '' && each !== figure) ?? ''
+    return { figure: figure || 'does not apply', outcome, tone: toneOf(run, main, variant) }
+  })
+}
+
+const stopReasons: { readonly [reason in RunEndReason]: string } = {
+  until: '',
+  rows: 'event limit reached',
+  'events an instant': 'event limit reached',
+  steps: 'step limit reached',
+  thrown: 'poll() threw an exception',
+}
+
+/** An exact value: `131,107 ms`, `3`. */
+export const formatMeasured = ({ unit }: Measure, value: number): string =>
+  unit === 'ms' ? formatMillis(value) : formatNumber(value)
+
+/** How the main measure of the second variant differs from that of the first: `110,807 ms less`, `equal`. */
+export function describeDifference(run: Run, first: number, second: number): string {
+  const id = measureOf(run)
+  const [a, b] = [run.readings[first][id], run.readings[second][id]]
+  if (!a || !b || isStopped(run, first) || isStopped(run, second)) return 'not comparable'
+  if (a.value === b.value && a.atLeast === b.atLeast && a.predicate === b.predicate) return 'equal'
+  const [low, high] = a.value < b.value ? [a, b] : [b, a]
+  // The time until a failure and the time until a success are different things.
+  const isOtherEnd = [a, b].every(({ severity }) => severity !== 'none') && differenceOf(a, b) === 2 && !high.atLeast
+  if (low.atLeast || isOtherEnd || a.value === b.value) return 'a different outcome'
+  const amount = formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
+  return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : 'less'}`
+}

@@ -1,0 +1,15 @@
+// A finished run of all variants. Everything that is shown or exported is computed from it.
+
+import type { LabModel } from '../labs/model.ts'
+import type { Outcome } from '../runs/outcome.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+
+export type Run = Outcome & {
+  readonly model: LabModel
+  /** As it was given. If its length is `auto`, `until` has the length that was found. */
+  readonly scenario: Scenario
+}
+
+/** Whether a variant's run ended early, at a limit or with an exception, before its outcome was known. */
+export const isStopped = ({ traces, progress }: Run, variant: number): boolean =>
+  traces[variant].ended !== 'until' && !('settledAt' in progress[variant])

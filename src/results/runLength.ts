@@ -1,0 +1,72 @@
+// Says when a run ends before its outcome is known, and what a longer run shows.
+
+import { severities } from '../core/measure.ts'
+import { formatPreciseDuration } from '../core/text/duration.ts'
+import { formatNumber } from '../core/text/number.ts'
+import type { Measured } from '../runs/outcome.ts'
+import { isSettled } from '../runs/outcome.ts'
+import { limits } from '../scenario/scenario.ts'
+import { headlineText, sentenceOf } from './headline.ts'
+import { rankOf } from './measures.ts'
+import type { Compared } from './result.ts'
+import type { Run } from './run.ts'
+import { isStopped } from './run.ts'
+import { variantNamesOf } from './variantNames.ts'
+
+/** What is still going on at the end, and in which variants. Undefined if nothing is. */
+function describeOngoing({ scenario }: Run, { progress }: Measured): string | undefined {
+  const clauses = progress.map((each) => ('ongoing' in each ? each.ongoing : undefined))
+  const first = clauses.find(Boolean)
+  const names = variantNamesOf(scenario).filter((_, variant) => clauses[variant] === first)
+  return first && (names.length < clauses.length ? `${first} (${names.join('; ')})` : first)
+}
+
+/** Whether a longer run of a variant has a problem that this one does not show, or shows with another value. */
+function changesResult({ readings, longer }: Run, variant: number): boolean {
+  return Object.entries(longer?.readings[variant] ?? {}).some(([id, later]) => {
+    const now = readings[variant][id]
+    return Math.max(rankOf(later), rankOf(now)) >= severities.indexOf('problem') && later?.value !== now?.value
+  })
+}
+
+/** Whether a variant has settled, or is quiet and a longer run shows nothing new. */
+export function isOutcomeKnown(run: Run, variant: number): boolean {
+  const progress = run.progress[variant]
+  return 'settledAt' in progress || (run.longer !== undefined && !progress.ongoing && !changesResult(run, variant))
+}
+
+/** Whether a fixed length cuts off something that matters. */
+export const endsTooEarly = (run: Run): boolean =>
+  run.longer !== undefined && run.traces.some((_, variant) => !isOutcomeKnown(run, variant))
+
+/** Sentences about an outcome that is open when the run ends. Undefined if it is known. */
+export function runLengthNote(run: Run, compared: Compared): string | undefined {
+  const { scenario, longer, until } = run
+  if (run.traces.some((_, variant) => isStopped(run, variant))) return undefined
+  const ongoing = describeOngoing(run, run)
+  const end = formatRunLength(until)
+  if (!longer) {
+    if (isSettled(run)) return undefined
+    const isOverdue = run.progress.every((each) => 'settledAt' in each || until >= each.tryUntil)
+    if (isOverdue || until >= limits.untilMs)
+      return `This does not settle within ${end}${ongoing ? `: ${ongoing}` : ''}.`
+    return `The outcome is still open after ${end}${ongoing ? `: ${ongoing}` : ''}. A longer run has too many events.`
+  }
+  if (!endsTooEarly(run)) return undefined
+  const isDuringFault = scenario.world.faults.some(({ on, at, until: last = at }) => on && last > until)
+  const start = `The run ends at ${end}, before ${isDuringFault ? 'the faults are over' : 'the outcome is known'}.`
+  const length = formatRunLength(longer.until)
+  const stillOngoing = describeOngoing(run, longer)
+  const later = headlineText({ sentence: sentenceOf({ scenario, readings: longer.readings }, compared) })
+  if (!stillOngoing) return `${start} In a run of ${length}: ${later}.`
+  const isNew = longer.readings.some((each, variant) =>
+    Object.keys(each).some((id) => rankOf(each[id]) > Math.max(1, rankOf(run.readings[variant][id]))),
+  )
+  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${isNew ? ` ${later}.` : ''}`
+}
+
+/** `45 s`, `15 min`. */
+export function formatRunLength(ms: number): string {
+  if (ms >= 7_200_000 && ms % 3_600_000 === 0) return `${ms / 3_600_000} h`
+  return ms >= 300_000 && ms % 60_000 === 0 ? `${formatNumber(ms / 60_000)} min` : formatPreciseDuration(ms)
+}

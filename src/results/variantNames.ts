@@ -1,0 +1,95 @@
+// The names under which variants are shown. A scenario keeps the names that it stores.
+
+import { formatMillis } from '../core/text/duration.ts'
+import { formatCount } from '../core/text/grammar.ts'
+import { letterOf } from '../core/text/letter.ts'
+import { releaseName } from '../kafka/releases.ts'
+import { settingKeys } from '../kafka/settings/form.ts'
+import type { Value } from '../kafka/settings/types.ts'
+import { componentOf } from '../labs/index.ts'
+import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
+import type { Input } from '../scenario/inputs/input.ts'
+import { formatInputValue } from '../scenario/inputs/input.ts'
+import { changedInputsOf } from '../scenario/inputs/inputs.ts'
+import type { Scenario, Variant } from '../scenario/scenario.ts'
+import { changedSwitches, switchValue } from '../scenario/switches.ts'
+import { shortSwitchText } from '../scenario/switchLabels.ts'
+
+/** A name lists at most this many differences. */
+const MAX_PARTS = 2
+
+const cache = new WeakMap<Scenario, readonly string[]>()
+
+/**
+ * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
+ * states what differs. Variants that differ in nothing get their letters.
+ */
+export function variantNamesOf(scenario: Scenario): readonly string[] {
+  const names = cache.get(scenario) ?? nameVariants(scenario)
+  cache.set(scenario, names)
+  return names
+}
+
+export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
+
+function nameVariants(scenario: Scenario): string[] {
+  const { variants } = scenario
+  const isDefault = ({ name, kafka }: Variant): boolean => name === releaseName(kafka)
+  const sharesName = (variant: Variant): boolean => variants.filter(({ name }) => name === variant.name).length > 1
+  const hasOneRelease = variants.every(({ kafka }) => kafka === variants[0].kafka)
+  const names = variants.map((variant, index) => {
+    // Next to variants with names of their own, the plain release stands for the defaults.
+    const isAlike = (other: Variant): boolean => (isDefault(variant) ? isDefault(other) : other.name === variant.name)
+    const peers = variants.flatMap((other, each) => (isAlike(other) ? each : []))
+    const parts = peers.length > 1 ? differencesOf(scenario, index, peers, sharesName(variant)) : []
+    const shown =
+      parts.length > MAX_PARTS
+        ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
+        : parts
+    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [variant.name]), ...shown].join(', ')
+  })
+  return names.map((name, index) =>
+    names.filter((other) => other === name).length > 1 ? `${name} (${letterOf(index)})` : name,
+  )
+}
+
+/** What sets a variant apart from its `peers`. Defaults that differ between releases are part of the release. */
+function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): string[] {
+  const { variants, world } = scenario
+  const differs = (valueIn: (index: number) => unknown): boolean => new Set(peers.map(valueIn)).size > 1
+  const own = variants[variant]
+  const component = componentOf(world.workload)
+  const inputs = changedInputsOf(scenario).flatMap((input) => {
+    const value = input.get(scenario, variant)
+    const given = (index: number): unknown => variants[index].config[component]?.[input.keyIn?.(scenario, index) ?? '']
+    const comparable = peers.flatMap((index) => input.get(scenario, index) ?? [])
+    if (value === undefined || new Set(comparable).size < 2) return []
+    if (settingKeys.includes(input.id) && (!differs(given) || (!needsAll && given(variant) === undefined))) return []
+    return describeValue(input, value)
+  })
+  const switches = [...new Set(peers.flatMap((index) => changedSwitches(variants[index])))]
+    .filter(
+      (name) =>
+        differs((index) => switchValue(variants[index], name)) && (needsAll || changedSwitches(own).includes(name)),
+    )
+    .map((name) => shortSwitchText(name, switchValue(own, name)))
+  const faults = world.faults.flatMap((fault, index) => {
+    if (!differs((each) => isFaultEnabledIn(variants[each], index, fault))) return []
+    return { isOn: isFaultEnabledIn(own, index, fault), text: describeFault(fault, world.nodes, scenario.lab) }
+  })
+  const enabled = faults.filter(({ isOn }) => isOn).map(({ text }) => text)
+  const hasOthers = world.faults.some((fault, index) => isFaultEnabledIn(own, index, fault))
+  const without = hasOthers ? 'no further fault' : 'no fault'
+  return [...inputs, ...switches, ...(faults.length > 0 && enabled.length === 0 ? [without] : enabled)]
+}
+
+/** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. */
+function describeValue(input: Input, value: Value): string {
+  const { id, label, bounds } = input
+  if (id === 'kernel')
+    return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
+  if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
+  const amount =
+    bounds?.unit === 'ms' && Number(value) < 10_000 ? formatMillis(Number(value)) : formatInputValue(input, value)
+  return `${label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())} ${amount}`
+}

@@ -1,0 +1,123 @@
+// Runs the variants of a scenario, for a given time or until their outcome is known. The result depends on the plan
+// alone, never on the clock.
+
+import type { Simulation } from '../core/engine/simulation.ts'
+import type { Progress, Readings } from '../core/measure.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import type { LabEngine, RunInput } from '../labs/engine.ts'
+import { limits } from '../scenario/scenario.ts'
+
+/** What an engine needs to run a scenario. It is plain data for a worker. Times are in ms. */
+export type Plan = {
+  readonly lab: string
+  readonly until: number | 'auto'
+  /** One per variant. */
+  readonly inputs: readonly RunInput[]
+  /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
+  readonly openInputs?: readonly RunInput[]
+  /** When the last fault starts or ends. */
+  readonly faultsEndAt: number
+}
+
+/** What is measured in runs of one length. Lists have one entry per variant. */
+export type Measured = {
+  readonly until: number
+  readonly readings: readonly Readings[]
+  readonly progress: readonly Progress[]
+}
+
+type Attempt = Measured & { readonly traces: readonly Trace[] }
+
+export type Outcome = Attempt & {
+  /** A longer run, if the plan has a fixed length that leaves the outcome open. */
+  readonly longer?: Measured
+}
+
+/** Work that pauses often, so that a caller can report progress or stop it. It yields the running simulation. */
+export type Steps<Result> = Generator<
+  { readonly simulation: Simulation; readonly variant: number; readonly until: number },
+  Result
+>
+
+const ENTRIES_PER_STEP = 1024
+const SHORTEST_RUN_MS = 1000
+/** Each attempt is this many times as long as the one before. */
+const GROWTH = 5
+/** No longer attempt follows one that has more events than this in all variants. */
+const MAX_EXTENDED_ROWS = 60_000
+
+export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
+  const { until, inputs, openInputs } = plan
+  if (until === 'auto') return yield* runUntilSettled(engine, plan, inputs, SHORTEST_RUN_MS)
+  const attempt = yield* runFor(engine, plan, inputs, until)
+  if (!openInputs || !isWorthExtending(attempt)) return attempt
+  const { traces: _, ...longer } = yield* runUntilSettled(engine, plan, openInputs, until + 1)
+  return { ...attempt, longer }
+}
+
+function* runFor(engine: LabEngine, { faultsEndAt }: Plan, inputs: readonly RunInput[], until: number): Steps<Attempt> {
+  const traces: Trace[] = []
+  for (const [variant, input] of inputs.entries()) {
+    const simulation = engine.begin(input, until)
+    do yield { simulation, variant, until }
+    while (!simulation.advance(ENTRIES_PER_STEP))
+    traces.push(simulation.finish().trace)
+  }
+  const progressOf = (trace: Trace, variant: number): Progress => {
+    const own = engine.progress(trace, inputs[variant], faultsEndAt)
+    if (until < faultsEndAt) return { ongoing: 'ongoing' in own ? own.ongoing : undefined, tryUntil: faultsEndAt }
+    return own
+  }
+  const readings = traces.map((trace, variant) => engine.measure(trace, inputs[variant]))
+  return { until, traces, readings, progress: traces.map(progressOf) }
+}
+
+/** Tries longer and longer runs. If they settle, it ends shortly after that, but not before `shortest`. */
+function* runUntilSettled(
+  engine: LabEngine,
+  plan: Plan,
+  inputs: readonly RunInput[],
+  shortest: number,
+): Steps<Attempt> {
+  const lengthFor = (at: number): number => roundedUp(Math.max(shortest, 1.1 * Math.max(at, plan.faultsEndAt)))
+  let attempt = yield* runFor(engine, plan, inputs, lengthFor(2 * shortest))
+  while (isWorthExtending(attempt) && attempt.until < limitOf(attempt)) {
+    const longer = yield* runFor(engine, plan, inputs, roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
+    if (reachesLimit(longer)) return attempt
+    attempt = longer
+  }
+  if (!isSettled(attempt)) return attempt
+  const enough = lengthFor(Math.max(...attempt.progress.map((each) => ('settledAt' in each ? each.settledAt : 0))))
+  if (enough >= attempt.until) return attempt
+  const shorter = yield* runFor(engine, plan, inputs, enough)
+  return isSettled(shorter) ? shorter : attempt
+}
+
+export const isSettled = ({ progress }: Measured): boolean => progress.every((each) => 'settledAt' in each)
+
+const limitOf = ({ progress }: Measured): number =>
+  Math.max(...progress.map((each) => ('tryUntil' in each ? each.tryUntil : 0)))
+
+/** An exception in the client ends a run too, but it is an outcome. */
+const reachesLimit = ({ traces }: Attempt): boolean =>
+  traces.some(({ ended }) => ended !== 'until' && ended !== 'thrown')
+
+const isWorthExtending = (attempt: Attempt): boolean =>
+  !isSettled(attempt) &&
+  !reachesLimit(attempt) &&
+  attempt.until < limits.untilMs &&
+  attempt.traces.reduce((sum, { rows }) => sum + rows, 0) <= MAX_EXTENDED_ROWS
+
+/** The next round length in ms, within the limit of a run. */
+function roundedUp(ms: number): number {
+  const step = ms <= 20_000 ? 1000 : ms <= 120_000 ? 5000 : ms <= 600_000 ? 30_000 : 300_000
+  return Math.min(Math.ceil(ms / step) * step, limits.untilMs)
+}
+
+/** Does all steps at once. */
+export function finish<Result>(steps: Steps<Result>): Result {
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+}

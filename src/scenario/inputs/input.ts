@@ -1,0 +1,96 @@
+// A named input of a scenario. The forms, `--set` and the exports all read and change a scenario through these.
+
+import { formatMillis } from '../../core/text/duration.ts'
+import { formatNumber } from '../../core/text/number.ts'
+import { matchWord } from '../../core/text/spelling.ts'
+import type { Value } from '../../kafka/settings/types.ts'
+import type { Bounds, Parsed } from '../parse/fields.ts'
+import { parseField } from '../parse/fields.ts'
+import { describeUnknown, formatChoices } from '../parse/reader.ts'
+import type { Scenario } from '../scenario.ts'
+
+export type Choice = readonly [value: string, label: string]
+
+export type Input = {
+  /** A setting's id is its Kafka key, and a sysctl's id is its name. */
+  readonly id: string
+  readonly label: string
+  /** A word or two after the label, such as `one way`. */
+  readonly note?: string
+  /** One or two sentences. */
+  readonly help: string
+  /** Variants cannot have values of their own. */
+  readonly isShared?: true
+  /** Its value follows from another input, so a list of changed values leaves it out. */
+  readonly isImplied?: true
+  /** The values that a number may have. An input without bounds has `choices`. */
+  readonly bounds?: Bounds
+  /** The typical values of a number, for a slider. */
+  readonly range?: readonly [from: number, to: number]
+  /** What applies if it has no value, such as `no limit`. Only such an input can be set to undefined. */
+  readonly whenEmpty?: string
+  choices?(scenario: Scenario, variant: number): readonly Choice[]
+  /** Durations are in ms. Undefined if the variant does not have the input, or if it is empty. */
+  get(scenario: Scenario, variant: number): Value | undefined
+  /** Sets a valid value in these variants. A shared input changes in all of them. */
+  set(scenario: Scenario, variants: readonly number[], value: Value | undefined): Scenario
+  /** The place of the value in a scenario file. */
+  path(scenario: Scenario, variant: number): string
+  /** Its name in Kafka or Linux for a variant, if it has one. */
+  keyIn?(scenario: Scenario, variant: number): string | undefined
+  /** Replaces the check against `bounds` or `choices`. */
+  parse?(scenario: Scenario, variant: number, text: string, path: string): Parsed<Value | undefined>
+}
+
+/** Reads a value as people type it. A problem has the given `path`. */
+export function parseInput(
+  input: Input,
+  scenario: Scenario,
+  variant: number,
+  text: string,
+  path: string,
+): Parsed<Value | undefined> {
+  const { bounds, whenEmpty, label } = input
+  if (whenEmpty !== undefined && ['', whenEmpty].includes(text.trim().toLowerCase())) return { value: undefined }
+  if (input.parse) return input.parse(scenario, variant, text, path)
+  if (bounds) return parseField(bounds, text, path)
+  const choices = input.choices?.(scenario, variant) ?? []
+  const [value] = choices.find((choice) => matchWord(text, choice) !== undefined) ?? []
+  const hint = `Use ${formatChoices(choices.map(([each]) => each))}.`
+  return value === undefined ? { problem: { path, what: `${label}: ${describeUnknown(text)}`, hint } } : { value }
+}
+
+/** A duration in ms without loss, as `parseTypedNumber` reads it back: `800 ms`, `25 s`. Other values are unchanged. */
+export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value): string {
+  if (typeof value !== 'number') return String(value)
+  if (bounds?.unit !== 'ms') return formatNumber(value)
+  return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : formatMillis(value)
+}
+
+type SharedInput<Stored> = Pick<
+  Input,
+  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'parse'
+> & {
+  readonly path: string
+  readonly choices?: readonly Choice[]
+  get(scenario: Scenario): Stored
+  set(scenario: Scenario, value: Stored): Scenario
+}
+
+/** Declares an input that all variants share. */
+export function sharedInput<Stored extends Value | undefined>({
+  path,
+  choices,
+  get,
+  set,
+  ...about
+}: SharedInput<Stored>): Input {
+  return {
+    ...about,
+    ...(choices && { choices: () => choices }),
+    isShared: true,
+    path: () => path,
+    get,
+    set: (scenario, _, value) => set(scenario, value as Stored),
+  }
+}

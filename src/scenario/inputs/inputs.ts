@@ -1,0 +1,50 @@
+// Lists the inputs of a scenario.
+
+import { changedSysctls } from '../../kafka/kernel/edit.ts'
+import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
+import { settingKeys, settingKeysIn } from '../../kafka/settings/form.ts'
+import { componentOf, labOf } from '../../labs/index.ts'
+import type { Scenario } from '../scenario.ts'
+import { worldOf } from '../variantWorld.ts'
+import { faultInputs, isFaultInput } from './faults.ts'
+import type { Input } from './input.ts'
+import { settingInput } from './settings.ts'
+import { worldInputs } from './world.ts'
+
+/** All inputs that at least 1 variant has, in the order of the forms. Ids are unique. */
+export function inputsOf(scenario: Scenario): readonly Input[] {
+  const own = labOf(scenario).inputs(scenario)
+  const isOwn = ({ id }: Input): boolean => own.some((each) => each.id === id)
+  const settings = settingKeysIn(scenario).map((key) => settingInput(scenario, key))
+  const exists = (input: Input): boolean =>
+    input.isShared || scenario.variants.some((_, variant) => input.get(scenario, variant) !== undefined)
+  return [
+    ...own,
+    ...worldInputs(scenario).filter((input) => !isOwn(input)),
+    ...faultInputs(scenario),
+    ...settings,
+  ].filter(exists)
+}
+
+/** The input with this id, or undefined if no variant has it. */
+export const inputOf = (scenario: Scenario, id: string): Input | undefined =>
+  inputsOf(scenario).find((input) => input.id === id)
+
+/** The inputs that differ from their default in a variant, without faults. A setting counts if it is set. */
+export function changedInputsOf(scenario: Scenario): readonly Input[] {
+  const { blank } = labOf(scenario)
+  const usual = new Map(inputsOf(blank).map((input) => [input.id, input.get(blank, 0)]))
+  const component = componentOf(scenario.world.workload)
+  const isChanged = (input: Input, variant: number): boolean => {
+    if (settingKeys.includes(input.id)) return scenario.variants[variant].config[component]?.[input.id] !== undefined
+    const value = input.get(scenario, variant)
+    const sysctl = sysctls.find((each) => sysctlNames[each] === input.id)
+    if (!sysctl) return value !== undefined && value !== usual.get(input.id)
+    const { kernel } = worldOf(scenario, variant)
+    return 'release' in kernel && changedSysctls(kernel).includes(sysctl)
+  }
+  return inputsOf(scenario).filter(
+    (input) =>
+      !isFaultInput(input) && !input.isImplied && scenario.variants.some((_, variant) => isChanged(input, variant)),
+  )
+}

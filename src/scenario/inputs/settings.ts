@@ -1,0 +1,104 @@
+// The inputs for Kafka settings.
+
+import { unitOfSetting } from '../../core/text/typedNumber.ts'
+import { declaredSetting, settingText } from '../../kafka/settings/form.ts'
+import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
+import type { SettingRow } from '../../kafka/settings/settings.ts'
+import { formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
+import type { Value } from '../../kafka/settings/types.ts'
+import { componentOf } from '../../labs/index.ts'
+import { setSetting } from '../edit/edit.ts'
+import { asSimulatedChoice } from '../file/groupSettings.ts'
+import type { Bounds, Parsed } from '../parse/fields.ts'
+import { notInRelease, parseSetting, parseSettingNumber, settingProblem, smallestValueOf } from '../parse/fields.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Input } from './input.ts'
+import { optionsFor, unlessDefault } from './settingValues.ts'
+
+type Options = {
+  /** The key to use in a release that lacks the setting, because it does the same job there. */
+  readonly counterpart?: string | undefined
+  /** For a command line: a default value is stored too, and the other settings, which may still change, are not checked. */
+  readonly isLiteral?: boolean
+}
+
+/** The input for a declared setting. It follows a setting to its former name, and to the broker under the consumer protocol. */
+export function settingInput(
+  scenario: Scenario,
+  key: string,
+  { counterpart = formerNames[key], isLiteral = false }: Options = {},
+): Input {
+  const component = componentOf(scenario.world.workload)
+  const { label, unit, slider } = declaredSetting(key)
+  const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
+    const { kafka, config } = variants[variant]
+    const own = settingOf(kafka, keyUnderProtocol(key, config.group), component)
+    return own ?? (counterpart ? settingOf(kafka, counterpart, component) : undefined)
+  }
+  const storedIn = (of: Scenario, variant: number, row: SettingRow): Value =>
+    of.variants[variant].config[component]?.[row.key] ?? row.default
+  const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
+
+  return {
+    id: key,
+    label,
+    help: settingText(key, component).help,
+    ...(unit === 'bytes' && { note: unit }),
+    ...(slider && { range: slider }),
+    ...(rows.some(hasWords)
+      ? {
+          choices(of, variant) {
+            const row = rowIn(of, variant)
+            return row ? wordsOf(row, storedIn(of, variant, row)).map((word) => [word, word]) : []
+          },
+        }
+      : { bounds: { name: key, unit: unitOfSetting(key), ...rangeOfAll(rows) } }),
+    keyIn: (of, variant) => rowIn(of, variant)?.key,
+    path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),
+    get(of, variant) {
+      const row = rowIn(of, variant)
+      return row && (hasWords(row) ? toShown(storedIn(of, variant, row)) : storedIn(of, variant, row))
+    },
+    set: (before, variants, value) =>
+      variants.reduce((after, variant) => {
+        const row = rowIn(before, variant)
+        if (!row || value === undefined) return after
+        const stored = toStored(row, value)
+        return setSetting(after, variant, row.key, isLiteral ? stored : unlessDefault(row, stored))
+      }, before),
+    parse(of, variant, typed, path) {
+      const row = rowIn(of, variant)
+      if (!row) return { problem: notInRelease(of.variants[variant].kafka, key, path, component) }
+      const text = row.key === formerNames.acks ? typed.replace(/^all$/i, '-1') : asSimulatedChoice(key, typed)
+      return isLiteral
+        ? parseAlone(row, text, path)
+        : parseSetting(of.variants[variant], row.key, text, path, component)
+    },
+  }
+}
+
+const hasWords = ({ key, words }: SettingRow): boolean => words !== undefined || key === formerNames.acks
+
+const wordsOf = (row: SettingRow, stored: Value): string[] => [
+  ...new Set([...(row.words ? optionsFor(row, stored) : ['-1', '0', '1', '2', '3']), stored].map(toShown)),
+]
+
+/** The values that all these releases accept. Other settings can narrow them. */
+const rangeOfAll = (rows: readonly SettingRow[]): Pick<Bounds, 'min' | 'max'> => ({
+  min: Math.max(0, ...rows.map((row) => smallestValueOf(row) ?? 0)),
+  max: Math.min(Number.MAX_SAFE_INTEGER, ...rows.flatMap(({ max }) => max ?? [])),
+})
+
+/** acks=-1 and acks=all are the same, and Kafka 0.8.1 accepts only the number. */
+const toShown = (word: Value): string => (String(word) === '-1' ? 'all' : String(word))
+
+const toStored = ({ key }: SettingRow, value: Value): Value =>
+  key === formerNames.acks ? Number(value === 'all' ? -1 : value) : value
+
+function parseAlone(row: SettingRow, text: string, path: string): Parsed<Value> {
+  const parsed = row.words
+    ? { value: row.words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text }
+    : parseSettingNumber(text, 'The value', row.key, path)
+  const problem = 'value' in parsed && settingProblem(row, parsed.value, path)
+  return problem ? { problem } : parsed
+}
