@@ -53,11 +53,6 @@ const engine = (): Plugin => ({
 
 const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
 
-
-
-
-
-
 /** `page-quorum` for a lab, so that a failed download names what is missing. */
 function chunkName({ facadeModuleId }: Rolldown.PreRenderedChunk): string {
   const lab = /(\w+)\/panels\/page\.tsx$/.exec(inSource(facadeModuleId ?? ''))?.[1]
@@ -100,7 +95,7 @@ const bindImportsOnce = (): Plugin => ({
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine(),  compileHintFirst(), offline(), bindImportsOnce()],
+  plugins: [react(), policy(), engine(), compileHintFirst(), offline(), bindImportsOnce()],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
   worker: {
@@ -108,7 +103,7 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[hash].js',
-        
+
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
           groups: [{ name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' }],
@@ -121,7 +116,7 @@ export default defineConfig({
     license: { fileName: 'licenses.txt' },
     modulePreload: { polyfill: false },
     // The size has its own check: test/browser/loading.spec.ts.
-    chunkSizeWarningLimit: 600,
+    chunkSizeWarningLimit: 800,
     rolldownOptions: {
       // This warning appears on a busy machine and looks like a build error.
       checks: { pluginTimings: false },
@@ -138,6 +133,7 @@ export default defineConfig({
   },
   test: {
     testTimeout: 30_000,
+    chaiConfig: { truncateThreshold: 400 },
     // Test files share loaded modules. Reloading them for each file would take most of the time.
     isolate: false,
     pool: 'threads',

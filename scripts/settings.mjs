@@ -10,7 +10,8 @@ const golden = JSON.parse(
   gunzipSync(readFileSync(new URL('../test/golden/settings.json.gz', import.meta.url))).toString(),
 )
 
-const { declaredSetting, settingKeys, settingKeysIn } = (await runnerImport('/src/kafka/settings/form.ts', { root })).module
+const { declaredSetting, settingKeys, settingKeysIn } = (await runnerImport('/src/kafka/settings/form.ts', { root }))
+  .module
 
 /** Each key with the first of these components that has it. Drafts and features have no recording. */
 const recorded = (keys, ...components) =>

@@ -5,15 +5,17 @@ import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { type RichTextParts, toPlainText } from '../src/core/text/richText.ts'
 import { kindOf, ruleOf, type Trace } from '../src/core/trace/trace.ts'
 import { declaredSetting, settingKeys, settingText } from '../src/kafka/settings/form.ts'
-import { detailsOf, type Lab, labOf, loadedLabs } from '../src/labs/lab.ts'
+import { labs } from '../src/labs/index.ts'
+import { type Lab } from '../src/labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../src/labs/modeled.ts'
-import { chooseCompared, headlineOf, headlineText } from '../src/results/answer.ts'
+import { headlineOf, headlineText } from '../src/results/headline.ts'
+import { chooseCompared, shortResultsOf } from '../src/results/measures.ts'
 import { transcript } from '../src/results/transcript.ts'
-import { runInputOf } from '../src/scenario/compile.ts'
-import { faultLabel } from '../src/scenario/faults.ts'
+import { runScenario } from '../src/runs/runScenario.ts'
+import { inputsOf } from '../src/scenario/inputs/inputs.ts'
 import type { Preset } from '../src/scenario/preset.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
-import { engineFor, tracesOf } from './support/run.ts'
+import { engineFor, modelOf, runInputOf } from './support/run.ts'
 
 /** Patterns to avoid, by what to write instead. */
 const replaced: { readonly [use: string]: string } = {
@@ -62,39 +64,37 @@ function findReplacedPhrases(texts: readonly Text[]): string[] {
   )
 }
 
-function labTexts({ name: lab, form, behavior, faults, events }: Lab): Text[] {
-  const { releaseNotes, topics, notable } = detailsOf({ lab })
+function labTexts({ name: lab, notOffered = [], switches, faults, measures }: Lab): Text[] {
+  const { releaseNotes, events } = modelOf({ lab })
   return [
     ...Object.values(releaseNotes),
     ...notOffered.map(({ reason }) => reason),
-    behavior.example,
-    ...Object.entries(behavior.switches).flatMap(([name, { label }]) => [
-      label,
-      ...Object.values(allSwitchTexts[name]),
-    ]),
-    ...Object.keys(faults.kinds).map(faultLabel),
+    ...Object.entries(switches).flatMap(([name, { label }]) => [label, ...Object.values(allSwitchTexts[name])]),
+    ...Object.values(faults).flatMap(({ label, help }) => [label, help]),
+    ...Object.values(measures).map(({ label }) => label),
     ...Object.values(events.deciders),
-    ...topics,
-    ...notable.flat(),
+    ...events.topics,
+    ...(events.notable ?? []).flat(),
   ]
 }
 
-function presetTexts({ id, question, next, problem, scenario }: Preset): Text[] {
-  const { results, faults } = labOf(scenario)
-  const traces = tracesOf(scenario)
+function presetTexts({ question, background, next, problem, scenario }: Preset): Text[] {
+  const run = runScenario(scenario)
+  const { traces } = run
   const explained = new Set<string>()
   const pairs = traces.slice(1).map((_, first) => [first, first + 1] as const)
-  const headlines = [chooseCompared(scenario, traces), ...pairs].map((pair) => headlineOf(scenario, traces, pair))
+  const headlines = [chooseCompared(run), ...pairs].map((pair) => headlineOf(run, pair))
   return [
     question,
     next,
     problem,
-    ...scenario.world.faults.map((fault) => faults.details(fault)),
+    background,
+    ...inputsOf(scenario).map(({ label }) => label),
     ...headlines.flatMap((headline) => [headlineText(headline), headline.reason]),
-    ...results.shortResults(scenario, traces).flatMap(({ outcome, figure }) => [outcome, figure]),
-    ...detailsOf(scenario).answer(id, scenario, traces),
+    ...shortResultsOf(run).flatMap(({ outcome, figure }) => [outcome, figure]),
+
     // It has the title, the variant names, the results and their differences.
-    ...transcript(scenario, traces).split('\n'),
+    ...transcript(run).split('\n'),
     ...traces.flatMap((trace, variant) => [
       ...eventTexts(trace, scenario, variant, explained),
       ...laneTexts(trace, scenario, variant),
@@ -118,20 +118,22 @@ function sampleRows(trace: Trace): number[] {
 
 /** To keep the test quick, it skips an event whose sentence differs only in numbers from one in `explained`. */
 function eventTexts(trace: Trace, scenario: Scenario, variant: number, explained: Set<string>): Text[] {
-  const { events } = labOf(scenario)
+  const { events } = modelOf(scenario)
   return sampleRows(trace).flatMap((row) => {
     const sentence = withoutNumbers(events.sentence(trace, row))
     if (explained.has(sentence)) return []
     explained.add(sentence)
-    const { lead, says, setting } = events.decided(trace, row, scenario, variant)
+    const { lead, description, setting } = events.decided(trace, row, scenario, variant)
     return [
       sentence,
       lead,
-      says,
+      description,
       setting?.origin,
-      detailsOf(scenario).snapText(trace, row),
+      events.snapText?.(trace, row),
       ...Object.values(events.ruleText(trace, row)),
-      ...events.causes(trace, row, scenario, variant).flatMap((cause) => [cause.says, cause.details, cause.source]),
+      ...events
+        .causes(trace, row, scenario, variant)
+        .flatMap((cause) => [cause.description, cause.details, cause.source]),
     ]
   })
 }
@@ -143,7 +145,7 @@ function laneTexts(trace: Trace, scenario: Scenario, variant: number): Text[] {
     name,
     about,
     ...labels,
-    ...tracks.flatMap(({ says = {} }) => Object.values(says)),
+    ...tracks.flatMap(({ toneLabels = {} }) => Object.values(toneLabels)),
   ])
 }
 

@@ -9,7 +9,7 @@ import { parseInput } from '../scenario/inputs/input.ts'
 import { inputsOf } from '../scenario/inputs/inputs.ts'
 import { settingInput } from '../scenario/inputs/settings.ts'
 import { notInRelease } from '../scenario/parse/fields.ts'
-import { Reader } from '../scenario/parse/reader.ts'
+import type { Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
 

@@ -117,7 +117,7 @@ const labelOf = ({ text, isLost }: SequenceMessage): string =>
 /** What happened, and the setting or sysctl that decided it. */
 function describeEvent({ model, scenario, traces }: Snapshot, variant: number, row: number): string {
   const { events } = model
-  const text = toPlainText(events.causes(traces[variant], row, scenario, variant)[0].says)
+  const text = toPlainText(events.causes(traces[variant], row, scenario, variant)[0].description)
   const { setting } = events.decided(traces[variant], row, scenario, variant)
   // Without a setting in its own rule, an event only follows from an earlier timeout.
   if (!setting || !ruleOf(traces[variant], row).setting) return text

@@ -6,7 +6,7 @@ import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
 import type { FaultKinds } from '../scenario/faultKind.ts'
 import type { Input } from '../scenario/inputs/input.ts'
-import { Reader } from '../scenario/parse/reader.ts'
+import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
 import type { Node, Scenario, Workload } from '../scenario/scenario.ts'
 

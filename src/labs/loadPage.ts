@@ -2,13 +2,10 @@
 
 import type { LabPage } from './page.ts'
 
-const pages: { readonly [lab: string]: () => Promise<{ readonly page: LabPage }> } = {
-  client: () => import('./client/panels/page.tsx'),
-  requests: () => import('./client/requests/panels/page.tsx'),
-  quorum: () => import('./quorum/panels/page.tsx'),
-  replication: () => import('./replication/panels/page.tsx'),
-  groups: () => import('./groups/panels/page.tsx'),
-}
+const files = import.meta.glob<LabPage>('./**/panels/page.tsx', { import: 'page' })
+
+/** By the name of the lab, which is that of its folder. */
+const pages = Object.fromEntries(Object.entries(files).map(([path, load]) => [path.split('/').at(-3), load]))
 
 /** Rejects if its script cannot be fetched. */
-export const loadPage = async (lab: string): Promise<LabPage> => (await pages[lab]()).page
+export const loadPage = (lab: string): Promise<LabPage> => pages[lab]()

@@ -2,12 +2,13 @@
 
 import type { Reading } from '../core/measure.ts'
 import { severities } from '../core/measure.ts'
-import { formatDuration, formatResultDuration } from '../core/text/duration.ts'
+import { formatDuration } from '../core/text/duration.ts'
 import { capitalize, formatCount } from '../core/text/grammar.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { sourcePresetOf } from '../scenario/findPreset.ts'
+import { differsFromPreset, sourcePresetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { formatInstantIn } from './instants.ts'
 import { amountOf, differenceOf, measureOf, measuresBySeverity, rankOf, toneOf } from './measures.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
@@ -20,16 +21,30 @@ type Sentence = Headline['sentence']
 type Results = Pick<Run, 'scenario' | 'readings'>
 
 /** The headline about the compared variants, and what decides. */
-export function headlineOf(run: Run, compared: Compared): Headline {
+export function headlineOf(run: Run, shown: Compared): Headline {
+  const compared = withWorstVariant(run, shown)
   const { variants } = nameCompared(run.scenario, compared)
   const stopped = variants.find(({ index }) => isStopped(run, index))
   const reason = run.model.reason(run, measureOf(run), variants)
   if (!stopped) return { sentence: sentenceOf(run, compared), reason }
-  const text = `stops at ${formatResultDuration(run.traces[stopped.index].until)}`
+  const text = `stops at ${formatInstantIn(run.scenario, run.traces[stopped.index].until)}`
   return {
     sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`],
     reason,
   }
+}
+
+/** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */
+function withWorstVariant(results: Results, compared: Compared): Compared {
+  const { scenario, readings } = results
+  const preset = sourcePresetOf(scenario)
+  const [first, second] = compared
+  if (second === undefined || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
+  const main = measureOf(results)
+  const ranks = readings.map((each) => rankOf(each[main]))
+  const worst = ranks.indexOf(Math.max(...ranks))
+  const isHidden = ranks[worst] >= PROBLEM && Math.max(ranks[first], ranks[second]) < PROBLEM
+  return isHidden ? [Math.min(first, worst), Math.max(first, worst)] : compared
 }
 
 export const headlineText = ({ sentence }: Pick<Headline, 'sentence'>): string =>
@@ -59,7 +74,8 @@ function clausesOf(results: Results, [a, b]: readonly ComparedVariant[]): Senten
   const details = others.filter((id) => worst(id) >= Math.min(Math.max(worst(main), ORDINARY), PROBLEM))
   const same = (id: string): boolean =>
     indexes.every((index) => amountOf(results, id, index) === amountOf(results, id, a.index))
-  const differs = (id: string): boolean => differenceOf(ofA[id], ofB[id]) > 0
+  const differs = (id: string): boolean =>
+    differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate)
 
   if (b && (differs(main) || (!same(main) && isChosen)))
     return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
@@ -88,13 +104,16 @@ function contrast(results: Results, id: string, a: ComparedVariant, b: ComparedV
   ]
 }
 
-/** If one variant avoids the main problem: the most serious other problem that only it has. */
+/** If one variant avoids the main problem: the most serious other problem that only it has, or has much more of. */
 function costOf(results: Results, main: string, others: readonly string[], ...pair: ComparedVariant[]): Sentence {
   const [spared, hit] = pair
     .map(({ index }) => index)
     .sort((x, y) => rankOf(results.readings[x][main]) - rankOf(results.readings[y][main]))
   const [own, other] = [results.readings[spared], results.readings[hit]]
-  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && other[id]?.severity === 'none')
+  const isWorse = (id: string): boolean =>
+    other[id]?.severity === 'none' ||
+    (rankOf(own[id]) > PROBLEM && (own[id]?.value ?? 0) >= 2 * (other[id]?.value ?? 0))
+  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && isWorse(id))
   if (own[main]?.severity !== 'none' || cost === undefined) return []
   const isSameSubject = own[cost]?.subject === own[main]?.subject
   return [isSameSubject ? ', where it ' : ', where ', ...clauseOf(results, cost, spared, { after: own[main] })]
@@ -109,7 +128,9 @@ type ClauseOptions = {
 function clauseOf(results: Results, id: string, variant: number, { after, isRounded }: ClauseOptions): Sentence {
   const { subject, predicate, value, noun } = results.readings[variant][id] as Reading
   const tone = toneOf(results, id, variant)
-  const start = subject === after?.subject ? '' : `${subject} `
+  // "Nobody reads A, and reads B" would say the opposite.
+  const isSameSubject = subject === after?.subject && (subject !== 'nobody' || predicate === after.predicate)
+  const start = isSameSubject ? '' : `${subject} `
   const [verb, object] = predicate.split('#')
   if (object === undefined) return [start, { text: predicate, tone }]
   const rounded = Number(value.toPrecision(2))

@@ -8,6 +8,7 @@ import { formatNumber } from '../core/text/number.ts'
 import type { RunEndReason } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../scenario/findPreset.ts'
+import { formatInstantIn } from './instants.ts'
 import type { Compared, ResultTone, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -82,12 +83,18 @@ export function chooseCompared(results: Results): Compared {
   })
 }
 
+/** A lower bound must not be rounded up. */
+const shownTime = (reading: Reading | undefined): number | undefined =>
+  reading?.atLeast && reading.value >= 10_000 ? reading.value - (reading.value % 1000) : reading?.value
+
 /** The amount of a measure in a variant: `2 elections`, `at least 25 s`. All variants get the same unit. */
 export function amountOf({ scenario, readings }: Results, id: string, variant: number): string {
   const { value = 0, atLeast = false, noun = '' } = readings[variant][id] ?? {}
-  const all = readings.map((each) => each[id]?.value)
+  const all = readings.map((each) => shownTime(each[id]))
   const amount =
-    labOf(scenario).measures[id].unit === 'ms' ? formatResultDuration(value, all) : formatCount(value, noun).trim()
+    labOf(scenario).measures[id].unit === 'ms'
+      ? formatResultDuration(all[variant] ?? 0, all)
+      : formatCount(value, noun).trim()
   return atLeast && value > 0 ? `at least ${amount}` : amount
 }
 
@@ -95,12 +102,13 @@ export function amountOf({ scenario, readings }: Results, id: string, variant: n
 export const figureOf = (results: Results, id: string, variant: number): string =>
   results.readings[variant][id]?.figure.replace('#', amountOf(results, id, variant)) ?? ''
 
-/** A problem is shown in a neutral color if another variant has at least twice as much of it. */
+/** A problem is neutral if another variant has twice as much of it. A good result is neutral next to a failure. */
 export function toneOf({ readings }: Results, id: string, variant: number): ResultTone {
   const reading = readings[variant][id]
   if (!reading) return 'plain'
   if (reading.tone) return reading.tone
-  if (reading.severity === 'none' || reading.severity === 'ordinary') return 'good'
+  const hasFailure = Object.values(readings[variant]).some((each) => each?.severity === 'failure')
+  if (reading.severity === 'none' || reading.severity === 'ordinary') return hasFailure ? 'plain' : 'good'
   const isSmaller = readings.some((each) => (each[id]?.value ?? 0) >= 2 * reading.value && reading.value > 0)
   return reading.severity === 'problem' && isSmaller ? 'plain' : 'bad'
 }
@@ -111,7 +119,7 @@ export function shortResultsOf(run: Run): readonly ShortResult[] {
   return run.traces.map((trace, variant) => {
     if (isStopped(run, variant))
       return {
-        figure: `stopped at ${formatResultDuration(trace.until)}`,
+        figure: `stopped at ${formatInstantIn(trace, trace.until)}`,
         outcome: stopReasons[trace.ended],
         tone: 'plain',
       }
@@ -139,11 +147,23 @@ export function describeDifference(run: Run, first: number, second: number): str
   const id = measureOf(run)
   const [a, b] = [run.readings[first][id], run.readings[second][id]]
   if (!a || !b || isStopped(run, first) || isStopped(run, second)) return 'not comparable'
-  if (a.value === b.value && a.atLeast === b.atLeast && a.predicate === b.predicate) return 'equal'
+  const isEqualElsewhere = Object.entries(run.readings[first]).every(
+    ([other, reading]) => differenceOf(reading, run.readings[second][other]) === 0,
+  )
+  if (a.atLeast && b.atLeast) return 'open in both'
+  if (a.value === b.value && a.atLeast === b.atLeast && a.predicate === b.predicate)
+    return isEqualElsewhere ? 'equal' : 'equal on this measure'
+
   const [low, high] = a.value < b.value ? [a, b] : [b, a]
   // The time until a failure and the time until a success are different things.
-  const isOtherEnd = [a, b].every(({ severity }) => severity !== 'none') && differenceOf(a, b) === 2 && !high.atLeast
+  const isOtherEnd =
+    [a, b].every(({ severity }) => severity !== 'none') &&
+    differenceOf(a, b) === 2 &&
+    a.predicate !== b.predicate &&
+    !high.atLeast
   if (low.atLeast || isOtherEnd || a.value === b.value) return 'a different outcome'
-  const amount = formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
-  return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : 'less'}`
+  const amount = high.noun
+    ? formatCount(high.value - low.value, high.noun)
+    : formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
+  return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : high.noun ? 'fewer' : 'less'}`
 }

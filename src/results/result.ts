@@ -37,7 +37,7 @@ export type CauseLink = {
   readonly row: number
   readonly at: number
   /** One short sentence. */
-  readonly says: RichTextParts
+  readonly description: RichTextParts
   /** Further facts, shown on demand. */
   readonly details?: RichTextParts
   readonly source: string
@@ -76,7 +76,7 @@ export type DecidingFactor = {
   /** Replaces the default label for `owner`. */
   readonly lead?: string
   /** Further explanation: where the time went, what else contributed, or what would have ended the wait. */
-  readonly says?: RichTextParts
+  readonly description?: RichTextParts
 }
 
 /** Adds the deciding setting, if any. `find` looks up its value in the variant. */

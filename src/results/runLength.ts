@@ -58,15 +58,16 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const length = formatRunLength(longer.until)
   const stillOngoing = describeOngoing(run, longer)
   const later = headlineText({ sentence: sentenceOf({ scenario, readings: longer.readings }, compared) })
-  if (!stillOngoing) return `${start} In a run of ${length}: ${later}.`
+  if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
   const isNew = longer.readings.some((each, variant) =>
     Object.keys(each).some((id) => rankOf(each[id]) > Math.max(1, rankOf(run.readings[variant][id]))),
   )
   return `${start} A run of ${length} does not settle either: ${stillOngoing}.${isNew ? ` ${later}.` : ''}`
 }
 
-/** `45 s`, `15 min`. */
+/** `45 s`, `15 min`, `2 h 10 min`. */
 export function formatRunLength(ms: number): string {
-  if (ms >= 7_200_000 && ms % 3_600_000 === 0) return `${ms / 3_600_000} h`
+  if (ms >= 7_200_000 && ms % 60_000 === 0)
+    return `${Math.floor(ms / 3_600_000)} h${ms % 3_600_000 === 0 ? '' : ` ${(ms % 3_600_000) / 60_000} min`}`
   return ms >= 300_000 && ms % 60_000 === 0 ? `${formatNumber(ms / 60_000)} min` : formatPreciseDuration(ms)
 }

@@ -5,19 +5,8 @@ import type { Simulation } from '../core/engine/simulation.ts'
 import type { Progress, Readings } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { LabEngine, RunInput } from '../labs/engine.ts'
+import type { Plan } from '../scenario/compile.ts'
 import { limits } from '../scenario/scenario.ts'
-
-/** What an engine needs to run a scenario. It is plain data for a worker. Times are in ms. */
-export type Plan = {
-  readonly lab: string
-  readonly until: number | 'auto'
-  /** One per variant. */
-  readonly inputs: readonly RunInput[]
-  /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
-  readonly openInputs?: readonly RunInput[]
-  /** When the last fault starts or ends. */
-  readonly faultsEndAt: number
-}
 
 /** What is measured in runs of one length. Lists have one entry per variant. */
 export type Measured = {

@@ -2,7 +2,8 @@
 
 import type { Readings } from '../core/measure.ts'
 import type { LabEngine } from '../labs/engine.ts'
-import type { Plan, Steps } from './outcome.ts'
+import type { Plan } from '../scenario/compile.ts'
+import type { Steps } from './outcome.ts'
 import { runPlan } from './outcome.ts'
 
 /** The readings by variant and seed. */

@@ -3,9 +3,20 @@
 import type { RunInput } from '../labs/engine.ts'
 import { labOf } from '../labs/index.ts'
 import type { LabModel } from '../labs/model.ts'
-import type { Plan } from '../runs/outcome.ts'
 import type { Scenario } from './scenario.ts'
 import { worldOf } from './variantWorld.ts'
+
+/** What an engine needs to run a scenario. It is plain data for a worker. Times are in ms. */
+export type Plan = {
+  readonly lab: string
+  readonly until: number | 'auto'
+  /** One per variant. */
+  readonly inputs: readonly RunInput[]
+  /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
+  readonly openInputs?: readonly RunInput[]
+  /** When the last fault starts or ends. */
+  readonly faultsEndAt: number
+}
 
 type Options = {
   /** The maximum number of events per run. */

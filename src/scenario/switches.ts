@@ -1,8 +1,7 @@
 // Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
 import { labOf, labs } from '../labs/index.ts'
-import type { Lab } from '../labs/lab.ts'
-import { type BehaviorSwitch } from '../labs/lab.ts'
+import type { BehaviorSwitch, Lab } from '../labs/lab.ts'
 import { setSwitchOverrides } from './edit/edit.ts'
 import type { Change, Scenario, SwitchName, Variant } from './scenario.ts'
 

@@ -6,7 +6,7 @@ import type { WorkerRequest, WorkerResponse } from './messages.ts'
 export type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** Sends requests to the worker. Responses go to the callback passed to `createWorkerClient`. */
-export type WorkerClient = { ask(request: WorkerRequest): void; close(): void }
+export type WorkerClient = { send(request: WorkerRequest): void; close(): void }
 
 /** The part of Worker that the client uses, so that tests can supply a fake. */
 export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
@@ -72,7 +72,7 @@ export function createWorkerClient(
   }
 
   return {
-    ask(request) {
+    send(request) {
       latest = request
       clearTimeout(watch)
       if (failures >= MAX_FAILURES) port = connected()

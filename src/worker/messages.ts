@@ -2,8 +2,9 @@
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { InitialView } from '../labs/engine.ts'
-import type { Outcome, Plan } from '../runs/outcome.ts'
+import type { Outcome } from '../runs/outcome.ts'
 import type { SeedReadings } from '../runs/seeds.ts'
+import type { Plan } from '../scenario/compile.ts'
 
 /** The lanes of one variant. `opens` is the initial view, if the lab suggests one. */
 export type VariantOutput = { readonly group: LaneGroup; readonly opens?: InitialView; readonly panelData?: unknown }

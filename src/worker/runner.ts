@@ -21,7 +21,7 @@ export function createWorkerRunner(): (scenario: Scenario, model: LabModel) => P
         if (reply.kind === 'ran') resolve({ ...reply.outcome, model, scenario })
         if (reply.kind === 'crashed') reject(new Error(reply.message))
       }
-      client.ask({ kind: 'run', id: ++id, plan: planOf(model, scenario, { extend: false }) })
+      client.send({ kind: 'run', id: ++id, plan: planOf(model, scenario, { extend: false }) })
     })
   return (scenario, model) => {
     const run = queue.then(() => send(scenario, model))

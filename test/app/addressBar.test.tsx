@@ -11,18 +11,16 @@ import {
 import { edit } from '../../src/app/state/edits.ts'
 import { fileText, openFile } from '../../src/app/state/files.ts'
 import { startWorker } from '../../src/app/state/run.ts'
-import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
+import { appState, setAppState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
-import { lanesOf } from '../../src/labs/client/lanes/client.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { setSetting, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
-import type { VariantOutput, WorkerRequest } from '../../src/worker/client.ts'
-import { asked, openLab, shown } from '../support/page.ts'
-import { run } from '../support/run.ts'
+import { currentScenario, openLab, shown } from '../support/page.ts'
+import { replyTo } from '../support/worker.ts'
 
 let stop: () => void
 
@@ -45,23 +43,25 @@ function goTo(hash: string): void {
 function answerLate(): () => void {
   let reply = (): void => undefined
   startWorker((onReply) => ({
-    ask: ({ id, orders }) => {
-      reply = () => onReply({ kind: 'ran', id, answers: orders.map(answerTo), digest: 0, tookMs: 1 })
+    send: (request) => {
+      reply = () => onReply(replyTo(request))
     },
     close: () => undefined,
   }))
   return () => reply()
 }
 
-function answerTo(input: WorkerRequest['orders'][number]): VariantOutput {
-  const { trace } = run(input)
-  return { trace, group: lanesOf(trace) }
+/** As in a new tab. */
+function resetApp(): void {
+  stop()
+  openLab()
+  setAppState({ run: undefined })
 }
 
 const faster = () => edit((scenario) => setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000))
 
 test('an empty URL opens the first preset', () => {
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
   expect(appState().past).toEqual([])
 })
 
@@ -69,10 +69,10 @@ test('the URL follows an edit and restores the scenario', async () => {
   act(faster)
   expect(location.hash).toBe('')
   await vi.waitFor(() => expect(location.hash).toContain('socket.connection.setup.timeout.ms=3000'))
-  const before = asked()
-  setAppState(initialAppState, true)
+  const before = currentScenario()
+  resetApp()
   await openInitialUrl()
-  expect(asked()).toEqual(before)
+  expect(currentScenario()).toEqual(before)
 })
 
 test('an edit does not overwrite a newly entered link', async () => {
@@ -82,9 +82,11 @@ test('an edit does not overwrite a newly entered link', async () => {
   await new Promise((done) => setTimeout(done, 500))
   expect(location.hash).toBe('#c1.all-dead.1')
   goTo('#c1.all-dead.1')
-  await vi.waitFor(() => expect(asked().title).toBe(presetOf('all-dead')?.scenario.title))
+  await vi.waitFor(() => expect(currentScenario().title).toBe(presetOf('all-dead')?.scenario.title))
   act(() => undo())
-  expect(asked().variants[1]?.config).toMatchObject({ producer: { 'socket.connection.setup.timeout.ms': 3000 } })
+  expect(currentScenario().variants[1]?.config).toMatchObject({
+    producer: { 'socket.connection.setup.timeout.ms': 3000 },
+  })
 })
 
 test('an edit updates the URL during playback', async () => {
@@ -104,7 +106,7 @@ test('a link restores the view', async () => {
     setAppState({ overlay: [1, 0], only: 'differences' })
   })
   const link = await linkOf(appState())
-  setAppState(initialAppState, true)
+  resetApp()
   history.replaceState(null, '', `#${link}`)
   await openInitialUrl()
   expect(appState().range).toEqual({ from: 9000, to: 21_000 })
@@ -113,7 +115,7 @@ test('a link restores the view', async () => {
   expect(appState().only).toBe('differences')
   expect(appState().axis).toBe('linear')
   expect(appState().selected).toEqual({ variant: 1, row: 12 })
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
 })
 
 test('a link into a marked range has a zoom history', async () => {
@@ -122,7 +124,7 @@ test('a link into a marked range has a zoom history', async () => {
     zoomIntoMarked()
   })
   const link = await linkOf(appState())
-  setAppState(initialAppState, true)
+  resetApp()
   history.replaceState(null, '', `#${link}`)
   await openInitialUrl()
   expect(appState().trail).toEqual([{ from: 9500, to: 10_200 }])
@@ -139,16 +141,16 @@ test('a link omits a marked range beyond the run', async () => {
 test('an entered link opens and can be undone', async () => {
   const other = presetOf('dead-leader')?.scenario
   goTo('#c1.leader.1')
-  await vi.waitFor(() => expect(asked()).toEqual(other))
-  expect(shown().answers).toHaveLength(4)
+  await vi.waitFor(() => expect(currentScenario()).toEqual(other))
+  expect(shown().variants).toHaveLength(4)
   act(undo)
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
 })
 
 test('an invalid link shows an error and keeps the scenario', async () => {
   goTo('#c1.z.cut')
   await vi.waitFor(() => expect(appState().notice?.kind).toBe('link'))
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
 })
 
 test('opening a scenario adds a history entry', async () => {
@@ -162,10 +164,10 @@ test('opening a scenario adds a history entry', async () => {
 test('a saved file restores the scenario', async () => {
   act(faster)
   const text = await fileText()
-  const before = asked()
+  const before = currentScenario()
   act(undo)
   await act(() => openFile(new File([text], 'question.json')))
-  expect(asked()).toEqual(before)
+  expect(currentScenario()).toEqual(before)
 })
 
 test.each([
@@ -179,7 +181,7 @@ test.each([
 
 test('a link can be made without a run', async () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 30 })))
-  expect(await linkOf(appState())).toBe(encode(asked()))
+  expect(await linkOf(appState())).toBe(encode(currentScenario()))
 })
 
 test('a link omits a view beyond a shortened run', async () => {
@@ -201,7 +203,7 @@ test('a link that replaces a scenario selects its own row', async () => {
   const scenario = presetOf('dead-leader')?.scenario ?? defaultPreset.scenario
   const late = answerLate()
   goTo(`#${encode({ ...scenario, view: { selected: [1, 40] } })}`)
-  await vi.waitFor(() => expect(asked()).toEqual(scenario))
+  await vi.waitFor(() => expect(currentScenario()).toEqual(scenario))
   act(late)
   expect(appState().selected).toEqual({ variant: 1, row: 40 })
 })

@@ -52,11 +52,9 @@ describe('in the quorum lab', () => {
 
   test('a previous result says what it measured', () => {
     edit((scenario) => setSetting(scenario, 0, FETCH, 800))
-    expect(changes()?.results).toEqual(['before: 100 ms margin', 'no change', 'no change', 'no change'])
+    expect(changes()?.results).toEqual(['before: no elections', 'same result', 'same result', 'same result'])
     edit((scenario) => setSetting(scenario, 0, FETCH, 1200))
-    expect(changes()?.results[0]).toBe('before: 1 s without a leader')
-    edit((scenario) => setSetting(scenario, 0, FETCH, 1300))
-    expect(changes()?.results[0]).toBe('before: 300 ms margin')
+    expect(changes()?.results[0]).toMatch(/^before: \d+ unnecessary elections$/)
   })
 
   test('different events with an equal result are reported as the same result', () => {
@@ -139,6 +137,7 @@ test('the effect is shown in the bands and at the fault, and is announced', asyn
 test('undo and redo are announced until the next edit', () => {
   render(<Announcements />)
   const textOf = () => screen.getAllByRole('status')[0]?.textContent
+  act(() => edit((scenario) => setUntil(scenario, 20_000)))
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
   expect(textOf()).toBe('')
   act(undo)

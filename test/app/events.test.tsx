@@ -5,6 +5,7 @@ import { Events } from '../../src/app/events/Events.tsx'
 import { lineAt, listEvents, matchingLines, noFilter } from '../../src/app/events/eventList.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { appState, type Run } from '../../src/app/state/state.ts'
+import { editIntoLab } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { cursorTime, seek, selectEvent } from '../../src/app/state/view/view.ts'
 import { RUN } from '../../src/core/trace/eventKinds.ts'
@@ -15,6 +16,7 @@ import { convertToLab } from '../../src/labs/client/scenario/convert.ts'
 import { METADATA } from '../../src/labs/client/trace/events.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { producerScenario, send } from '../support/client/producer.ts'
+import { enter } from '../support/form.tsx'
 import { openLab, shown } from '../support/page.ts'
 
 beforeEach(() => {
@@ -55,7 +57,7 @@ test('the batches filter exists only in Requests and is ignored elsewhere', asyn
   render(<Events />)
   expect(within(topic()).queryByRole('option', { name: 'Batches' })).toBeNull()
   const before = options().length
-  act(() => edit((scenario) => convertToLab(scenario, 'requests')))
+  await act(() => editIntoLab('requests', (scenario) => convertToLab(scenario, 'requests')))
   act(() => edit(() => producerScenario({ calls: [send(0), { at: 500, what: 'close' }] })))
   await within(topic()).findByRole('option', { name: 'Batches' })
   await user.selectOptions(topic(), 'batches')
@@ -157,7 +159,11 @@ function longRun(rows: number): Run {
   return {
     ...shown(),
     scenario: { ...scenario, variants: scenario.variants.slice(0, 1) },
-    answers: [{ trace, group: { lanes: [] } }],
+    until: rows,
+    traces: [trace],
+    readings: shown().readings.slice(0, 1),
+    progress: shown().progress.slice(0, 1),
+    variants: [{ group: { lanes: [] } }],
   }
 }
 
@@ -175,11 +181,11 @@ test('the search says so if it covers only the first 100,000 events', () => {
   render(<Events />)
   const note = () => screen.queryByText(/Only the first 100,000 events were searched/)
   expect(note()).toBeNull()
-  fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'run' } })
+  enter(screen.getByRole('searchbox'), 'run')
   expect(note()).toBeVisible()
   fireEvent.click(screen.getByLabelText('Show only matches'))
   expect(note()).toBeVisible()
-  fireEvent.change(screen.getByLabelText('Component'), { target: { value: 'run' } })
+  enter(screen.getByLabelText('Component'), 'run')
   expect(note()).toBeNull()
 })
 

@@ -16,7 +16,7 @@ function opensOn(id: string): [string | undefined, number] | undefined {
   if (preset === undefined) throw new Error(id)
   openLab(preset.scenario)
   const place = selectedEvent(appState())
-  const trace = place && appState().run?.answers[place.variant]?.trace
+  const trace = place && appState().run?.traces[place.variant]
   return place && trace && [kinds[kindOf(trace, place.row)]?.name, timeOfRow(trace, place.row)]
 }
 
@@ -71,7 +71,7 @@ function selectedAt(id: string, variant: number, step: number): string {
   selectEvent(variant, 0)
   seek(step * STEP_MS)
   const place = selectedEvent(appState())
-  const trace = place && appState().run?.answers[place.variant]?.trace
+  const trace = place && appState().run?.traces[place.variant]
   if (!place || !trace) return 'nothing'
   return `${letterOf(place.variant)} ${timeOfRow(trace, place.row) / STEP_MS} ${kinds[kindOf(trace, place.row)]?.name}`
 }

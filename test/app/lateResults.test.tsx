@@ -2,14 +2,15 @@ import { expect, test } from 'vitest'
 import { cancelGesture, edit } from '../../src/app/state/edits.ts'
 import { startWorker } from '../../src/app/state/run.ts'
 import { setWorld } from '../../src/scenario/edit/edit.ts'
-import { openLab, replyTo, shown } from '../support/page.ts'
+import { openLab, shown } from '../support/page.ts'
+import { replyTo } from '../support/worker.ts'
 
 /** Drags the latency to 11 and 12. Returns a function per request that delivers its result. */
 function dragWithSlowWorker() {
   const deliveries: (() => void)[] = []
   openLab()
   startWorker((onReply) => ({
-    ask: (request) => void deliveries.push(() => onReply(replyTo(request))),
+    send: (request) => void deliveries.push(() => onReply(replyTo(request))),
     close: () => undefined,
   }))
   for (const latency of [11, 12]) edit((scenario) => setWorld(scenario, { latency }), 'drag')

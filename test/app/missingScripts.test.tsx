@@ -7,10 +7,10 @@ import { appState } from '../../src/app/state/state.ts'
 import * as loadPage from '../../src/labs/loadPage.ts'
 import { openLab } from '../support/page.ts'
 
-test('opening a file reports an error if the labs cannot be loaded', async () => {
-  const load = vi.spyOn(loadPage, 'loadAllLabPages').mockRejectedValue(new Error('404'))
+test('opening a file reports an error if its lab cannot be loaded', async () => {
+  const load = vi.spyOn(loadPage, 'loadPage').mockRejectedValue(new Error('404'))
   openLab()
-  await openFile(new File(['{}'], 'scenario.json'))
+  await openFile(new File(['{ "lab": "quorum" }'], 'scenario.json'))
   load.mockRestore()
   expect(appState().notice).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
 })

@@ -9,14 +9,14 @@ import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modele
 import { capitalize } from '../../src/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../src/kafka/settings/form.ts'
+import { brokerFaults } from '../../src/labs/client/faults.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
 import { workloadTexts } from '../../src/labs/client/scenario/applicationTexts.ts'
-import { clientFaultKinds } from '../../src/labs/client/scenario/types.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
+import { labs } from '../../src/labs/index.ts'
 import { allSwitchTexts } from '../../src/labs/modeled.ts'
-import { modeledQuorumFaults, quorumLimitations } from '../../src/labs/quorum/modeled.ts'
+import { quorumFaults } from '../../src/labs/quorum/faults.ts'
+import { quorumLimitations } from '../../src/labs/quorum/modeled.ts'
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
-import { faultLabel } from '../../src/scenario/faults.ts'
 import { openLab } from '../support/page.ts'
 
 // jsdom has the dialog element, but not the methods that open it.
@@ -55,13 +55,14 @@ describe('the dialog describes', () => {
   test('every fault: SYN, open connection, request and response', () => {
     const rows = [...pageAt().querySelectorAll('tbody tr')]
     const texts = rows.map((row) => [...row.children].map(({ textContent }) => textContent ?? ''))
-    expect(texts.map(([kind]) => kind)).toEqual(clientFaultKinds.map(faultLabel).map(capitalize))
+    expect(texts.map(([kind]) => kind)).toEqual(Object.values(brokerFaults).map(({ label }) => capitalize(label)))
     for (const [, ...effects] of texts) expect(effects.map((effect) => effect.length > 3)).toEqual(Array(4).fill(true))
   })
 
   test('every quorum fault and limitation', () => {
     const said = facts()
-    for (const { title, models } of Object.values(modeledQuorumFaults)) expect(said.get(title)).toContain(models)
+    for (const { label, help, modeled = help } of Object.values(quorumFaults))
+      expect(said.get(`A node ${label}`)).toContain(modeled)
     for (const gap of quorumLimitations) expect(screen.getByText(gap)).toBeVisible()
     const cases = Object.values(quorumCases).reduce((sum, count) => sum + count, 0)
     expect(said.get('Roles and epochs')?.replace(/\s/g, ' ')).toContain(`Verified by: ${cases} recorded quorum runs`)
@@ -83,7 +84,7 @@ describe('the dialog describes', () => {
 
   test('every behavior switch', () => {
     const said = facts()
-    for (const [name, { label }] of labs.flatMap(({ behavior }) => Object.entries(behavior.switches))) {
+    for (const [name, { label }] of labs.flatMap(({ switches }) => Object.entries(switches))) {
       expect(said.get(label)).toContain(allSwitchTexts[name].help)
     }
   })

@@ -10,7 +10,7 @@ import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { describeCursor } from '../../src/app/timeline/cursor/cursorText.ts'
 import { Toolbar } from '../../src/app/timeline/Toolbar.tsx'
 import { setWorld } from '../../src/scenario/edit/edit.ts'
-import { asked, openLab, shown } from '../support/page.ts'
+import { currentScenario, openLab, shown } from '../support/page.ts'
 
 let endKeys: () => void
 const help = vi.fn()
@@ -40,9 +40,9 @@ test('? opens the help', () => {
 test('Ctrl+Z undoes and Ctrl+Shift+Z redoes', () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 40 })))
   press('z', { ctrlKey: true })
-  expect(asked().world.latency).toBe(1)
+  expect(currentScenario().world.latency).toBe(1)
   press('Z', { ctrlKey: true, shiftKey: true })
-  expect(asked().world.latency).toBe(40)
+  expect(currentScenario().world.latency).toBe(40)
 })
 
 test('letter shortcuts are ignored in fields, and everywhere once they are turned off', async () => {
@@ -91,9 +91,9 @@ test('the header offers undo and redo after an edit, and switches the theme', as
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull()
   act(() => edit((scenario) => setWorld(scenario, { latency: 40 })))
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  expect(asked().world.latency).toBe(1)
+  expect(currentScenario().world.latency).toBe(1)
   await user.click(screen.getByRole('button', { name: 'Redo' }))
-  expect(asked().world.latency).toBe(40)
+  expect(currentScenario().world.latency).toBe(40)
   await user.click(screen.getByRole('button', { name: 'Menu' }))
   await user.click(screen.getByRole('button', { name: 'Dark theme' }))
   expect(document.documentElement.dataset.theme).toBe('dark')

@@ -3,9 +3,9 @@ import { searchGroups } from '../../src/app/presets/search.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
 import { settingKeys } from '../../src/kafka/settings/form.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
-import { asked, openLab } from '../support/page.ts'
+import { currentScenario, openLab, pages } from '../support/page.ts'
 
-const search = (query: string, lab = 'client') => searchGroups(query, lab).flatMap(({ entries }) => entries)
+const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
 const firstLink = (query: string, lab?: string): string | undefined => {
   const [first] = search(query, lab)
   return allPresets.find(({ title }) => title === first?.title)?.link
@@ -91,5 +91,5 @@ test('a section of another lab opens in that lab', async () => {
   openLab()
   search('margins')[0].open()
   await vi.waitFor(() => expect(usePanels.getState().sections).toEqual(['margins']))
-  expect(asked().lab).toBe('quorum')
+  expect(currentScenario().lab).toBe('quorum')
 })

@@ -10,12 +10,11 @@ import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { setUntil } from '../../src/scenario/edit/edit.ts'
 import { encode } from '../../src/scenario/link/link.ts'
 import { openLab } from '../support/page.ts'
-import { tracesOf } from '../support/run.ts'
+import { runOf } from '../support/run.ts'
 
 const { scenario } = defaultPreset
-const traces = tracesOf(scenario)
-const check = checkOf(scenario, traces)
-const link = checkedLink(scenario, traces)
+const check = checkOf(runOf(scenario))
+const link = checkedLink(runOf(scenario))
 
 const message = async (role = 'status') => (await screen.findByRole(role, {}, { timeout: 20_000 })).textContent
 
@@ -46,29 +45,29 @@ test('a pasted link is checked', async () => {
 })
 
 test('the check outlasts a change of the view, goes with an edit and returns with undo', async () => {
-  act(() => navigateToScenario(scenario, check))
+  await act(() => navigateToScenario(scenario, check))
   expect(await message()).toBe('Same results as when the file was made.')
   vi.useFakeTimers()
-  const after = (action: () => void) => {
-    act(action)
+  const after = async (action: () => unknown) => {
+    await act(async () => action())
     vi.runOnlyPendingTimers()
     return { shown: screen.queryByRole('status') !== null, inUrl: location.hash.endsWith(check) }
   }
-  expect(after(toggleAxis)).toEqual({ shown: true, inUrl: true })
-  expect(after(() => edit((draft) => setUntil(draft, 5000)))).toEqual({ shown: false, inUrl: false })
-  expect(after(undo)).toEqual({ shown: true, inUrl: true })
-  expect(after(() => navigateToScenario(scenario))).toEqual({ shown: false, inUrl: false })
+  expect(await after(toggleAxis)).toEqual({ shown: true, inUrl: true })
+  expect(await after(() => edit((draft) => setUntil(draft, 5000)))).toEqual({ shown: false, inUrl: false })
+  expect(await after(undo)).toEqual({ shown: true, inUrl: true })
+  expect(await after(() => navigateToScenario(scenario))).toEqual({ shown: false, inUrl: false })
 })
 
 test('a difference is a notice that can be closed', async () => {
-  act(() => navigateToScenario(setUntil(scenario, 5000), check))
+  await act(() => navigateToScenario(setUntil(scenario, 5000), check))
   expect(await message('alert')).toContain('The results have changed')
   fireEvent.click(screen.getByRole('button', { name: 'Close this notice' }))
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
 test('a damaged check in a file stays out of the URL', async () => {
-  act(() => navigateToScenario(scenario, 'x&seed=2'))
+  await act(() => navigateToScenario(scenario, 'x&seed=2'))
   expect(await message()).toContain('Results not checked')
   expect(location.hash).toBe(`#${encode(scenario)}`)
 })

@@ -32,17 +32,17 @@ const causes = () => within(screen.getByRole('list', { name: 'Causes' })).getAll
 
 test('the headline highlights both results, and the next line names the deciding setting', () => {
   render(<Answer />)
-  expect(headline()).toHaveTextContent(/^Kafka 2\.6 waits 131 s .*Kafka 2\.7 .*20 s/)
+  expect(headline()).toHaveTextContent(/^The client waits 131 s .*Kafka 2\.6, and 20 s with Kafka 2\.7$/)
   expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
   expect(headline().nextElementSibling).toHaveTextContent('socket.connection.setup.timeout.ms')
 })
 
 test('an edit updates the headline and marks the title', () => {
   render(<Answer />)
-  expect(screen.getByTitle('Choose a scenario')).not.toHaveTextContent('(edited)')
+  expect(screen.getByTitle('Choose a preset')).not.toHaveTextContent('(edited)')
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(headline()).toHaveTextContent('within 25 s')
-  expect(screen.getByTitle('Choose a scenario')).toHaveTextContent('(edited)')
+  expect(headline()).toHaveTextContent('at least 25 s')
+  expect(screen.getByTitle('Choose a preset')).toHaveTextContent('(edited)')
 })
 
 test('the detailed result of a variant has its time and what the caller saw', () => {
@@ -51,19 +51,18 @@ test('the detailed result of a variant has its time and what the caller saw', ()
   expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
 })
 
-test('the difference names its size, the sysctl and the setting', () => {
+test('the difference has an exact size', () => {
   render(<Results />)
-  expect(article('Difference')).toHaveTextContent('B compared with A: 110.8 s sooner')
-  expect(article('Difference')).toHaveTextContent(/kernel.*tcp_syn_retries=6.*socket\.connection\.setup\.timeout\.ms/)
+  expect(article('Difference')).toHaveTextContent('B compared with A: 110,805 ms less')
 })
 
 test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
   render(<Results />)
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(article('Kafka 2.6')).toHaveTextContent('no metadata within 25 s')
-  expect(article('Difference')).toHaveTextContent('at least 4698 ms sooner')
+  expect(article('Kafka 2.6')).toHaveTextContent('No metadata arrives within 25 s')
+  expect(article('Difference')).toHaveTextContent('at least 4698 ms less')
   act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(article('Difference')).toHaveTextContent(/no time to compare.*within 5 s/)
+  expect(article('Difference')).toHaveTextContent('open in both')
 })
 
 test('the headline and the difference follow the chosen pair', () => {

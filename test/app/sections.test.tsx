@@ -5,7 +5,7 @@ import { Sections } from '../../src/app/sections/Sections.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
-import { labOf } from '../../src/labs/lab.ts'
+import { labOf } from '../../src/labs/index.ts'
 import { setWorld } from '../../src/scenario/edit/edit.ts'
 import { openLab, shown } from '../support/page.ts'
 
@@ -61,10 +61,10 @@ test('the replication lab has no timers and no random seeds', () => {
 
 test('other seeds are run only while their section is open, once per scenario', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
-  const { asked } = openLab()
+  const { requests } = openLab()
   const requestsAfterPause = (): number => {
     act(() => void vi.advanceTimersByTime(1000))
-    return asked.filter(({ kind }) => kind === 'seeds').length
+    return requests.filter(({ kind }) => kind === 'seeds').length
   }
   const toggle = () => fireEvent.click(screen.getByRole('button', { name: 'Random seeds' }))
   const setLatency = (latency: number) => act(() => edit((scenario) => setWorld(scenario, { latency })))

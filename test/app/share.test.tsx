@@ -8,7 +8,7 @@ import { collectText, fileName } from '../../src/app/share/saveFile.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { setAppState } from '../../src/app/state/state.ts'
 import { encode } from '../../src/scenario/link/link.ts'
-import { asked, openLab } from '../support/page.ts'
+import { currentScenario, openLab } from '../support/page.ts'
 
 const CHECKED_URL = /\/#c1\.two-dead\.1\.r\d[\w-]+$/
 let status = ''
@@ -45,7 +45,7 @@ test('the link has a result check and not the query of the address', async () =>
 })
 
 test('an edit that has not run is in the link, but not in the exported results', async () => {
-  const scenario = { ...asked(), seed: 77 }
+  const scenario = { ...currentScenario(), seed: 77 }
   act(() => setAppState({ draft: { scenario, invalidInputs: {} } }))
   expect(screen.getByText(/Your last edit has not run/)).toBeVisible()
   await choose('Copy link')

@@ -6,8 +6,7 @@ import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import { labs } from '../../src/labs/index.ts'
-import { labOf } from '../../src/labs/lab.ts'
+import { labOf, labs } from '../../src/labs/index.ts'
 import type { View } from '../../src/scenario/scenario.ts'
 import { openLab, shown } from '../support/page.ts'
 
@@ -17,22 +16,22 @@ const views: readonly (View | undefined)[] = [
   { playhead: 2, overlay: [1, 0], allLanes: true, selected: [0, 9_000_000] },
 ]
 
-const viewIn = ({ scenario, traces, groups, ...view }: Snapshot) => ({
+const viewIn = ({ scenario, traces, groups, variants, ...view }: Snapshot) => ({
   ...view,
   shown: view.shown.map(({ lanes }) => lanes.map(({ id }) => id)),
 })
 
-test.each(labs)('a snapshot of the $name lab has the view that the page opens with', ({ name }) => {
+test.each(labs)('a snapshot of the $name lab has the view that the page opens with', async ({ name }) => {
   for (const view of views) {
     const scenario = { ...labOf({ lab: name }).presets[0].scenario, seed: 7, ...(view && { view }) }
     openLab(labOf({ lab: 'client' }).blank)
-    navigateToScenario(scenario)
+    await navigateToScenario(scenario)
     // The fake worker replies before the view is applied.
     expectNewScenario()
     runCurrentScenario()
     const inPage = currentSnapshot()
     const { url, date, groups } = inPage
-    const answers = shown().answers.map((answer, variant) => ({ ...answer, group: groups[variant] }))
-    expect(viewIn(snapshotOf(scenario, answers, { url, date }))).toEqual(viewIn(inPage))
+    const variants = shown().variants.map((output, variant) => ({ ...output, group: groups[variant] }))
+    expect(viewIn(snapshotOf({ ...shown(), scenario, variants }, { url, date }))).toEqual(viewIn(inPage))
   }
 })

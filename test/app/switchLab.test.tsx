@@ -3,19 +3,19 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { Dialogs } from '../../src/app/frame/Dialogs.tsx'
 import { Header } from '../../src/app/frame/Header.tsx'
-import { PresetPicker } from '../../src/app/presets/PresetPicker.tsx'
+import { ScenarioBar } from '../../src/app/results/ScenarioBar.tsx'
 import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { labOf as labNamed } from '../../src/labs/lab.ts'
+import { labs } from '../../src/labs/index.ts'
 import { setSeed } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { loadForms } from '../support/form.tsx'
-import { asked, openLab, shown } from '../support/page.ts'
+import { currentScenario, openLab, shown } from '../support/page.ts'
 
 const presets = allPresets
 
@@ -32,11 +32,11 @@ const labOf = (name: RegExp) => within(screen.getByRole('navigation', { name: 'L
 async function openPresetMenu(): Promise<void> {
   render(
     <>
-      <PresetPicker />
+      <ScenarioBar />
       <Dialogs />
     </>,
   )
-  fireEvent.click(screen.getByTitle('Choose a scenario'))
+  fireEvent.click(screen.getByTitle('Choose a preset'))
   await waitFor(() => expect(screen.getByLabelText('Search scenarios and sections')).toHaveFocus())
 }
 
@@ -51,24 +51,24 @@ test('each lab keeps its last scenario', async () => {
   header()
   act(() => edit((scenario) => setSeed(scenario, 77)))
   await user.click(labOf(/^Requests/))
-  await waitFor(() => expect(asked().lab).toBe('requests'))
+  await waitFor(() => expect(currentScenario().lab).toBe('requests'))
   expect(labOf(/^Requests/)).toHaveAttribute('aria-current', 'page')
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
   act(() => edit((scenario) => setSeed(scenario, 78)))
   await user.click(labOf(/^Connections/))
-  await waitFor(() => expect(asked().lab).toBe('client'))
-  expect(asked().seed).toBe(77)
+  await waitFor(() => expect(currentScenario().lab).toBe('client'))
+  expect(currentScenario().seed).toBe(77)
   await user.click(labOf(/^Requests/))
-  await waitFor(() => expect(asked().seed).toBe(78))
+  await waitFor(() => expect(currentScenario().seed).toBe(78))
 })
 
 test('switching labs can be undone', async () => {
   const user = userEvent.setup()
   header()
   await user.click(labOf(/^Requests/))
-  await waitFor(() => expect(asked().lab).toBe('requests'))
+  await waitFor(() => expect(currentScenario().lab).toBe('requests'))
   act(() => undo())
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
 })
 
 test('all presets are listed by problem, those of the current lab first', async () => {
@@ -84,8 +84,8 @@ test('choosing a preset opens it and updates the link', async () => {
   const title = 'The leader is unreachable while metadata is fresh'
   await openPresetMenu()
   await userEvent.click(screen.getByText(title))
-  await waitFor(() => expect(asked().title).toBe(title))
-  expect(asked().variants).toHaveLength(4)
+  await waitFor(() => expect(currentScenario().title).toBe(title))
+  expect(currentScenario().variants).toHaveLength(4)
   expect(location.hash).toBe('#c1.leader.1')
 })
 
@@ -98,7 +98,8 @@ test('the presets can be searched, and the current one is marked', async () => {
   await user.type(field, 'drop BOOTSTRAP')
   expect(offered()).toContain(defaultPreset.title)
   expect(offered().length).toBeLessThan(presets.length / 3)
-  await user.type(field, ' zebra')
+  await user.clear(field)
+  await user.type(field, 'zebra')
   expect(offered()).toEqual([])
   expect(screen.getByText(/^Nothing matches/)).toBeInTheDocument()
 })
@@ -107,9 +108,9 @@ test('Enter opens the first match, and the arrow keys move through the matches',
   const user = userEvent.setup()
   await openPresetMenu()
   const field = screen.getByLabelText('Search scenarios and sections')
-  const before = asked()
+  const before = currentScenario()
   await user.type(field, '{Enter}')
-  expect(asked()).toBe(before)
+  expect(currentScenario()).toBe(before)
   await user.type(field, 'acks')
   const [first, second] = document.querySelectorAll<HTMLElement>('.presets li > button')
   await user.keyboard('{ArrowDown}')
@@ -120,17 +121,17 @@ test('Enter opens the first match, and the arrow keys move through the matches',
   expect(field).toHaveFocus()
   const title = first?.querySelector('strong')?.textContent
   await user.keyboard('{Enter}')
-  await waitFor(() => expect(asked().title).toBe(title))
+  await waitFor(() => expect(currentScenario().title).toBe(title))
 })
 
 test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s offers an empty scenario', async (lab) => {
   const user = userEvent.setup()
   await openPresetMenu()
-  await user.click(screen.getByText(labNamed({ lab }).blank.title, { selector: 'strong' }))
-  await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).blank.title))
-  expect(asked()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
+  await user.click(screen.getByText(labs.find(({ name }) => name === lab)!.blank.title, { selector: 'strong' }))
+  await waitFor(() => expect(currentScenario().title).toBe(labs.find(({ name }) => name === lab)!.blank.title))
+  expect(currentScenario()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
   // The scenario is valid for a link, and is not a preset.
-  expect(parse(asked())).toEqual({ scenario: asked() })
+  expect(parse(currentScenario())).toEqual({ scenario: currentScenario() })
   render(<ScenarioPanel />)
   expect(document.querySelector('.scenario-question')).toBeNull()
 })
@@ -139,11 +140,13 @@ test('a scenario moves to Requests with its faults and variants, and undo brings
   const user = userEvent.setup()
   render(<CompleteForm />)
   await user.click(screen.getByRole('button', { name: 'Show this in Requests' }))
-  await waitFor(() => expect(asked()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }))
-  expect(asked().world.faults).toEqual(defaultPreset.scenario.world.faults)
+  await waitFor(() =>
+    expect(currentScenario()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }),
+  )
+  expect(currentScenario().world.faults).toEqual(defaultPreset.scenario.world.faults)
   expect(await screen.findByRole('heading', { name: /^Application/ }, { timeout: 10_000 })).toBeVisible()
   expect(screen.queryByRole('combobox', { name: 'Caller' })).toBeNull()
   act(() => undo())
-  expect(asked()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(defaultPreset.scenario)
   expect(screen.queryByRole('heading', { name: /^Application/ })).toBeNull()
 })

@@ -1,12 +1,13 @@
 import { expect, test, vi } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
+import { planOf } from '../../src/scenario/compile.ts'
 import {
   createWorkerClient,
   type WorkerPort,
   type WorkerRequest,
   type WorkerResponse,
 } from '../../src/worker/client.ts'
+import { modelOf } from '../support/run.ts'
 
 /** Fake workers that only record the messages they receive. */
 function fakeWorkers() {
@@ -33,27 +34,26 @@ function fakeWorkers() {
 
 const request = (id: number): WorkerRequest => ({
   kind: 'run',
-  lab: 'client',
   id,
-  orders: runInputsOf(defaultPreset.scenario),
+  plan: planOf(modelOf(defaultPreset.scenario), defaultPreset.scenario),
 })
 
 test('a crashed worker is replaced, and the failed request is reported', () => {
   const { made, fresh } = fakeWorkers()
   const replies: WorkerResponse[] = []
   const client = createWorkerClient((reply) => replies.push(reply), fresh)
-  client.ask(request(7))
+  client.send(request(7))
   made[0]?.onerror?.call(made[0] as unknown as Worker, { message: 'out of memory' } as ErrorEvent)
   expect(replies).toEqual([{ kind: 'crashed', id: 7, message: 'out of memory', at: 0 }])
   expect(made[0]?.ended).toBe(true)
-  client.ask(request(8))
+  client.send(request(8))
   expect(made[1]?.received).toEqual([request(8)])
 })
 
 test('one worker handles all requests', () => {
   const { made, fresh } = fakeWorkers()
   const client = createWorkerClient(() => undefined, fresh)
-  for (const id of [1, 2, 3]) client.ask(request(id))
+  for (const id of [1, 2, 3]) client.send(request(id))
   expect(made).toHaveLength(1)
   expect(made[0]?.received).toHaveLength(3)
   client.close()
@@ -66,7 +66,7 @@ test('a worker that keeps failing to load is restarted only once per request', (
   const crash = () => made.at(-1)?.onerror?.call(made.at(-1) as unknown as Worker, { message: '' } as ErrorEvent)
   for (let i = 0; i < 5; i++) crash()
   expect(made).toHaveLength(3)
-  client.ask(request(1))
+  client.send(request(1))
   expect(made).toHaveLength(4)
   crash()
   expect(made).toHaveLength(4)
@@ -78,7 +78,7 @@ test('a worker that does not respond is replaced and reported', () => {
   const { made, fresh } = fakeWorkers()
   const replies: WorkerResponse[] = []
   const client = createWorkerClient((reply) => replies.push(reply), fresh)
-  client.ask(request(3))
+  client.send(request(3))
   vi.advanceTimersByTime(60_000)
   expect(replies).toEqual([{ kind: 'crashed', id: 3, message: 'The worker does not respond.', at: 0 }])
   expect(made).toHaveLength(2)
@@ -95,8 +95,8 @@ test.each([
   const { made, fresh } = fakeWorkers()
   const client = createWorkerClient(() => undefined, fresh)
   for (const id of [1, 2]) {
-    client.ask(request(id))
-    const data = { kind: 'ran', id, answers: [{ trace: { rows } }] }
+    client.send(request(id))
+    const data = { kind: 'ran', id, outcome: { traces: [{ rows }] } }
     made[0].onmessage?.call(made[0] as unknown as Worker, { data } as MessageEvent)
     vi.advanceTimersByTime(pause)
   }

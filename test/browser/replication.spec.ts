@@ -17,7 +17,7 @@ async function open(page: Page, link: string): Promise<void> {
 
 /** Expects a variant's logs and record list to be completely in the window. */
 async function expectVisibleInFull(picture: Locator): Promise<void> {
-  for (const part of ['.picture-logs', '.picture-told'])
+  for (const part of ['.picture-logs', '.picture-details'])
     await expect(picture.locator(part)).toBeInViewport({ ratio: 0.99 })
 }
 

@@ -9,9 +9,7 @@ import { afterAll, describe, expect, test, vi } from 'vitest'
 import { version } from '../../package.json'
 import { oncePerSecond } from '../../src/cli/terminal.ts'
 import { reportOf } from '../../src/export/report.ts'
-import { labs } from '../../src/labs/index.ts'
-import { labOf } from '../../src/labs/lab.ts'
-import { loadEngine } from '../../src/labs/loadEngine.ts'
+import { labOf, labs } from '../../src/labs/index.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
 import { command } from '../support/command.ts'
@@ -64,7 +62,7 @@ test.each([
   ['run two-dead --until 2 min', 'Put quotes around'],
   ['run two-dead --until 25h --seed -1', /--seed: .*\n--until: /],
   ['run k1555-1 --until 5s', 'Remove this option.'],
-  ['run two-dead --set acks', 'Use KEY=VALUE'],
+  ['run two-dead --set acks', 'Use ID=VALUE'],
   ['run two-dead --set request.timout.ms=1', 'Did you mean request.timeout.ms?'],
   ['run two-dead --set request.timeout.ms=-1', '--set request.timeout.ms: '],
   ['run two-dead --kafka 2.6 --set socket.connection.setup.timeout.ms=1s', 'is not in Kafka 2.6'],
@@ -78,7 +76,7 @@ test.each([
 describe('run', () => {
   test('prints events only on request', async () => {
     const result = await output('run two-dead')
-    expect(result).toContain('Kafka 2.6: 131,107 ms')
+    expect(result).toContain('metadata=131,107 ms')
     expect(result).not.toContain('The run starts.')
     expect(await output('run two-dead --events')).toContain('The run starts.')
   })
@@ -95,7 +93,7 @@ describe('run', () => {
 
   test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {
     const [{ id, scenario }] = labOf({ lab: name }).presets
-    const report = reportOf(scenario, runScenario(scenario, await loadEngine(name)), { events: true })
+    const report = reportOf(runScenario(scenario), { events: true })
     expect(JSON.parse(await output(`run ${id} --events --format json`))).toEqual(report)
     const rows = csvParse(await output(`run ${id} --events --format csv`))
     expect(rows.map((row) => [Number(row.time_ms ?? row.step), row.text])).toEqual(

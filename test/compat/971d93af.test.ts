@@ -11,7 +11,7 @@ import { shortHash } from '../../src/scenario/link/check.ts'
 import { encode } from '../../src/scenario/link/link.ts'
 import { command } from '../support/command.ts'
 import { corpus, readCorpus } from '../support/corpus.ts'
-import { tracesOf } from '../support/run.ts'
+import { runOf } from '../support/run.ts'
 
 const folder = fileURLToPath(new URL('971d93af/', import.meta.url))
 const surface = JSON.parse(readFileSync(`${folder}surface.json`, 'utf8'))
@@ -75,14 +75,15 @@ describe('links and files', () => {
           continue
         }
         const [, check] = /\.(r\d+-[0-9a-z]+)$/.exec(link) ?? []
-        if (check) expect(compareCheck(check, scenario, tracesOf(scenario)).kind, link).toBe('same')
+        if (check) expect(compareCheck(check, runOf(scenario)).kind, link).toBe('same')
       }
       await expect(changed.join('')).toMatchFileSnapshot(`corrected/${lab}.txt`)
     },
     120_000,
   )
 
-  // A scenario may get a shorter link when a preset is added. Any other change is a change of the codec.
+  // A scenario may get a shorter link when a preset is added, and a compressed link follows the order in which
+  // the settings are declared. Any other change is a change of the codec.
   test('each scenario of both corpora is written as before', async () => {
     const hashes = [...corpus, ...entries].map(({ scenario }) => shortHash(encode(scenario), 6))
     await expect(`${hashes.join('\n')}\n`).toMatchFileSnapshot('writtenLinks.txt')

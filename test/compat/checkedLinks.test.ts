@@ -6,13 +6,13 @@ import { assert, expect, test } from 'vitest'
 import { compareCheck } from '../../src/export/compareCheck.ts'
 import { corrections, correctionsSince } from '../../src/export/corrections.ts'
 import { checkOf } from '../../src/export/resultCheck.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
+import { labs } from '../../src/labs/index.ts'
 import { checkIn, parseCheck } from '../../src/scenario/link/check.ts'
 import { decode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { corpus } from '../support/corpus.ts'
 import { recordedCorrections } from '../support/corrections.ts'
-import { tracesOf } from '../support/run.ts'
+import { runOf } from '../support/run.ts'
 
 const file = new URL('checkedLinks.json', import.meta.url)
 const checksByLink: Record<string, string[]> = JSON.parse(readFileSync(file, 'utf8'))
@@ -30,16 +30,16 @@ const isCurrent = (check: string): boolean => revisionOf(check) === corrections.
 
 test.each(Object.entries(checksByLink))('the digests of link %# change only with a correction', (link, checks) => {
   const scenario = scenarioOf(link)
-  const traces = tracesOf(scenario)
+  const run = runOf(scenario)
   for (const check of checks) {
     expect(scenarioOf(`${link}.${check}`)).toEqual(scenario)
     expect(checkIn(`${link}.${check}`)).toBe(check)
-    const { kind, text } = compareCheck(check, scenario, traces)
+    const { kind, text } = compareCheck(check, run)
     const isExplained = kind === 'different' && correctionsSince(revisionOf(check), scenario).length > 0
     expect(kind === 'same' || isExplained, `${link}: ${text} ${ADD_A_ROW}`).toBe(true)
   }
   if (process.env.CORRECTED_RULE && !checks.some(isCurrent)) {
-    checks.push(checkOf(scenario, traces))
+    checks.push(checkOf(run))
     writeFileSync(file, JSON.stringify(checksByLink))
   }
   expect(checks.filter(isCurrent), 'Record the digests of the new correction (docs/development.md)').toHaveLength(1)
@@ -47,7 +47,7 @@ test.each(Object.entries(checksByLink))('the digests of link %# change only with
 
 test('the checked links cover every workload of every lab', () => {
   const covered = Object.keys(checksByLink).map((link) => scenarioOf(link).world.workload.kind)
-  expect(new Set(covered)).toEqual(new Set(labs.flatMap(({ form }) => form.workloads)))
+  expect(new Set(covered)).toEqual(new Set(labs.flatMap(({ workloads }) => Object.keys(workloads))))
 })
 
 test.each(recordedCorrections)('the correction $id has a row that covers the links it changed', ({ id, digests }) => {

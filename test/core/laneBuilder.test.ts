@@ -2,8 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
-import { engineFor, presetScenario, run } from '../support/run.ts'
+import { engineFor, presetScenario, run, runInputsOf } from '../support/run.ts'
 
 test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
   const orders = runInputsOf(presetScenario(preset))

@@ -8,7 +8,7 @@ import { readInput } from '../../src/doctor/input/read.ts'
 import type { Options } from '../../src/doctor/report.ts'
 import { definitionOf, keysOf } from '../../src/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
-import { runDirectly } from '../../src/labs/loadEngine.ts'
+import { runDirectly } from '../support/doctor.ts'
 
 async function check(text: string, options: Options = {}, component?: ConfigComponent) {
   const report = await fullReport(readInput(text, component), options, runDirectly)
@@ -26,6 +26,12 @@ const expected: { readonly [id: string]: readonly [component: string, severity: 
   'durable-topic': ['topic', 'risky', 'M13'],
   units: ['producer', 'broken', 'M21'],
 }
+
+const stoppedAt = (ended, run) => ({
+  ...run,
+  traces: run.traces.map((trace) => ({ ...trace, ended })),
+  progress: run.traces.map(() => ({ ongoing: undefined, tryUntil: 0 })),
+})
 
 test.each(examples)('the example $title has its finding, with a run', async (example) => {
   const [component, severity, id] = expected[example.id]
@@ -60,7 +66,7 @@ test('each setting has its status, also one that the file does not set', () => {
 
 test('a run that reaches an event limit proves nothing', async () => {
   const { failures } = await fullReport(readInput('max.poll.records=1'), {}, async (scenario) =>
-    (await runDirectly(scenario)).map((trace) => ({ ...trace, ended: 'rows' })),
+    stoppedAt('rows', await runDirectly(scenario)),
   )
   expect(failures[0]).toContain('event limit')
 })
@@ -159,7 +165,7 @@ test('retries=0 is also reported as the reason that idempotence is off', async (
 
 test('a run that stops at the limit of steps counts as failed', async () => {
   const { failures } = await fullReport(readInput('acks=1'), {}, async (scenario) =>
-    (await runDirectly(scenario)).map((trace) => ({ ...trace, ended: 'steps' as const })),
+    stoppedAt('steps', await runDirectly(scenario)),
   )
   expect(failures).toContainEqual(expect.stringContaining('event limit'))
 })

@@ -5,8 +5,7 @@ import { toPlainText } from '../../src/core/text/richText.ts'
 import { fullReport } from '../../src/doctor/diagnose.ts'
 import { readInput } from '../../src/doctor/input/read.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
-import { runDirectly } from '../../src/labs/loadEngine.ts'
-import { formatChanges } from '../support/doctor.ts'
+import { formatChanges, runDirectly } from '../support/doctor.ts'
 
 type Case = readonly [
   id: string,

@@ -17,7 +17,9 @@ const tableOf = (snapshot: Snapshot): string[][] =>
 
 test('a card has the headline, results, differences, link, version and date', () => {
   const snapshot = shownRun('two-dead-of-three')
-  expect(render(snapshot)).toContain('<h3>Kafka 2.6 waits 131 s for its first metadata, Kafka 2.7 20 s</h3>')
+  expect(render(snapshot)).toContain(
+    '<h3>The client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7</h3>',
+  )
   expect(render(snapshot)).toContain(
     `<a href="${snapshot.url}">Open this run</a> · Simulated with Timeout Lab ${version} on 2026-01-02`,
   )

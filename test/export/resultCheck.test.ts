@@ -4,29 +4,28 @@ import { compareCheck } from '../../src/export/compareCheck.ts'
 import { corrections } from '../../src/export/corrections.ts'
 import { checkedLink, checkOf, variantDigestsOf } from '../../src/export/resultCheck.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
+import { labs } from '../../src/labs/index.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
 import { checkIn, formatCheck } from '../../src/scenario/link/check.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import { limits } from '../../src/scenario/scenario.ts'
-import { run, tracesOf } from '../support/run.ts'
+import { runOf, tracesOf } from '../support/run.ts'
 
 const { scenario } = defaultPreset
-const traces = tracesOf(scenario)
-const check = checkOf(scenario, traces)
+const own = runOf(scenario)
+const { traces } = own
+const check = checkOf(own)
 const faster = setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000)
 
 test('the check of 2 variants is short', () => {
-  expect(checkedLink(scenario, traces)).toMatch(/^c1\.two-dead\.\d+\.r\d+-[0-9a-z]{12}$/)
+  expect(checkedLink(own)).toMatch(/^c1\.two-dead\.\d+\.r\d+-[0-9a-z]{12}$/)
 })
 
 test.each(labs)('in $name, names and the event limit do not affect the check', ({ presets }) => {
   const original = presets[0].scenario
   const variants = original.variants.map((variant) => ({ ...variant, name: 'Other' }))
   const renamed = { ...original, title: 'Other', variants }
-  const headless = runInputsOf(renamed, limits.rowsHeadless).map((input) => run(input).trace)
-  expect(checkOf(renamed, headless)).toBe(checkOf(original, tracesOf(original)))
+  expect(checkOf(runOf(renamed, limits.rowsHeadless))).toBe(checkOf(runOf(original)))
 })
 
 describe.each([
@@ -54,7 +53,7 @@ describe.each([
     for (let cut = 1; cut <= check.length; cut++) {
       const text = `${url.slice(0, -cut)} is the run that we discussed`
       expect(decode(text)).toEqual({ scenario: shared })
-      expect(compareCheck(checkIn(text) ?? '', scenario, traces).kind).toBe('unchecked')
+      expect(compareCheck(checkIn(text) ?? '', own).kind).toBe('unchecked')
     }
   })
 
@@ -74,7 +73,7 @@ test('a link that was edited by hand opens as it does without its check', () => 
 
 describe('the comparison', () => {
   const compare = (revision: number, sent: readonly Trace[]) =>
-    compareCheck(formatCheck({ revision, variants: variantDigestsOf(scenario, sent) }), scenario, traces)
+    compareCheck(formatCheck({ revision, variants: variantDigestsOf({ ...own, traces: sent }) }), own)
   const changed = [{ ...traces[0], digest: 1 }, tracesOf(faster)[1]]
 
   test.each([0, corrections.length, 999])('finds equal results the same after %i corrections', (revision) => {

@@ -1,19 +1,16 @@
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
+import { planOf } from '../../src/scenario/compile.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { engineFor, presetScenario, run } from '../support/run.ts'
+import { modelOf, presetScenario } from '../support/run.ts'
+import { replyTo } from '../support/worker.ts'
 
 /** Runs a preset with some fields replaced. */
 export function shownRun(preset: string, change?: (scenario: Scenario) => Partial<Scenario>): Snapshot {
   const scenario = { ...presetScenario(preset), ...change?.(presetScenario(preset)) }
-  const answers = runInputsOf(scenario).map((input) => {
-    const { trace } = run(input)
-    const { builder, ...view } = engineFor(input).lanes(trace, input)
-    return { trace, group: buildLanes(builder), ...view }
-  })
-  return snapshotOf(scenario, answers, { url: `https://example.org/#${preset}`, date: '2026-01-02' })
+  const { outcome, variants } = replyTo({ kind: 'run', id: 1, plan: planOf(modelOf(scenario), scenario) }, 'all')
+  const run = { ...outcome, variants, scenario, model: modelOf(scenario) }
+  return snapshotOf(run, { url: `https://example.org/#${preset}`, date: '2026-01-02' })
 }
 
 /** A run whose title, first variant and brokers have this name. */

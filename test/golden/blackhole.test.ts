@@ -4,10 +4,9 @@
 import { expect, test } from 'vitest'
 import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/labs/client/trace/events.ts'
-import { runInputOf } from '../../src/scenario/compile.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readGolden } from '../support/golden.ts'
-import { run } from '../support/run.ts'
+import { run, runInputOf } from '../support/run.ts'
 import doubted from './doubted.json' with { type: 'json' }
 
 type Attempt = { readonly broker: number; readonly start_ms: number; readonly end_ms: number; readonly outcome: string }

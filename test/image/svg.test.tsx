@@ -4,7 +4,7 @@ import { summaryOf } from '../../src/export/summary.ts'
 import { version } from '../../src/export/version.ts'
 import { palettes } from '../../src/image/palette.ts'
 import { toSvg } from '../../src/image/svg.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
+import { labs } from '../../src/labs/index.ts'
 import { legendOf } from '../../src/results/legend.ts'
 import { runNamed, shownRun } from '../export/shownRun.ts'
 
@@ -27,7 +27,7 @@ for (const { name, presets } of labs) {
       variants.flatMap((variant) => [variant.name, variant.figure]),
       differences.flatMap(({ label, values }) => [label, ...values]),
       snapshot.shown.flatMap(({ lanes }) => lanes.map((lane) => lane.name)),
-      legendOf(snapshot.scenario, snapshot.shown).map(([, meaning]) => meaning),
+      legendOf(snapshot.model, snapshot.shown).map(([, meaning]) => meaning),
     ].flat()
     for (const width of [600, 1000]) {
       const text = textOf(parsed(snapshot, { width }))

@@ -124,14 +124,9 @@ describe('settings by release', () => {
     expect(settingInAnyRelease('metadata.recovery.strategy')?.default).toBe('rebootstrap')
   })
 
-  test('a lab lists the settings that affect its runs, most important first', () => {
-    expect(settingKeysIn({ lab: 'client' })).not.toContain('delivery.timeout.ms')
+  test('a lab lists the settings that affect its runs', () => {
+    expect(settingKeysIn({ lab: 'client' })).not.toContain('socket.connection.setup.timeout.ms')
     expect(settingKeysIn({ lab: 'client' })[0]).toBe('socket.connection.setup.timeout.ms')
-    expect(settingKeysIn({ lab: 'requests' }).slice(0, 3)).toEqual([
-      'delivery.timeout.ms',
-      'request.timeout.ms',
-      'retries',
-    ])
     const clients = ['producer', 'consumer', 'admin'] as const
     const ofClients = settingKeys.filter((key) => clients.some((client) => settingInAnyRelease(key, client)))
     expect([...settingKeysIn({ lab: 'requests' })].sort()).toEqual(ofClients.sort())

@@ -12,7 +12,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { runPreset } from '../support/quorum/run.ts'
 import { sentence } from '../support/results.ts'
-import { presetScenario, tracesOf } from '../support/run.ts'
+import { modelOf, presetScenario, tracesOf } from '../support/run.ts'
 
 const names = ['broker 1', 'broker 2']
 
@@ -34,7 +34,7 @@ function runOf(events: readonly Event[], swapped = false): Trace {
 }
 
 function compared(a: Trace, b: Trace): Comparison {
-  const comparison = new Comparison(a, b)
+  const comparison = new Comparison(a, b, modelOf(a).events.comparison)
   comparison.advance()
   return comparison
 }
@@ -182,7 +182,9 @@ function said(scenario: Scenario, first = 0): string {
   const traces = tracesOf(scenario)
   const pair = [first, first + 1] as const
   const { firstDifference } = compared(traces[first] as Trace, traces[first + 1] as Trace)
-  return ordinary(toPlainText(describeFirstDifference(scenario, traces, pair, firstDifference)))
+  return ordinary(
+    toPlainText(describeFirstDifference({ scenario, traces, model: modelOf(scenario) }, pair, firstDifference)),
+  )
 }
 
 const dark = { faults: [fault(1, 'black hole')] }
@@ -237,7 +239,7 @@ describe('the description of the first difference', () => {
 test('a busy loop alone is not a difference', () => {
   const { traces } = runPreset('spin')
   const [sleeps, spins] = traces as [Trace, Trace]
-  const comparison = new Comparison(sleeps, spins)
+  const comparison = new Comparison(sleeps, spins, modelOf(sleeps).events.comparison)
   comparison.advance()
   const { at, rows } = comparison.firstDifference ?? {}
   expect(at).toBe(1040)

@@ -6,7 +6,7 @@ import { kindOf, timeOfRow } from '../../src/core/trace/trace.ts'
 import { notableRows } from '../../src/results/notableEvents.ts'
 import { summarizeRange } from '../../src/results/rangeSummary.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { presetScenario, traceOf } from '../support/run.ts'
+import { modelOf, presetScenario, traceOf } from '../support/run.ts'
 
 const dead = presetScenario('two-dead-of-three')
 const kernelBound = traceOf(dead, 0)
@@ -20,25 +20,25 @@ test.each([
   ['the outcome of the call', kernelBound, 60_000, 60_000, /TimeoutException/],
   ['a connection that became ready', kernelBound, 131_100, 131_200, /1 connection ready/],
 ])('a summary names %s', (_, trace, from, to, said) => {
-  expect(summarizeRange(trace, { from, to })).toMatch(said)
+  expect(summarizeRange(modelOf(trace).events, trace, { from, to })).toMatch(said)
 })
 
 test('a summary has at most 3 kinds of events', () => {
-  const all = summarizeRange(setupBound, { from: 0, to: dead.until })
+  const all = summarizeRange(modelOf(setupBound).events, setupBound, { from: 0, to: dead.until })
   expect(all.split(' · ')).toHaveLength(4)
   expect(all).toMatch(/^\d+ events · 2 faults started · 14 SYNs lost · 2 setup timeouts$/)
 })
 
 test('refused connections are counted', () => {
   const refused = traceOf(clientScenario(1, 300, [['2.7']], { faults: [fault(1, 'refuse')] }))
-  expect(summarizeRange(refused, { from: 0, to: 300 })).toMatch(/ · \d+ connections refused/)
+  expect(summarizeRange(modelOf(refused).events, refused, { from: 0, to: 300 })).toMatch(/ · \d+ connections refused/)
 })
 
 test('both ends of the range are included', () => {
   const first = notableRows(setupBound).find((row) => timeOfRow(setupBound, row) > 100) ?? 0
   const at = timeOfRow(setupBound, first)
-  expect(summarizeRange(setupBound, { from: at - 1, to: at })).toBe(
-    summarizeRange(setupBound, { from: at, to: at + 1 }),
+  expect(summarizeRange(modelOf(setupBound).events, setupBound, { from: at - 1, to: at })).toBe(
+    summarizeRange(modelOf(setupBound).events, setupBound, { from: at, to: at + 1 }),
   )
 })
 

@@ -3,24 +3,23 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { presetScenario, run, tracesOf } from '../support/run.ts'
+import { presetScenario, runOf } from '../support/run.ts'
 
 test('repeated polls are collapsed, even with network events between them', () => {
   const scenario = clientScenario(1, 10_100, [['2.7']], { faults: [fault(1, 'black hole')] })
-  const lines = transcript(scenario, tracesOf(scenario)).split('\n')
+  const lines = transcript(runOf(scenario)).split('\n')
   expect(lines.filter((line) => line.includes('so reconnect.backoff.ms applies'))).toHaveLength(1)
   expect(lines).toContain('10,047 ms  client    The client polled 197 times for up to 50 ms each.')
 })
 
 test('the headline and its reason come before the details', () => {
   const scenario = presetScenario('two-dead-of-three')
-  expect(transcript(scenario, tracesOf(scenario)).split('\n').slice(0, 6)).toEqual([
+  expect(transcript(runOf(scenario)).split('\n').slice(0, 6)).toEqual([
     scenario.title,
     '',
-    expect.stringMatching(/2\.6.* 131 s.*2\.7.* 20 s/),
+    expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
     expect.stringContaining('socket.connection.setup.timeout.ms'),
     '',
     '== Scenario',
@@ -30,8 +29,7 @@ test('the headline and its reason come before the details', () => {
 test('any scenario has a transcript with results and differences', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      const traces = runInputsOf(scenario, 600).map((input) => run(input).trace)
-      const text = transcript(scenario, traces)
+      const text = transcript(runOf(scenario, 600))
       expect(text).not.toMatch(/undefined|NaN|Infinity|\u202f/)
       expect(text.split('== Results')).toHaveLength(2)
     }),

@@ -5,7 +5,7 @@ import * as edit from '../../src/scenario/edit/edit.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import { basePresetOf } from '../../src/scenario/findPreset.ts'
 import { toBase64url } from '../../src/scenario/link/base64url.ts'
-import { decode, encode, labsInLink } from '../../src/scenario/link/link.ts'
+import { decode, encode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { rewordedPresets } from '../support/oldScenario.ts'
 
@@ -75,6 +75,3 @@ test('the recovered part of a truncated link gets the current wording', () =>
     'kept.variants.0.name',
     'Kafka 2.7, retries=1',
   ))
-
-test('a converted scenario also loads the lab of its former title', () =>
-  expect(labsInLink(compressed({ ...rewordedPresets[0].old, lab: 'requests' }))).toEqual(['client', 'requests']))

@@ -80,7 +80,6 @@ describe('parsing a setting field', () => {
     ['a value below Kafka’s minimum', of('2.7'), 'request.timeout.ms', '-1', /rejects values below 0/, 'refuses'],
     ['an int beyond its type', of('2.7'), 'request.timeout.ms', '2147483648', /out of range/, 'refuses'],
     ['a long beyond its type', of('2.7'), 'max.block.ms', '9223372036854775808', /cannot parse/, 'refuses'],
-    ['a long that is too large only for the simulator', of('2.7'), 'max.block.ms', '9223372036854775807', /Kafka accepts .*, but/, 'accepts'],
     ['an unknown choice', of('3.9'), 'metadata.recovery.strategy', 'never', /only these values: none, rebootstrap/, 'refuses'],
     ['a word that this release dropped', of('3.1'), 'client.dns.lookup', 'default', /only these values: use_all_dns_ips/, 'refuses'],
     ['six requests in flight from 4.0 (X6)', of('4.0'), 'max.in.flight.requests.per.connection', '6', /rejects values above 5/, 'refuses'],
@@ -93,3 +92,6 @@ describe('parsing a setting field', () => {
     expect('problem' in parsed && parsed.problem.kafka).toBe(kafka)
   })
 })
+
+test('the largest long keeps all its digits', () =>
+  expect(parseSetting(of('2.7'), 'max.block.ms', '9223372036854775807')).toEqual({ value: '9223372036854775807' }))

@@ -92,7 +92,7 @@ describe('an error is reported with its path', () => {
     ['an unknown setting', (s) => (s.variants[0].config = { producer: { retires: 1 } }), 'variants.0.config.producer.retires', /setting is not supported/],
     ['a value that Kafka refuses', (s) => (s.variants[1].config = { producer: { 'request.timeout.ms': -1 } }), 'variants.1.config.producer.request.timeout.ms', /rejects values below 0/],
     ['an int beyond its type', (s) => (s.variants[1].config = { producer: { 'request.timeout.ms': 2 ** 31 } }), 'variants.1.config.producer.request.timeout.ms', /out of range for Kafka’s type int/],
-    ['a number that is too large only for the simulator', (s) => (s.variants[1].config = { producer: { 'max.block.ms': 2 ** 53 } }), 'variants.1.config.producer.max.block.ms', /Kafka accepts .*, but/],
+    ['a number that JSON cannot hold exactly', (s) => (s.variants[1].config = { producer: { 'max.block.ms': 2 ** 53 } }), 'variants.1.config.producer.max.block.ms', /too large to be read exactly/],
     ['a setting in quotes', (s) => (s.variants[1].config = { producer: { 'request.timeout.ms': '30000' } }), 'variants.1.config.producer.request.timeout.ms', /must be a number/],
     ['less time for a record than for one attempt (X2)', (s) => (s.variants[1].config = { producer: { 'delivery.timeout.ms': 29_999 } }), 'variants.1.config.producer.delivery.timeout.ms', /rejects values below linger.ms . request.timeout.ms \(30000\)/],
     ['no retries for an idempotent producer (X6)', (s) => (s.variants[1].config = { producer: { 'enable.idempotence': 'true', retries: 0 } }), 'variants.1.config.producer.retries', /rejects 0, because enable.idempotence/],

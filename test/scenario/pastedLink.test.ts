@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { setTitle } from '../../src/scenario/edit/edit.ts'
-import { decode, encode, labsInLink } from '../../src/scenario/link/link.ts'
+import { decode, encode } from '../../src/scenario/link/link.ts'
 import { hasLink, linksIn, MAX_PASTED_LENGTH } from '../../src/scenario/link/pasted.ts'
 import { corpus } from '../support/corpus.ts'
 
@@ -37,12 +37,11 @@ const anyLink = fc.nat(corpus.length - 1).map((index) => corpus[index].link)
 const anyDamage = fc.constantFrom(...Object.values(damages))
 const seeded = { seed: 1, numRuns: 200 }
 
-test('a link that is broken anywhere opens the same scenario in the same lab', () => {
+test('a link that is broken anywhere opens the same scenario ', () => {
   const property = fc.property(anyLink, fc.nat(), fc.constantFrom('\n', ' ', '\r\n>> ', '%20'), (link, n, gap) => {
     const at = n % link.length
     const text = `See (${PAGE}${link.slice(0, at)}${gap}${link.slice(at)}).`
     expect(decode(text)).toEqual(decode(link))
-    expect(labsInLink(text)).toEqual(labsInLink(link))
   })
   fc.assert(property, seeded)
 })

@@ -5,12 +5,11 @@ import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { clientFaultRemarks } from '../../src/labs/client/scenario/faultRemarks.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/labs/client/trace/events.ts'
 import { quorumFaultRemarks } from '../../src/labs/quorum/scenario/advice.ts'
-import { runInputOf } from '../../src/scenario/compile.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import { allPresets, presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { run } from '../support/run.ts'
+import { run, runInputOf } from '../support/run.ts'
 
 const presets = allPresets
 
@@ -27,9 +26,9 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
     expect(preset.next).toMatch(/^[A-Z].*\.$/)
   })
 
-  test('names a problem and at most 5 inputs', () => {
+  test('names a problem and at most 6 inputs', () => {
     expect(preset.problem).toMatch(/^\S+ \S/)
-    expect(preset.inputs?.length).toBeLessThanOrEqual(5)
+    expect(preset.inputs?.length).toBeLessThanOrEqual(6)
   })
 
   test('has no fault without effect', () => {

@@ -4,14 +4,13 @@ import { readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { components } from '../../src/kafka/settings/types.ts'
-import { loadedLabs } from '../../src/labs/lab.ts'
-import { labSchemas } from '../../src/labs/loadSchemas.ts'
-import { chooseCompared, headlineOf, headlineText } from '../../src/results/answer.ts'
+import { labs } from '../../src/labs/index.ts'
+import { labSchemas } from '../../src/labs/schemas.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { scenarioSchema } from '../../src/scenario/schema/scenario.ts'
 import { corpus } from '../support/corpus.ts'
-import { tracesOf } from '../support/run.ts'
+import { headlineTextsOf } from '../support/results.ts'
 
 const schemaText = `${JSON.stringify(scenarioSchema(labSchemas), null, 2)}\n`
 const ajv = new Ajv({
@@ -40,8 +39,8 @@ const withWorkload = (workload: object): object => ({ world: { workload } })
 describe('the schema', () => {
   test('is current', () => expect(schemaText).toMatchFileSnapshot('../../public/scenario.schema.json'))
 
-  test.each(labs)('accepts the files that the $name lab saves', ({ form, presets }) => {
-    for (const scenario of [form.newScenario(), ...presets.map((preset) => preset.scenario)])
+  test.each(labs)('accepts the files that the $name lab saves', ({ blank, presets }) => {
+    for (const scenario of [blank, ...presets.map((preset) => preset.scenario)])
       expect(invalidPaths(JSON.parse(toFile(scenario))), scenario.title).toEqual([])
   })
 
@@ -110,23 +109,20 @@ describe('docs/scenario.md', () => {
   })
 
   test('has examples that run and show a difference', () => {
-    const headlines = examples.map(open).map((scenario) => {
-      const traces = tracesOf(scenario)
-      return headlineText(headlineOf(scenario, traces, chooseCompared(scenario, traces)))
-    })
+    const headlines = examples.map(open).map((scenario) => headlineTextsOf(scenario).sentence)
     expect(headlines).toMatchInlineSnapshot(`
       [
-        "The first metadata takes 20 s with Defaults, 2348 ms with Short timeout",
-        "Defaults delivers all 5 records, Fail fast loses 4 of 5 records",
-        "2 elections with Defaults, no election with Long timeout",
-        "acks=1 loses 1 acknowledged record, acks=all does not",
-        "Nobody reads 2 partitions for 47 s with Defaults, 11 s with Short session",
+        "The client waits 20 s for metadata with Defaults, and 2.3 s with Short timeout",
+        "The producer fails 4 records (TimeoutException) with Fail fast, and fails no records with Defaults",
+        "The quorum holds 2 elections with Defaults, and none with Long timeout",
+        "The partition loses 1 acknowledged record with acks=1, and none with acks=all",
+        "Nobody reads 2 partitions for 47 s with Defaults, and for 11 s with Short session",
       ]
     `)
   })
 
   test('names every field, workload and fault', () => {
-    const kinds = labs.flatMap(({ form, faults }) => [...form.workloads, ...Object.keys(faults.kinds)])
+    const kinds = labs.flatMap(({ workloads, faults }) => Object.keys({ ...workloads, ...faults }))
     const names = [...fieldsIn(JSON.parse(schemaText)), ...kinds]
     expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
   })

@@ -4,20 +4,19 @@ import { withOptions } from '../../src/cli/scenarioOptions.ts'
 import { releaseById } from '../../src/kafka/releases.ts'
 import { missingClientProblem } from '../../src/kafka/settings/settings.ts'
 import { exactVersions, minorOf } from '../../src/kafka/versions.ts'
-import { componentOf, labOf } from '../../src/labs/lab.ts'
-import { loadEngine } from '../../src/labs/loadEngine.ts'
+import { componentOf, labOf } from '../../src/labs/index.ts'
 import { describeReleaseBasis } from '../../src/results/releaseBasis.ts'
 import { transcript } from '../../src/results/transcript.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { decode, encode, withChecksum } from '../../src/scenario/link/link.ts'
 import { describeProblem } from '../../src/scenario/parse/reader.ts'
 import { parseKafkaVersion, parseKernelVersion } from '../../src/scenario/parse/versions.ts'
 import { readGolden } from '../support/golden.ts'
+import { runOf } from '../support/run.ts'
 
 function parsed(lab: string, input: unknown): string {
-  const result = parseKafkaVersion(input, '', labOf({ lab }).form)
+  const result = parseKafkaVersion(input, '', labOf({ lab }))
   return 'value' in result ? result.value : describeProblem(result.problem)
 }
 
@@ -59,18 +58,17 @@ describe('Kafka versions', () => {
 
   test.each(['send', 'produce', 'consumer', 'admin', 'quorum', 'replication'])(
     'each release and patch release has a transcript of the workload %s',
-    async (kind) => {
+    (kind) => {
       const [{ scenario: preset }] = allPresets.filter(({ scenario }) => scenario.world.workload.kind === kind)
-      const engine = await loadEngine(preset.lab)
-      const { releases } = labOf(preset).form
+
+      const { releases } = labOf(preset)
       const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }
       for (const kafka of new Set([...exactVersions, ...exactVersions.map(minorOf)])) {
         const changed = withOptions(short, { kafka: [kafka] })
         const isRefused =
           !releaseById(kafka, releases) || !!missingClientProblem(kafka, componentOf(preset.world.workload))
         expect('problems' in changed, kafka).toBe(isRefused)
-        if ('scenario' in changed)
-          expect(transcript(changed.scenario, runScenario(changed.scenario, engine))).toContain(`== Kafka ${kafka}\n`)
+        if ('scenario' in changed) expect(transcript(runOf(changed.scenario))).toContain(`== Kafka ${kafka}\n`)
       }
     },
   )

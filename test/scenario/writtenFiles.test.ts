@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { labs } from '../../src/labs/index.ts'
-import { labOf, loadedLabs } from '../../src/labs/lab.ts'
+import { labOf, labs } from '../../src/labs/index.ts'
 import { fromFile, fromValue, textOfFile, toFile } from '../../src/scenario/file.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { describeProblem, isObject } from '../../src/scenario/parse/reader.ts'

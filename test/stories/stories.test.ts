@@ -3,14 +3,14 @@
 
 import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { tracesOf } from '../support/run.ts'
 
 const presets = allPresets
 
-const textOf = (scenario: Scenario): string => transcript(scenario, tracesOf(scenario))
+const textOf = (scenario: Scenario): string => transcript(runScenario(scenario))
 
 test.each(presets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
   await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)

@@ -4,8 +4,9 @@ import { type Assumptions, type Configuration, defaultAssumptions, type Outcome 
 import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
-import { loadDoctors } from '../../src/labs/loadDoctors.ts'
-import { tracesOf } from './run.ts'
+import { doctors } from '../../src/labs/doctors.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { runOf } from './run.ts'
 
 export const configOf = (
   component: ConfigComponent,
@@ -20,15 +21,15 @@ export const configOf = (
   others: [],
 })
 
+export const runDirectly = async (scenario: Scenario) => runOf(scenario)
+
 /** The outcome of a lab's check. Undefined if it does not apply. */
 export async function examine(id: string, config: Configuration): Promise<Outcome | undefined> {
-  const checks = [...(await loadDoctors()).flatMap((doctor) => doctor.checks), unitCheck].filter(
-    (check) => check.id === id,
-  )
+  const checks = [...doctors.flatMap((doctor) => doctor.checks), unitCheck].filter((check) => check.id === id)
   if (checks.length === 0) throw new Error(`no check ${id}`)
   let outcome: Outcome | undefined
   for (const check of checks.filter(({ components }) => components.includes(config.component)))
-    outcome ??= await check.examine(config, async (scenario) => tracesOf(scenario))
+    outcome ??= await check.examine(config, runDirectly)
   return outcome
 }
 

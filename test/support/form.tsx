@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { Suspense } from 'react'
 import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
-import { loadedLabs } from '../../src/labs/lab.ts'
+import { labs } from '../../src/labs/index.ts'
 import { openLab } from './page.ts'
 
 /** Renders each lab's lazy form parts once, so that they render synchronously afterwards. */
@@ -23,4 +23,11 @@ export async function loadForms(): Promise<void> {
     }
     cleanup()
   }
+}
+
+/** Replaces the text of a field and confirms it, so that it applies without a pause. */
+export function enter(field: Element, value: string): void {
+  fireEvent.change(field, { target: { value } })
+  if (field instanceof HTMLTextAreaElement) fireEvent.blur(field)
+  else if (field.matches('.number')) fireEvent.keyDown(field, { key: 'Enter' })
 }

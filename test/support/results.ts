@@ -1,27 +1,70 @@
 // Result helpers that work for any lab.
 
+import { expect } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
+import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
-import { detailsOf, type Headlines, labOf } from '../../src/labs/lab.ts'
+import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
+import { chooseCompared, measureOf, measuresBySeverity, shortResultsOf } from '../../src/results/measures.ts'
+import type { Compared } from '../../src/results/result.ts'
+import type { Run } from '../../src/results/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { engineFor } from './run.ts'
+import { engineFor, modelOf, runOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>
-  labOf(scenario).results.resultOf(trace, scenario, variant)
+  modelOf(scenario).resultOf(trace, scenario, variant)
 
-export const variantDifference = (scenario: Scenario, traces: readonly Trace[], first: number, second: number) =>
-  labOf(scenario).results.difference(scenario, traces, first, second)
+/** The headline of a scenario and its reason, as plain text. */
+export function headlineTextsOf(scenario: Scenario, compared?: Compared, rowLimit?: number) {
+  const run = runOf(scenario, rowLimit)
+  const headline = headlineOf(run, compared ?? chooseCompared(run))
+  return { sentence: headlineText(headline), reason: toPlainText(headline.reason) }
+}
+
+/** `headline | reason`. */
+export const headlineLine = (...request: Parameters<typeof headlineTextsOf>) =>
+  Object.values(headlineTextsOf(...request)).join(' | ')
+
+/** `figure, outcome | figure, outcome`. */
+export const bandsLine = (run: Run) =>
+  shortResultsOf(run)
+    .map(({ figure, outcome }) => [figure, outcome].filter(Boolean).join(', '))
+    .join(' | ')
+
+export const firstEventOf = (run: Run, compared: Compared = chooseCompared(run)) =>
+  run.model.firstEvent(run, measureOf(run), nameCompared(run.scenario, compared).variants)
+
+/** Checks the headline, the reason and the first event of each variant and each pair, on each measure. */
+export function expectCompleteTexts(given: Run): void {
+  const pairs = given.traces.flatMap((_, b): Compared[] => [
+    [b],
+    ...given.traces.slice(0, b).map((_, a): Compared => [a, b]),
+  ])
+  const broken = /undefined|NaN|Infinity|object|#|\bever\b|−| {2}| [,.]|(?<![\d.,])1 (records|writes|replicas|times)/
+  for (const measure of [undefined, ...measuresBySeverity(given)]) {
+    const run = { ...given, scenario: { ...given.scenario, measure } }
+    expect(bandsLine(run)).not.toMatch(broken)
+    for (const pair of pairs) {
+      const headline = headlineOf(run, pair)
+      for (const text of [`${headlineText(headline)}.`, toPlainText(headline.reason)]) {
+        expect(text).toMatch(/^\S.+[^. ]\.$/)
+        expect(text).not.toMatch(broken)
+      }
+      const event = firstEventOf(run, pair)
+      if (!event) continue
+      expect(pair).toContain(event.variant)
+      expect(sentence(run.traces[event.variant], event.row)).not.toBe('')
+    }
+  }
+}
 
 /** Builds all lanes of a run synchronously. */
 export const lanesOfRun = (trace: Trace, input: object) => buildLanes(engineFor(input).lanes(trace, input).builder)
 
-export const sentence = (trace: Trace, row: number) => labOf(trace).events.sentence(trace, row)
+export const sentence = (trace: Trace, row: number) => modelOf(trace).events.sentence(trace, row)
 
 export const causesOf = (trace: Trace, row: number, scenario?: Scenario, variant = 0) =>
-  labOf(trace).events.causes(trace, row, scenario as Scenario, variant)
+  modelOf(trace).events.causes(trace, row, scenario as Scenario, variant)
 
 export const decidedBy = (trace: Trace, row: number, scenario: Scenario, variant: number) =>
-  labOf(trace).events.decided(trace, row, scenario, variant)
-
-export const answerOf = (preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines) =>
-  detailsOf(scenario).answer(preset, scenario, traces, headlines)
+  modelOf(trace).events.decided(trace, row, scenario, variant)

@@ -5,16 +5,25 @@ import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
+import { headlessLabs } from '../../src/labs/headless.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
-import { runInputOf } from '../../src/scenario/compile.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 export const engineFor = (input: object) =>
   'quorum' in input ? quorum : 'partition' in input ? replication : 'consumers' in input ? groups : client
 
-export const beginRun = (input: object) => engineFor(input).begin(input)
+export const modelOf = ({ lab }: { readonly lab: string }) => headlessLabs[lab].model
+
+export const runInputOf = (scenario: Scenario, variant: number, rowLimit?: number) =>
+  modelOf(scenario).compile(scenario, variant, rowLimit)
+
+export const runInputsOf = (scenario: Scenario, rowLimit?: number) =>
+  scenario.variants.map((_, i) => runInputOf(scenario, i, rowLimit))
+
+export const beginRun = (input: object) => engineFor(input).begin(input, (input.world ?? input.quorum ?? input).until)
 
 /** Runs a run input to the end. */
 export const run = (input: object) => runToEnd(beginRun(input))
@@ -47,3 +56,6 @@ export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): st
     ].join(' ')
   })
 }
+
+/** Runs a scenario to its own end only, with a limit on its events if one is given. */
+export const runOf = (scenario: Scenario, rowLimit?: number) => runScenario(scenario, { rowLimit, extend: false })

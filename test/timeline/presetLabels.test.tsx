@@ -3,8 +3,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { LaneGroup } from '../../src/core/lanes/lane.ts'
 import { selectLanes } from '../../src/core/lanes/selectLanes.ts'
-import { labOf } from '../../src/labs/lab.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
+import { labOf } from '../../src/labs/index.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
@@ -16,7 +15,7 @@ import { drawScene } from '../../src/timeline/scene.ts'
 import { withShownMessages } from '../../src/timeline/shownMessages.ts'
 import { type DrawnText, stubCanvas } from '../support/canvas.ts'
 import { lanesOfRun } from '../support/results.ts'
-import { run } from '../support/run.ts'
+import { run, runInputsOf } from '../support/run.ts'
 
 /** The timeline in windows of 1440, 1024 and 390 px, and with a larger font. */
 const screens = [

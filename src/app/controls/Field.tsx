@@ -80,8 +80,10 @@ export function Field(props: Props) {
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
     const value = typedNumber(typing ?? plain)
-    if (event.key === 'Enter') typed.flush()
-    else if (event.key === 'Escape' && error !== undefined) {
+    if (event.key === 'Enter') {
+      typed.flush()
+      endGesture()
+    } else if (event.key === 'Escape' && error !== undefined) {
       typed.cancel()
       // The dialog around the field stays open.
       event.preventDefault()

@@ -255,7 +255,7 @@ type LineProps = {
 }
 
 function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
-  const { variant, row, at, says } = lineOf(run, events, line)
+  const { variant, row, at, description } = lineOf(run, events, line)
   const spec = run.scenario.variants[variant]
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list box has the keys of all its lines.
@@ -267,7 +267,7 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       aria-setsize={events.length}
       aria-posinset={line + 1}
       tabIndex={-1}
-      title={says}
+      title={description}
       style={{ top: line * LINE_HEIGHT }}
       onClick={() => selectEvent(variant, row)}
     >
@@ -280,7 +280,7 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
         </span>
       )}
       <span className="says">
-        <Highlighted text={says} wanted={wanted} />
+        <Highlighted text={description} wanted={wanted} />
       </span>
     </div>
   )

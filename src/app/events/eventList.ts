@@ -111,7 +111,7 @@ export function lineOf(
   run: Run,
   events: EventList,
   line: number,
-): { variant: number; row: number; at: number; says: string } {
+): { variant: number; row: number; at: number; description: string } {
   const variant = events.variant[line] ?? 0
   const row = events.row[line] ?? 0
   const trace = run.traces[variant]
@@ -119,7 +119,7 @@ export function lineOf(
     variant,
     row,
     at: trace ? timeOfRow(trace, row) : 0,
-    says: trace ? run.model.events.sentence(trace, row) : '',
+    description: trace ? run.model.events.sentence(trace, row) : '',
   }
 }
 
@@ -157,7 +157,7 @@ export function matchingLines(run: Run, events: EventList, text: string): readon
   if (wanted === '') return []
   const found: number[] = []
   for (let line = 0; line < Math.min(events.length, MAX_SEARCHED_LINES); line++) {
-    if (lineOf(run, events, line).says.toLowerCase().includes(wanted)) found.push(line)
+    if (lineOf(run, events, line).description.toLowerCase().includes(wanted)) found.push(line)
   }
   return found
 }

@@ -20,13 +20,10 @@ export function rank<Entry extends Searchable>(entries: readonly Entry[], query:
   const terms = termsIn(query)
   const typed = best(entries, (entry) => typedScore(entry, terms) * settingFactor(entry, query.trim()))
   const pasted = new Set([...wordsIn(query), ...terms])
-  // "All settings" mentions every key, so it must not hide the scenarios that have some of them.
-  const isOnlyMentioned =
-    typed.length === 1 && terms.length > 1 && typedScore({ ...typed[0], mentions: [] }, terms) === 0
-  if (typed.length > 0 && !isOnlyMentioned) return typed
+  if (typed.length > 0) return typed
   const isMessage = !terms.every((term) => term.includes('.'))
   const messages = isMessage ? best(entries, (entry) => pastedScore(entry, pasted)) : []
-  return [...new Set([...(messages.length > 0 ? messages : nearest(entries, terms)), ...typed])]
+  return messages.length > 0 ? messages : nearest(entries, terms)
 }
 
 /** What people call the things that the scenarios are about. */
@@ -45,7 +42,10 @@ const VAGUE = /^(all|time|times|with|when|after|and|or|of|in|on|to|it|not|for|i|
 
 /** The entries that have more than half of the words, or a word that means the same. A rare word counts more. */
 function nearest<Entry extends Searchable>(entries: readonly Entry[], all: readonly string[]): readonly Entry[] {
-  const terms = all.filter((term) => !VAGUE.test(term))
+  // A pasted configuration can have keys that no scenario is about.
+  const isUnknownKey = (term: string): boolean =>
+    term.includes('.') && !entries.some((entry) => typedScore(entry, [term]))
+  const terms = all.filter((term) => !VAGUE.test(term) && !isUnknownKey(term))
   const scores = terms.map((term) => {
     const meant = [term, ...synonyms.flatMap(([typed, words]) => (typed.test(term) ? words : []))]
     return entries.map((entry) => Math.max(...meant.map((word) => typedScore(entry, [word]))))

@@ -25,7 +25,7 @@ export type SearchGroup = Pick<Entry, 'heading' | 'lab'> & { readonly entries: E
 
 /**
  * The matches under their headings, best first. Among equal ones, those of `currentLab` come first. An empty query lists
- * all presets.  `pages` has the labs whose own sections can be found.
+ * all presets. `pages` has the labs whose own sections can be found.
  */
 export function searchGroups(query: string, currentLab: string, pages: Pages): readonly SearchGroup[] {
   const ordered = [...labs].sort((a, b) => Number(b.name === currentLab) - Number(a.name === currentLab))
@@ -33,7 +33,7 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
   const groups = new Map<string, SearchGroup>()
   for (const entry of query.trim() === ''
     ? presets
-    : rank([...sectionEntries(ordered, pages), ...presets, ...exampleEntries], query)) {
+    : rank([...sectionEntries(ordered, pages, query), ...presets, ...exampleEntries], query)) {
     const { heading, lab } = entry
     const group = groups.get(lab + heading) ?? { heading, lab, entries: [] }
     // A section that several labs have opens in the first one that matches.
@@ -75,7 +75,7 @@ function presetEntries({ name, title: lab, blank }: Lab): Entry[] {
   ]
 }
 
-const sectionEntries = (ordered: readonly Lab[], pages: Pages): Entry[] =>
+const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): Entry[] =>
   ordered.flatMap((lab) =>
     destinationsOf(lab.name, pages[lab.name]?.sections ?? []).map(({ title, keywords, open }) => ({
       heading: 'Sections',
@@ -84,8 +84,8 @@ const sectionEntries = (ordered: readonly Lab[], pages: Pages): Entry[] =>
       description: lab === ordered[0] ? '' : `In ${lab.title}`,
       keywords: [keywords],
       inputs: [],
-      // A setting that no preset is about still leads to its field.
-      mentions: title === 'All settings' ? settingKeysIn({ lab: lab.name }) : [],
+      // A setting that no preset is about still leads to its field. Several settings lead to presets.
+      mentions: title === 'All settings' && !/\s\S+\./.test(query.trim()) ? settingKeysIn({ lab: lab.name }) : [],
       open: () => void goToLab(lab.name).then(open),
     })),
   )

@@ -38,7 +38,7 @@ export function Why() {
   const hidden = causes.length - shown.length
   const onRow = (target: number): void => selectEvent(variant, target)
   // If the chain includes the poll that detected the event late, do not explain that twice.
-  const note = detailed && !causes.some(({ link }) => link === 'looked') && factor.says
+  const note = detailed && !causes.some(({ link }) => link === 'looked') && factor.description
   return (
     <div className="why" aria-live={playing ? 'off' : 'polite'}>
       <p className="why-when">
@@ -59,9 +59,9 @@ export function Why() {
           <Cause key={index} {...{ cause, detailed, onRow }} time={formatExactInstant(scenario, cause.at)} />
         ))}
       </ol>
-      {detailed && rule.says !== '' && (
+      {detailed && rule.description !== '' && (
         <p className="rule">
-          {withNonBreakingSpaces(rule.says)} <Source text={rule.source} />
+          {withNonBreakingSpaces(rule.description)} <Source text={rule.source} />
         </p>
       )}
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
@@ -106,11 +106,11 @@ type CauseProps = {
   readonly onRow: (row: number) => void
 }
 
-function Cause({ cause: { says, details, source, owner, link, row }, time, detailed, onRow }: CauseProps) {
+function Cause({ cause: { description, details, source, owner, link, row }, time, detailed, onRow }: CauseProps) {
   return (
     <li className={`by-${owner}`}>
       <p>
-        <RichTextView richText={says} onRow={onRow} />
+        <RichTextView richText={description} onRow={onRow} />
       </p>
       {detailed && details && (
         <p className="quiet">

@@ -1,4 +1,4 @@
-import { type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { labOf } from '../../labs/index.ts'
 import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../scenario/findPreset.ts'

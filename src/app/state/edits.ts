@@ -40,16 +40,14 @@ export function edit(change: Change, gesture?: string): void {
 
 /** Applies the invalid inputs that have become valid, such as the end of a fault after its start has moved. */
 export function withValidInputs(draft: Draft): Draft {
-  return Object.entries(draft.invalidInputs).reduce((now, [path, { retry }]) => {
-    const change = retry?.(now.scenario)
-    return change
-      ? {
-          ...now,
-          scenario: applyChange(now.scenario, change),
-          invalidInputs: withoutInvalidInput(now.invalidInputs, path),
-        }
-      : now
-  }, draft)
+  let { scenario, invalidInputs } = draft
+  for (const [path, { retry }] of Object.entries(draft.invalidInputs)) {
+    const change = retry?.(scenario)
+    if (!change) continue
+    scenario = applyChange(scenario, change)
+    invalidInputs = withoutInvalidInput(invalidInputs, path)
+  }
+  return { ...draft, scenario, invalidInputs }
 }
 
 /**

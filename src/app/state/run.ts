@@ -85,7 +85,7 @@ function send(isEdit: boolean): void {
   pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, isEdit }]
   const held = isTimelineDrag(gesture) ? run?.until : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
-  workerClient?.ask({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
+  workerClient?.send({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
 }
 
 function receive(reply: WorkerResponse): void {
@@ -147,7 +147,7 @@ export function requestSeeds(): void {
   if (pending.at(-1)?.edits !== run.edits || pendingSeeds?.id === lastId) return
   pendingSeeds = { id: ++lastId, scenario: run.scenario }
   const plan = planOf(run.model, run.scenario, { extend: false })
-  workerClient?.ask({ kind: 'seeds', id: lastId, plan, seeds: SEEDS })
+  workerClient?.send({ kind: 'seeds', id: lastId, plan, seeds: SEEDS })
 }
 
 function receiveSeeds(id: number, readings: SeedResults['readings']): void {

@@ -14,7 +14,7 @@ async function runInWorker(scenario: Scenario, id: number): Promise<number> {
   const { model } = await loadPage(scenario.lab)
   const reply = await new Promise<WorkerResponse>((resolve) => {
     resolveReply = resolve
-    workerClient.ask({ kind: 'run', id, plan: planOf(model, scenario) })
+    workerClient.send({ kind: 'run', id, plan: planOf(model, scenario) })
   })
   if (reply.kind !== 'ran')
     throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker sent an unexpected response.')

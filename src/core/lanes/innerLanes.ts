@@ -9,17 +9,17 @@ type InnerTrack = InnerLaneColumns['tracks'][number]
 export const MAX_INNER_LANES = 50
 
 /** The index of the first inner lane to show: `asked`, or the start of the last page if `asked` is out of range. */
-export function innerPageStart({ inside }: Lane, asked: number): number {
+export function innerPageStart({ inside }: Lane, wanted: number): number {
   const count = inside?.names.length ?? 0
-  return asked < count ? asked : Math.max(count - MAX_INNER_LANES, 0)
+  return wanted < count ? wanted : Math.max(count - MAX_INNER_LANES, 0)
 }
 
 /** Up to `count` inner lanes, starting at index `asked`. */
-export function innerLanesOf(lane: Lane, asked: number, count = MAX_INNER_LANES): Lane[] {
+export function innerLanesOf(lane: Lane, wanted: number, count = MAX_INNER_LANES): Lane[] {
   const { labels, inside } = lane
   if (!inside) return []
   const { names, abouts } = inside
-  const first = innerPageStart(lane, asked)
+  const first = innerPageStart(lane, wanted)
   const end = Math.min(first + count, names.length)
   const tracks = inside.tracks.map((track) => splitByLane(track, first, end))
   return Array.from({ length: end - first }, (_, i): Lane => {

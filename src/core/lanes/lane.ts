@@ -63,7 +63,7 @@ export type Track = {
   /** The track is drawn only together with the detail lanes. */
   readonly detail?: true
   /** density: the label for each tone. */
-  readonly says?: { readonly [tone in Tone]?: string }
+  readonly toneLabels?: { readonly [tone in Tone]?: string }
   readonly from: Float64Array
   readonly to: Float64Array
   /** Index in `tones`. */

@@ -47,17 +47,17 @@ export const LIMIT_REACHED = defineRulesFrom(74)('limit', 'world')
 
 /** The description of a rule. */
 export type RuleText = {
-  readonly says: string
+  readonly description: string
   /** The Kafka class and method, the KIP, or the kernel reference. */
   readonly source: string
 }
 
 const sharedRuleTexts = {
-  none: { source: '', says: '' },
-  fault: { source: 'the scenario', says: 'The scenario injects this fault.' },
-  latency: { source: 'the scenario', says: 'A packet arrives after the latency of its link.' },
-  service: { source: 'the scenario', says: 'The broker takes its response time to process a request.' },
-  limit: { source: 'the simulator', says: 'A run stops when it reaches its event limit.' },
+  none: { source: '', description: '' },
+  fault: { source: 'the scenario', description: 'The scenario injects this fault.' },
+  latency: { source: 'the scenario', description: 'A packet arrives after the latency of its link.' },
+  service: { source: 'the scenario', description: 'The broker takes its response time to process a request.' },
+  limit: { source: 'the simulator', description: 'A run stops when it reaches its event limit.' },
 } as const satisfies { readonly [id: string]: RuleText }
 
 /** One text for each of a lab's rules, except the rules that all labs share. */

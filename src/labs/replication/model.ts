@@ -27,8 +27,9 @@ const events: LabEvents = {
   decided(trace, row, scenario, variant) {
     const rule = decidingRule(trace, row)
     // The panel shows the text of the event's own rule, which is not always the deciding one.
-    const details = rule === effectiveRule(trace, row) ? describeRow(trace, row)[1] : partitionRuleText(rule).says
-    return withSetting({ owner: rule.owner, rule, ...(details && { says: [details] }) }, (key) =>
+    const details =
+      rule === effectiveRule(trace, row) ? describeRow(trace, row)[1] : partitionRuleText(rule).description
+    return withSetting({ owner: rule.owner, rule, ...(details && { description: [details] }) }, (key) =>
       settingValue(scenario, variant, key),
     )
   },

@@ -377,7 +377,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
     background:
-      'KIP-101 asks the leader once where an epoch ended. After several quick leader changes, the logs can diverge earlier than that. KIP-279 repeats the question until it finds an epoch that both have.',
+      'KIP-101 asks the leader once where an epoch ended. After several quick leader changes, the logs can diverge earlier than that. KIP-279 asks again until it finds an epoch that both have.',
     next: 'Open Behavior for variant A and set “Log truncation” to “common prefix”. This alone prevents the loss.',
     problem: TRUNCATED,
     keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],

@@ -2,7 +2,7 @@
 
 import { components } from '../../kafka/settings/types.ts'
 import { labs } from '../../labs/index.ts'
-import { type Lab } from '../../labs/lab.ts'
+import type { Lab } from '../../labs/lab.ts'
 import { KEEP_WORDING } from '../currentWording.ts'
 import { fieldBounds } from '../parse/fields.ts'
 import { limits, type Scenario, type World } from '../scenario.ts'

@@ -27,7 +27,7 @@ export const drawDensity: DrawMark = (paint, _lane, track, box, saying) => {
     })
     const look = paint.theme.looks[tone] as ToneStyle
     fillBetween(paint, look, stack.at[0] ?? 0, floor, ceiling)
-    requestLabel(paint, saying, look, track.says?.[tones[tone] as Tone], floor, ceiling)
+    requestLabel(paint, saying, look, track.toneLabels?.[tones[tone] as Tone], floor, ceiling)
     floor = ceiling
   }
   drawBaseline(paint, box)

@@ -9,14 +9,15 @@ import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
 import { usePanels } from '../../../src/app/state/panels.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { asked, openLab } from '../../support/page.ts'
+import { enter } from '../../support/form.tsx'
+import { currentScenario, openLab } from '../../support/page.ts'
 
 const field = (name: string) => screen.getByRole('textbox', { name })
 const preset = (link: string): Scenario => presetOfLink(link, 1)!.scenario
 
 async function retype(name: string, text: string): Promise<void> {
   await userEvent.clear(field(name))
-  await userEvent.keyboard(text)
+  await userEvent.keyboard(`${text}{Enter}`)
 }
 
 function load(link: string): void {
@@ -44,7 +45,7 @@ test('focusField opens the dialog at a field, and its headline follows edits and
   await vi.waitFor(() => expect(input).toHaveFocus())
   const headline = () => document.querySelector('.form-result')?.textContent
   const before = headline()
-  fireEvent.change(input, { target: { value: '5 s' } })
+  enter(input, '5 s')
   expect(headline()).not.toBe(before)
   fireEvent.click(screen.getByLabelText('Undo'))
   expect(headline()).toBe(before)
@@ -53,17 +54,17 @@ test('focusField opens the dialog at a field, and its headline follows edits and
 test('the settings table is one tab stop with arrow keys inside', async () => {
   openLab()
   render(<Settings />)
-  const before = asked()
+  const before = currentScenario()
   await userEvent.tab()
   expect(field('socket.connection.setup.timeout.ms, Kafka 2.7')).toHaveFocus()
-  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowLeft}')
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowDown}{ArrowLeft}')
   expect(field('reconnect.backoff.ms, Kafka 2.6')).toHaveFocus()
-  expect(asked()).toBe(before)
+  expect(currentScenario()).toBe(before)
   await userEvent.tab()
   expect(screen.getByRole('grid')).not.toContainElement(document.activeElement as HTMLElement)
   await userEvent.tab({ shift: true })
   await userEvent.keyboard('{Shift>}{ArrowUp}{/Shift}{ArrowUp}')
-  expect(asked().variants[0].config.producer).toEqual({ 'reconnect.backoff.ms': 51 })
+  expect(currentScenario().variants[0].config.producer).toEqual({ 'reconnect.backoff.ms': 51 })
   expect(field('socket.connection.setup.timeout.max.ms, Kafka 2.7')).toHaveFocus()
 })
 
@@ -87,7 +88,7 @@ test('damaged or blocked storage is harmless', async () => {
   })
   load('two-dead')
   await retype('Latency', '7')
-  expect(asked().world.latency).toBe(7)
+  expect(currentScenario().world.latency).toBe(7)
 })
 
 test('the checkbox of a fault applies to all variants', async () => {

@@ -6,20 +6,20 @@ import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
-import { labOf } from '../../../src/labs/lab.ts'
+import { labOf } from '../../../src/labs/index.ts'
 import { allSwitchTexts } from '../../../src/labs/modeled.ts'
 import { addVariant } from '../../../src/scenario/edit/edit.ts'
 import type { SwitchName } from '../../../src/scenario/scenario.ts'
 import { setSwitch, switchNamed } from '../../../src/scenario/switches.ts'
 import { muteAt50, producerScenario, send } from '../../support/client/producer.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(() => {
   openLab()
   render(<Behavior first={1} onClose={vi.fn()} />)
 })
 
-const knobs = (variant: number) => asked().variants[variant]?.knobs
+const knobs = (variant: number) => currentScenario().variants[variant]?.knobs
 // The dialog opens only in a real browser.
 const choice = (name: string) => screen.getByRole('combobox', { name, hidden: true })
 const button = (name: string) => screen.getByRole('button', { name, hidden: true })
@@ -35,9 +35,8 @@ const wordsOf = (name: SwitchName) => {
 
 test('lists each connection switch with its help and source', () => {
   expect(texts()).toEqual(
-    labOf({ lab: 'client' })
-      .behavior.switchesOf('2.7')
-      .filter((name) => labOf({ lab: 'client' }).behavior.counts?.(name))
+    Object.keys(labOf({ lab: 'client' }).behaviorOf('2.7'))
+      .filter((name) => !labOf({ lab: 'client' }).switches[name].isUnused)
       .map(wordsOf),
   )
 })
@@ -49,7 +48,7 @@ test('changes one switch, marks it and runs', async () => {
   expect(knobs(1)).toEqual({ nodeChoice: 'last visited' })
   expect(select).toHaveClass('changed')
   expect(screen.getByText(/^Kafka 2.7: oldest attempt/)).toBeInTheDocument()
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
   expect(knobs(0)).toBeUndefined()
 })
 
@@ -116,7 +115,7 @@ describe('in Requests', () => {
     const groups = ['Producer', 'Connections and metadata']
     expect(texts().filter((text) => groups.includes(text ?? ''))).toEqual(groups)
     expect(texts()[0]).toBe(groups[0])
-    const listed = labOf({ lab: 'requests' }).behavior.switchesOf('3.9').map(wordsOf)
+    const listed = Object.keys(labOf({ lab: 'requests' }).behaviorOf('3.9')).map(wordsOf)
     expect([...texts()].sort()).toEqual([...groups, ...listed].sort())
   })
 
@@ -130,7 +129,7 @@ describe('in Requests', () => {
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
     expect(select).toHaveClass('changed')
     expect(screen.getByText(/^Kafka 3.9: delivery timeout/)).toBeInTheDocument()
-    expect(shown().scenario).toBe(asked())
+    expect(shown().scenario).toBe(currentScenario())
     // The record that delivery.timeout.ms expired now never completes.
     expect(ended()).toBeUndefined()
     await user.click(button('Reset Batch expiry of variant B'))

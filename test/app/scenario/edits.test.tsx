@@ -10,7 +10,7 @@ import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { settingPath } from '../../../src/kafka/settings/settings.ts'
 import { CLOSE } from '../../../src/labs/client/trace/events.ts'
 import { removeVariant, setNodeCount, setWorld } from '../../../src/scenario/edit/edit.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(() => {
   openLab()
@@ -30,7 +30,7 @@ test('the root element counts accepted and drawn edits', () => {
 
 test('an edit that changes nothing is ignored', () => {
   edit((scenario) => scenario)
-  expect([appState().asked, appState().past.length]).toEqual([0, 0])
+  expect([appState().edits, appState().past.length]).toEqual([0, 0])
 })
 
 test('each drag is one undo step', () => {
@@ -38,21 +38,21 @@ test('each drag is one undo step', () => {
   endGesture()
   for (const ms of [8, 9]) latency(ms, 'drag')
   act(undo)
-  expect(asked().world.latency).toBe(7)
+  expect(currentScenario().world.latency).toBe(7)
   act(undo)
-  expect(asked().world.latency).toBe(1)
+  expect(currentScenario().world.latency).toBe(1)
   act(redo)
   act(redo)
-  expect(asked().world.latency).toBe(9)
-  expect(shown().scenario).toBe(asked())
+  expect(currentScenario().world.latency).toBe(9)
+  expect(shown().scenario).toBe(currentScenario())
 })
 
 test('a canceled drag leaves no undo or redo step', () => {
   latency(5)
   for (const ms of [6, 7]) latency(ms, 'drag')
   act(() => cancelGesture('drag'))
-  expect([asked().world.latency, appState().past.length, appState().future.length]).toEqual([5, 1, 0])
-  expect(shown().scenario).toBe(asked())
+  expect([currentScenario().world.latency, appState().past.length, appState().future.length]).toEqual([5, 1, 0])
+  expect(shown().scenario).toBe(currentScenario())
 })
 
 test.each([
@@ -73,7 +73,7 @@ test('a new edit clears the redo steps', () => {
   undo()
   latency(6)
   redo()
-  expect(asked().world.latency).toBe(6)
+  expect(currentScenario().world.latency).toBe(6)
 })
 
 test('invalid text is kept and can be undone', () => {
@@ -94,7 +94,7 @@ test('removing a variant discards its invalid text', () => {
 
 test('the first selection is the first closed connection of the last variant', () => {
   const place = selectedEvent(appState())
-  const trace = shown().answers[1]?.trace
+  const trace = shown().traces[1]
   expect(place?.variant).toBe(1)
   expect(trace && kindOf(trace, place?.row ?? 0)).toBe(CLOSE)
   expect(cursorTime(appState())).toBe(trace && timeOfRow(trace, place?.row ?? 0))
@@ -102,7 +102,7 @@ test('the first selection is the first closed connection of the last variant', (
 
 test('the selection follows the cursor to the last event before it', () => {
   seek(15_000)
-  const trace = shown().answers[1]?.trace
+  const trace = shown().traces[1]
   const place = selectedEvent(appState())
   expect(trace && timeOfRow(trace, place?.row ?? 0)).toBeLessThanOrEqual(15_000)
   expect(cursorTime(appState())).toBe(15_000)
@@ -115,16 +115,16 @@ test('a selected event stays selected where an edit moves it', () => {
   if (place) selectEvent(place.variant, place.row)
   latency(40)
   const after = selectedEvent(appState())
-  const trace = shown().answers[1]?.trace
+  const trace = shown().traces[1]
   expect(trace && kindOf(trace, after?.row ?? 0)).toBe(CLOSE)
 })
 
 test('typing a number digit by digit loses no data', () => {
-  const before = asked().world
+  const before = currentScenario().world
   for (const text of ['', '1', '10'])
     applyFieldInput('nodes', 'world.nodes', text, (count) => (scenario) => setNodeCount(scenario, count))
-  expect(asked().world.nodes).toHaveLength(10)
-  expect(asked().world.faults).toEqual(before.faults)
+  expect(currentScenario().world.nodes).toHaveLength(10)
+  expect(currentScenario().world.faults).toEqual(before.faults)
   undo()
-  expect(asked().world).toEqual(before)
+  expect(currentScenario().world).toEqual(before)
 })

@@ -9,7 +9,7 @@ import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import { loadForms } from '../../support/form.tsx'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeAll(loadForms, 60_000)
 
@@ -18,7 +18,7 @@ beforeEach(() => {
   render(<Faults isComplete />)
 })
 
-const faults = () => asked().world.faults
+const faults = () => currentScenario().world.faults
 
 test('a fault is described in words', () => {
   expect(screen.getByRole('button', { name: 'Broker 1 drops all packets' })).toBeVisible()
@@ -29,7 +29,7 @@ test('a fault is switched off and on', async () => {
   const on = screen.getByRole('checkbox', { name: 'Enabled: Broker 1 drops all packets' })
   await user.click(on)
   expect(faults()[0]?.on).toBe(false)
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
   await user.click(on)
   expect(faults()[0]?.on).toBe(true)
 })
@@ -41,8 +41,8 @@ test('a new fault is on the first healthy broker and opens', async () => {
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'cut link')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Direction' }), 'to broker')
   await user.clear(screen.getByRole('textbox', { name: 'From' }))
-  await user.type(screen.getByRole('textbox', { name: 'From' }), '3000')
-  await user.type(screen.getByRole('textbox', { name: 'Until' }), '9000')
+  await user.type(screen.getByRole('textbox', { name: 'From' }), '3000{Enter}')
+  await user.type(screen.getByRole('textbox', { name: 'Until' }), '9000{Enter}')
   expect(faults()[2]).toEqual({ at: 3000, until: 9000, kind: 'cut link', way: 'to broker', node: 2, on: true })
   expect(screen.getByRole('button', { name: 'Broker 3 has a cut link (inbound) from 3 s to 9 s' })).toBeVisible()
 })
@@ -51,9 +51,10 @@ test('a fault must end after it starts, or have no end', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
   const until = screen.getByRole('textbox', { name: 'Until' })
-  await user.type(until, '0')
+  await user.type(until, '0{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at least 1|after it starts/)
   await user.clear(until)
+  await user.tab()
   expect(screen.queryByRole('alert')).toBeNull()
   expect(faults()[0]).not.toHaveProperty('until')
 })
@@ -77,22 +78,21 @@ test('after a removal, the focus moves to a neighbor or the add button', async (
 test('removing a fault discards its invalid text', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
-  await user.type(screen.getByRole('textbox', { name: 'From' }), 'x')
+  await user.type(screen.getByRole('textbox', { name: 'From' }), 'x{Enter}')
   await user.click(screen.getByRole('button', { name: 'Remove: Broker 1 drops all packets' }))
   expect(faults()).toHaveLength(1)
   await user.click(screen.getByRole('button', { name: 'Broker 2 drops all packets' }))
   expect(screen.getByRole('textbox', { name: 'From' })).toBeValid()
 })
 
-test('rejects a start after the end', async () => {
+test('a new start keeps the length', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
-  await user.type(screen.getByRole('textbox', { name: 'Until' }), '5000')
+  await user.type(screen.getByRole('textbox', { name: 'Until' }), '5000{Enter}')
   const from = screen.getByRole('textbox', { name: 'From' })
   await user.clear(from)
-  await user.type(from, '7000')
-  expect(screen.getByRole('alert')).toHaveTextContent(/must start before it ends/)
-  expect(faults()[0]?.until).toBe(5000)
+  await user.type(from, '7000{Enter}')
+  expect(faults()[0]).toMatchObject({ at: 7000, until: 12_000 })
 })
 
 /** Opens a scenario with these faults, 2 variants, and a broker that has 2 addresses. */
@@ -136,7 +136,7 @@ const choose =
 const write =
   (name: string, text: string): Turn =>
   (user) =>
-    user.type(screen.getByRole('textbox', { name }), text)
+    user.type(screen.getByRole('textbox', { name }), `{Control>}a{/Control}${text}{Enter}`)
 
 test.each<readonly [kind: Fault['kind'], turn: Turn, part: Partial<Fault>]>([
   ['unreachable', choose('Reported by', 'ARP timeout'), { by: 'ARP' }],
@@ -172,10 +172,10 @@ test('disables a fault in one variant', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { expanded: false }))
   await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant B' }))
-  expect(asked().variants.map(({ world }) => world?.faults)).toEqual([undefined, [[0, false]]])
+  expect(currentScenario().variants.map(({ world }) => world?.faults)).toEqual([undefined, [[0, false]]])
   expect(screen.getByText('only in A')).toBeVisible()
   await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant B' }))
-  expect(asked().variants.map(({ world }) => world)).toEqual([undefined, undefined])
+  expect(currentScenario().variants.map(({ world }) => world)).toEqual([undefined, undefined])
 })
 
 test.each<readonly [name: string, of: Partial<Fault>, copy: Partial<Fault>]>([
@@ -236,10 +236,10 @@ test('edits a leader change and an error response', async () => {
   await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'take over')
   expect(screen.getByRole('button', { name: 'Broker 1 becomes the leader' })).toBeVisible()
-  await user.type(screen.getByRole('textbox', { name: 'Leads partition' }), '1')
+  await user.type(screen.getByRole('textbox', { name: 'Leads partition' }), '1{Enter}')
   expect(faults()[0]).toEqual({ at: 0, kind: 'take over', node: 0, partition: 1, on: true })
   expect(screen.getByRole('button', { name: 'Broker 1 becomes the leader (partition 1)' })).toBeVisible()
-  await user.type(screen.getByRole('textbox', { name: 'Leads partition' }), '99')
+  await user.type(screen.getByRole('textbox', { name: 'Leads partition' }), '99{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 49/)
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'answer error')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Error' }), 'INVALID_TOPIC_EXCEPTION (not retriable)')

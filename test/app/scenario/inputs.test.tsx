@@ -1,23 +1,21 @@
 import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { formatFieldDuration, formatFieldValue } from '../../../src/app/controls/values.ts'
-import { inputOf, layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
+import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
-import { labOf } from '../../../src/labs/lab.ts'
-import { panelsOf } from '../../../src/labs/loadPage.ts'
+import { labOf } from '../../../src/labs/index.ts'
 import { removeVariant, setSetting } from '../../../src/scenario/edit/edit.ts'
 import { allPresets, presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { worldOf } from '../../../src/scenario/variantWorld.ts'
-import { asked, openLab } from '../../support/page.ts'
+import { currentScenario, openLab } from '../../support/page.ts'
 
 const field = (name: string) => screen.getByRole('textbox', { name })
 const preset = (link: string): Scenario => presetOfLink(link, 1)!.scenario
 
 async function retype(name: string, text: string): Promise<void> {
   await userEvent.clear(field(name))
-  await userEvent.keyboard(text)
+  await userEvent.keyboard(`${text}{Enter}`)
 }
 
 function open(scenario: Scenario): void {
@@ -27,23 +25,25 @@ function open(scenario: Scenario): void {
 
 const labels = () => screen.getAllByRole('textbox').map((each) => each.getAttribute('aria-label'))
 
-test.each(allPresets)('each input of $link resolves and edits only its variants', ({ scenario, inputs = [] }) => {
-  const { rows } = layOutInputs(scenario)
-  expect(rows.map(({ name }) => name)).toEqual(inputs)
-  for (const { name, groups } of rows.filter((row) => !panelsOf(scenario)?.inputs?.[row.name]))
-    for (const variants of groups) {
-      const input = inputOf(scenario, name, inputs)!
-      const { value, options, parse, path } = input.values[variants[0]]!
-      const shown = input.isDuration ? formatFieldDuration(Number(value)) : formatFieldValue(value)
-      if (parse) expect(parse(shown, path), name).toMatchObject({ value })
-      const next = options?.find(([option]) => option !== value)?.[0] ?? Number(value) + 1
-      const after = inputOf(input.change(variants, next)(scenario), name, inputs)
-      expect(
-        after?.values.map((each) => each?.value),
-        name,
-      ).toEqual(input.values.map((each, index) => (variants.includes(index) ? next : each?.value)))
-    }
-})
+test.each(allPresets)(
+  'the panel of $link shows its inputs, and each field edits only its variants',
+  ({ scenario, inputs = [] }) => {
+    const { rows } = layOutInputs(scenario)
+    expect(rows.map(({ id }) => id).filter((id) => id !== 'until')).toEqual(inputs.filter((id) => id !== 'until'))
+    for (const { id, groups } of rows)
+      for (const variants of groups) {
+        const valuesIn = (of: Scenario) =>
+          of.variants.map((_, variant) => panelInputsOf(of, inputs).get(id)!.get(of, variant))
+        const input = panelInputsOf(scenario, inputs).get(id)!
+        const value = input.get(scenario, variants[0])
+        const next =
+          input.choices?.(scenario, variants[0]).find(([choice]) => choice !== value)?.[0] ?? Number(value ?? 0) + 1
+        expect(valuesIn(input.set(scenario, variants, next)).map(String), id).toEqual(
+          valuesIn(scenario).map((each, variant) => String(variants.includes(variant) ? next : each)),
+        )
+      }
+  },
+)
 
 test.each([
   ['30,000', 30_000],
@@ -57,7 +57,7 @@ test.each([
   expect(field('Setup timeout')).toHaveValue('10 s')
   await retype('Setup timeout', text)
   expect(field('Setup timeout')).toHaveValue(text)
-  expect(asked().variants.map(({ config }) => config.producer)).toEqual([
+  expect(currentScenario().variants.map(({ config }) => config.producer)).toEqual([
     undefined,
     { 'socket.connection.setup.timeout.ms': ms },
   ])
@@ -81,20 +81,22 @@ test('compared values keep separate fields and true names, even while they are e
   open(preset('edge'))
   await retype('Latency, B, D', '249')
   await retype('Latency, A, C', '100')
-  expect(asked().variants.map((_, index) => worldOf(asked(), index).latency)).toEqual([100, 249, 100, 249])
-  expect(asked().variants[0].name).toBe('Kafka 3.9.1, 100 ms latency')
+  expect(currentScenario().variants.map((_, index) => worldOf(currentScenario(), index).latency)).toEqual([
+    100, 249, 100, 249,
+  ])
+  expect(currentScenario().variants[0].name).toBe('Kafka 3.9.1, 100 ms latency')
 })
 
 test('acks also edits request.required.acks', () => {
   const scenario = preset('zombie')
-  const [old, recent] = inputOf(scenario, 'acks')!.change([0, 1], 'all')(scenario).variants
+  const [old, recent] = panelInputsOf(scenario, []).get('acks')!.set(scenario, [0, 1], 'all').variants
   expect([old.config.topic, recent.config.topic]).toEqual([{ 'request.required.acks': -1 }, { acks: 'all' }])
 })
 
 test('the quorum lab has its own input for voters', async () => {
   open(preset('enough'))
   await retype('Voters', '5')
-  expect(asked().world.nodes.at(-1)?.name).toBe('n5')
+  expect(currentScenario().world.nodes.at(-1)?.name).toBe('n5')
 })
 
 test('shows the rejection that an input causes in another setting', async () => {
@@ -103,12 +105,12 @@ test('shows the rejection that an input causes in another setting', async () => 
   expect(field('Request timeout')).toHaveAccessibleDescription(/delivery.timeout.ms.*Kafka rejects/)
 })
 
-test('a custom scenario lists its changed values first, and keeps the row after a reset', async () => {
-  open(setSetting(labOf({ lab: 'client' }).blank, 0, 'max.block.ms', 7000))
+test('a custom scenario also lists its changed values, and keeps the row after a reset', async () => {
+  open(setSetting(labOf({ lab: 'client' }).blank, 0, 'reconnect.backoff.ms', 7000))
   const before = labels()
-  expect(before).toEqual(['Max block time', 'Brokers', 'Latency', 'Setup timeout', 'SYN retries'])
-  await retype('Max block time', '60 s')
-  await retype('SYN retries', '3')
+  expect(before).toEqual(['Brokers', 'Latency', 'Setup timeout', 'Max block time', 'Reconnect backoff', 'Run length'])
+  await retype('Reconnect backoff', '50')
+  await retype('Latency', '3')
   await userEvent.tab()
   expect(labels()).toEqual(before)
 })
@@ -122,7 +124,7 @@ test('the menu of a variant changes its release, renames, duplicates and removes
   await click('Duplicate')
   await click('Edit variant A')
   await click('Remove')
-  expect(asked().variants.map(({ name, kafka }) => `${name} ${kafka}`)).toEqual(['Ours 3.9', 'Ours 3.9'])
+  expect(currentScenario().variants.map(({ name, kafka }) => `${name} ${kafka}`)).toEqual(['Ours 3.9', 'Ours 3.9'])
   expect(screen.getByRole('button', { name: 'Edit variant A' })).toHaveFocus()
 })
 
@@ -130,6 +132,9 @@ test('another release gets the settings that the variants share', async () => {
   open(removeVariant(preset('retries'), 3))
   await userEvent.click(screen.getByRole('button', { name: 'Compare another release' }))
   await userEvent.click(screen.getByRole('button', { name: 'Kafka 3.9' }))
-  expect(asked().variants[3].config.producer).toEqual({ 'request.timeout.ms': 1000, 'delivery.timeout.ms': 10_000 })
+  expect(currentScenario().variants[3].config.producer).toEqual({
+    'request.timeout.ms': 1000,
+    'delivery.timeout.ms': 10_000,
+  })
   expect(screen.getByRole('button', { name: 'Edit variant D' })).toHaveFocus()
 })

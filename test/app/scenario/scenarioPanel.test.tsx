@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
-import { isEdited } from '../../../src/app/presets/PresetPicker.tsx'
 import { AllSettingsHost } from '../../../src/app/scenario/AllSettingsHost.tsx'
 import { CompleteForm } from '../../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
@@ -14,7 +13,7 @@ import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import { loadedLabs } from '../../../src/labs/lab.ts'
+import { labs } from '../../../src/labs/index.ts'
 import {
   removeFault,
   setKafkaRelease,
@@ -23,9 +22,9 @@ import {
   setWorld,
   updateFault,
 } from '../../../src/scenario/edit/edit.ts'
-import { allPresets, basePresetOf, presetOfLink } from '../../../src/scenario/findPreset.ts'
+import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/scenario/findPreset.ts'
 import { loadForms } from '../../support/form.tsx'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { presetScenario } from '../../support/run.ts'
 
 beforeAll(loadForms, 60_000)
@@ -44,7 +43,7 @@ test('a renamed preset keeps its question', async () => {
   )
   await userEvent.clear(title())
   await userEvent.type(title(), 'For the review on Monday')
-  expect(asked().title).toBe('For the review on Monday')
+  expect(currentScenario().title).toBe('For the review on Monday')
   expect(screen.getByText(defaultPreset.question)).toBeVisible()
 })
 
@@ -91,8 +90,8 @@ test('an earlier revision is not marked as edited', () => {
   openLab(former)
   render(<ScenarioPanel />)
   expect(screen.getByText(/^This link is for an earlier revision/)).toBeVisible()
-  expect(isEdited({ ...former })).toBe(false)
-  expect(isEdited(setKafkaRelease(former, 0, '0.8.2'))).toBe(true)
+  expect(shownTitle({ ...former })).toBe(former.title)
+  expect(shownTitle(setKafkaRelease(former, 0, '0.8.2'))).toBe(`${former.title} (edited)`)
   expect(screen.queryByText('Preset was edited')).toBeNull()
 })
 
@@ -107,7 +106,7 @@ test('the selection follows an edit of a single variant', async () => {
   act(() => selectEvent(1, 3))
   const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' })
   await userEvent.clear(field)
-  await userEvent.type(field, '7000')
+  await userEvent.type(field, '7000{Enter}')
   expect(appState().selected).toEqual({ variant: 0, row: variantResultsOf(shown())[0]?.row })
   act(() => selectEvent(1, 3))
   act(() => edit((scenario) => setWorld(scenario, { latency: 3 })))
@@ -117,7 +116,7 @@ test('the selection follows an edit of a single variant', async () => {
 })
 
 describe('a variant name from a preset', () => {
-  const names = () => asked().variants.map(({ name }) => name)
+  const names = () => currentScenario().variants.map(({ name }) => name)
   const given = [
     'Kafka 3.9.1, nothing lost',
     'Kafka 3.9.1, 1 response lost',
@@ -164,11 +163,11 @@ test('undo restores a removed variant and a typed name', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Remove variant B' }))
   expect(screen.getByRole('textbox', { name: 'Name of variant A' })).toHaveFocus()
   await userEvent.keyboard('{Control>}z{/Control}')
-  expect(asked().variants).toHaveLength(2)
+  expect(currentScenario().variants).toHaveLength(2)
   await userEvent.type(screen.getByRole('textbox', { name: 'Name of variant A' }), ' here')
-  expect(asked().variants[0]?.name).toBe('Kafka 2.6 here')
+  expect(currentScenario().variants[0]?.name).toBe('Kafka 2.6 here')
   await userEvent.keyboard('{Control>}z{/Control}')
-  expect(asked().variants).toEqual(defaultPreset.scenario.variants)
+  expect(currentScenario().variants).toEqual(defaultPreset.scenario.variants)
   end()
 })
 
@@ -182,7 +181,7 @@ test('shows a status during a long run', () => {
   act(() => void vi.advanceTimersByTime(1000))
   quiet()
   // The worker has not replied to the latest edit yet.
-  act(() => setAppState((now) => ({ asked: now.asked + 1 })))
+  act(() => setAppState((now) => ({ edits: now.edits + 1 })))
   act(() => void vi.advanceTimersByTime(300))
   quiet()
   act(() => void vi.advanceTimersByTime(300))

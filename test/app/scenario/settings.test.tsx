@@ -14,7 +14,8 @@ import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { declaredSetting, settingKeys } from '../../../src/kafka/settings/form.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { enter } from '../../support/form.tsx'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 const SETUP = 'socket.connection.setup.timeout.ms'
 
@@ -30,12 +31,12 @@ beforeEach(() => {
 
 const setup = () => screen.getByRole('textbox', { name: `${SETUP}, Kafka 2.7` })
 const slider = () => screen.getByRole('slider', { name: `${SETUP}, Kafka 2.7` })
-const producer = (variant: number) => asked().variants[variant]?.config.producer
+const producer = (variant: number) => currentScenario().variants[variant]?.config.producer
 
 async function retype(field: HTMLElement, text: string): Promise<void> {
   const user = userEvent.setup()
   await user.clear(field)
-  await user.type(field, text)
+  await user.type(field, `${text}{Enter}`)
 }
 
 test('a setting that a release lacks says so in its column', () => {
@@ -48,7 +49,7 @@ test('a changed setting is marked, counted, and runs', async () => {
   expect(producer(1)).toEqual({ [SETUP]: 3000 })
   expect(setup()).toHaveClass('changed')
   expect(screen.getByText(/1 changed/)).toBeVisible()
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
 })
 
 test('the selected setting shows its default, range and help', async () => {
@@ -101,6 +102,7 @@ test('a rejected value stays, with the reason and the last valid run', async () 
   const user = userEvent.setup()
   await user.clear(field)
   await user.paste('-5')
+  await user.keyboard('{Enter}')
   expect(field).toHaveValue('-5')
   expect(field).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/Kafka rejects/)
@@ -108,9 +110,9 @@ test('a rejected value stays, with the reason and the last valid run', async () 
 })
 
 test('a drag of the slider runs at each step and is one step of undo', () => {
-  for (const travel of [600, 500, 400]) fireEvent.change(slider(), { target: { value: String(travel) } })
+  for (const travel of [600, 500, 400]) enter(slider(), String(travel))
   fireEvent.pointerUp(slider())
-  expect(appState().asked).toBe(3)
+  expect(appState().edits).toBe(3)
   expect(slider()).toHaveAttribute('aria-valuetext', expect.stringMatching(/^[\d,]+ ms$/))
   expect(appState().past).toHaveLength(1)
   act(undo)
@@ -137,7 +139,7 @@ test('slider keys form one undo step and stop at the end', async () => {
 const sliders = settingKeys
   .flatMap((key) => settingOf('3.9', key) ?? [])
   .map((row) => ({ ...row, slider: declaredSetting(row.key).slider }))
-  .filter(({ slider: [from, to] }) => to > from)
+  .filter(({ slider }) => slider)
 
 test.each(sliders)('the slider of $key moves by each key, both ways', ({ slider: [from, to], default: value }) => {
   const inside = Math.min(Math.max(Number(value), from + 1), to - 1)
@@ -197,19 +199,19 @@ test('adds, duplicates, renames and removes variants', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Add a variant' }))
   await user.click(screen.getByRole('button', { name: 'Duplicate variant C' }))
-  expect(asked().variants).toHaveLength(4)
+  expect(currentScenario().variants).toHaveLength(4)
   expect(screen.queryByRole('button', { name: 'Add a variant' })).toBeNull()
   const name = screen.getByRole('textbox', { name: 'Name of variant D' })
   await retype(name, 'What if')
-  expect(asked().variants[3]?.name).toBe('What if')
+  expect(currentScenario().variants[3]?.name).toBe('What if')
   for (const letter of ['D', 'C', 'B']) {
     await user.click(screen.getByRole('button', { name: `Remove variant ${letter}` }))
   }
-  expect(asked().variants).toHaveLength(1)
+  expect(currentScenario().variants).toHaveLength(1)
   expect(screen.getByRole('button', { name: 'Remove variant A' })).toBeDisabled()
 })
 
 test('a name drops characters that a link cannot contain', () => {
-  fireEvent.change(screen.getByRole('textbox', { name: 'Name of variant A' }), { target: { value: 'a\u202eb' } })
-  expect(asked().variants[0]?.name).toBe('ab')
+  enter(screen.getByRole('textbox', { name: 'Name of variant A' }), 'a\u202eb')
+  expect(currentScenario().variants[0]?.name).toBe('ab')
 })

@@ -7,7 +7,7 @@ import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { removeFault } from '../../../src/scenario/edit/edit.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(async () => {
   openLab()
@@ -15,7 +15,7 @@ beforeEach(async () => {
   await userEvent.setup().click(screen.getByRole('button', { name: 'Different cluster or network for variant B' }))
 })
 
-const own = () => asked().variants[1]?.world
+const own = () => currentScenario().variants[1]?.world
 const field = (name: string) => screen.getByRole('textbox', { name: `${name}, variant B` })
 const chips = () => within(screen.getByRole('list', { name: 'Overrides of variant B' })).getAllByRole('listitem')
 const latency = () => field('Latency, one way')
@@ -23,7 +23,7 @@ const latency = () => field('Latency, one way')
 async function retype(name: string, text: string): Promise<void> {
   const user = userEvent.setup()
   await user.clear(field(name))
-  await user.type(field(name), text)
+  await user.type(field(name), `${text}{Enter}`)
 }
 
 test('a variant starts with the shared values', () => {
@@ -42,8 +42,8 @@ test.each<[string, string, string, object]>([
   await retype(name, text)
   expect(own()).toEqual(world)
   expect(field(name)).toHaveClass('changed')
-  expect(shown().scenario).toBe(asked())
-  expect(asked().variants[0]?.world).toBeUndefined()
+  expect(shown().scenario).toBe(currentScenario())
+  expect(currentScenario().variants[0]?.world).toBeUndefined()
   await userEvent.setup().click(screen.getByRole('button', { name: new RegExp(`^Reset ${name}, variant B to`) }))
   expect(own()).toBeUndefined()
   expect(field(name)).toHaveFocus()
@@ -117,7 +117,7 @@ test('the chip of a switch names the default', () => {
 test('suggests a name that describes the override', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
   await userEvent.setup().click(screen.getByRole('button', { name: 'Rename to “Kafka 2.7, last visited”' }))
-  expect(asked().variants[1]?.name).toBe('Kafka 2.7, last visited')
+  expect(currentScenario().variants[1]?.name).toBe('Kafka 2.7, last visited')
   expect(screen.queryByRole('button', { name: /^Rename to/ })).toBeNull()
   expect(screen.getByRole('textbox', { name: 'Name of variant B' })).toHaveFocus()
 })
@@ -134,11 +134,11 @@ test('reports switches that the new release lacks, with undo', async () => {
   const user = userEvent.setup()
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '0.9')
-  expect(asked().variants[1]?.knobs).toBeUndefined()
+  expect(currentScenario().variants[1]?.knobs).toBeUndefined()
   expect(screen.getByRole('status')).toHaveTextContent(
     'Removed because Kafka 0.9 does not have this behavior: Node choice.',
   )
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  expect(asked().variants[1]?.knobs).toEqual({ nodeChoice: 'last visited' })
+  expect(currentScenario().variants[1]?.knobs).toEqual({ nodeChoice: 'last visited' })
   expect(screen.queryByRole('status')).toBeNull()
 })

@@ -5,7 +5,8 @@ import { appState } from '../../../src/app/state/state.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
 import World from '../../../src/labs/client/panels/World.tsx'
 import type { Workload } from '../../../src/scenario/scenario.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { enter } from '../../support/form.tsx'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(() => {
   openLab()
@@ -17,14 +18,14 @@ const latency = () => screen.getByRole('textbox', { name: 'Latency, one way' })
 async function typeLatency(text: string): Promise<void> {
   const user = userEvent.setup()
   await user.clear(latency())
-  if (text !== '') await user.type(latency(), text)
+  await user.type(latency(), `${text}{Enter}`)
 }
 
 test('a number typed into a field runs at once', async () => {
   await typeLatency('250')
-  expect(asked().world.latency).toBe(250)
+  expect(currentScenario().world.latency).toBe(250)
   expect(shown().scenario.world.latency).toBe(250)
-  expect(document.documentElement.dataset.asked).toBe(String(appState().asked))
+  expect(document.documentElement.dataset.asked).toBe(String(appState().edits))
 })
 
 test.each([
@@ -39,8 +40,8 @@ test.each([
   expect(latency()).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(says)
   expect(latency()).toHaveAccessibleDescription(says)
-  expect(shown().scenario).toBe(asked())
-  expect(asked().world.latency).toBeGreaterThan(0)
+  expect(shown().scenario).toBe(currentScenario())
+  expect(currentScenario().world.latency).toBeGreaterThan(0)
 })
 
 test('invalid text stays after blur until it is discarded', async () => {
@@ -58,51 +59,51 @@ test('typing a value is one undo step', async () => {
   await typeLatency('250')
   await user.tab()
   act(undo)
-  expect(asked().world.latency).toBe(1)
+  expect(currentScenario().world.latency).toBe(1)
   expect(latency()).toHaveValue('1')
   act(redo)
-  expect(asked().world.latency).toBe(250)
+  expect(currentScenario().world.latency).toBe(250)
 })
 
 test('arrow keys step a number', async () => {
   const user = userEvent.setup()
   await typeLatency('200')
   await user.keyboard('{ArrowUp}')
-  expect(asked().world.latency).toBe(210)
+  expect(currentScenario().world.latency).toBe(210)
   await user.keyboard('{ArrowDown}{ArrowDown}')
-  expect(asked().world.latency).toBe(190)
+  expect(currentScenario().world.latency).toBe(190)
 })
 
 test('keeps the faults of removed brokers, with undo', async () => {
   const user = userEvent.setup()
   const field = screen.getByRole('textbox', { name: 'Brokers' })
   await user.clear(field)
-  await user.type(field, '1')
-  expect(asked().world.nodes).toHaveLength(1)
-  expect(asked().world.faults).toHaveLength(2)
+  await user.type(field, '1{Enter}')
+  expect(currentScenario().world.nodes).toHaveLength(1)
+  expect(currentScenario().world.faults).toHaveLength(2)
   expect(screen.getByRole('status')).toHaveTextContent('1 fault has no effect because its broker is missing.')
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  expect(asked().world.nodes).toHaveLength(3)
+  expect(currentScenario().world.nodes).toHaveLength(3)
   expect(screen.queryByRole('status')).toBeNull()
 })
 
 test.each(['1 250', '1\u00a0250', '1\u202f250'])('accepts thousands separators: %s', async (text) => {
   await typeLatency(text)
-  expect(asked().world.latency).toBe(1250)
+  expect(currentScenario().world.latency).toBe(1250)
   expect(latency()).toBeValid()
 })
 
 test('a button picks another seed', async () => {
-  const before = asked().seed
+  const before = currentScenario().seed
   await userEvent.click(screen.getByRole('button', { name: 'Try another seed' }))
-  expect(asked().seed).not.toBe(before)
+  expect(currentScenario().seed).not.toBe(before)
 })
 
 test('the focused number shows its slider, help and range', async () => {
   const user = userEvent.setup()
   expect(screen.queryByRole('slider')).toBeNull()
   await user.click(latency())
-  expect(screen.getByText(/that a packet takes/)).toBeVisible()
+  expect(screen.getByText(/that a message takes/)).toBeVisible()
   expect(screen.getByText(/from 0 to 60000 ms/)).toBeVisible()
   await user.click(screen.getByRole('textbox', { name: 'tcp_syn_retries' }))
   expect(screen.getByRole('slider', { name: 'tcp_syn_retries' })).toBeVisible()
@@ -112,11 +113,11 @@ test('the focused number shows its slider, help and range', async () => {
 test('a drag of the latency slider is one step of undo', async () => {
   await userEvent.click(latency())
   const slider = screen.getByRole('slider', { name: 'Latency, one way' })
-  for (const travel of [300, 500, 1000]) fireEvent.change(slider, { target: { value: String(travel) } })
+  for (const travel of [300, 500, 1000]) enter(slider, String(travel))
   fireEvent.pointerUp(slider)
-  expect(asked().world.latency).toBe(1000)
+  expect(currentScenario().world.latency).toBe(1000)
   act(undo)
-  expect(asked().world.latency).toBe(1)
+  expect(currentScenario().world.latency).toBe(1)
 })
 
 test.each<[string, string, Workload, RegExp]>([
@@ -133,14 +134,14 @@ test.each<[string, string, Workload, RegExp]>([
   const user = userEvent.setup()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), 'connects to broker 3, its leader')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), choice)
-  expect(asked().world.workload).toEqual(workload)
+  expect(currentScenario().world.workload).toEqual(workload)
   expect(screen.getByText(help)).toBeInTheDocument()
 })
 
 test('the producer of send() can be new', async () => {
   const producer = screen.getByRole('combobox', { name: 'Producer' })
   await userEvent.selectOptions(producer, 'is new')
-  expect(asked().world.workload).toStrictEqual({ kind: 'send', newProducer: true })
+  expect(currentScenario().world.workload).toStrictEqual({ kind: 'send', newProducer: true })
   await userEvent.selectOptions(producer, 'has been running')
-  expect(asked().world.workload).toStrictEqual({ kind: 'send' })
+  expect(currentScenario().world.workload).toStrictEqual({ kind: 'send' })
 })

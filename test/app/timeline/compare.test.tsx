@@ -138,11 +138,9 @@ function longRun(instants: number, last: Word): Trace {
 }
 
 test('long runs are compared in slices', async () => {
-  const answers = [longRun(40_000, 'failed'), longRun(40_000, 'updated')].map((trace) => ({
-    trace,
-    group: { lanes: [] },
-  }))
-  setAppState({ run: { ...shown(), answers }, selected: { variant: 0, row: 0 } })
+  const traces = [longRun(40_000, 'failed'), longRun(40_000, 'updated')]
+  const variants = traces.map(() => ({ group: { lanes: [] } }))
+  setAppState({ run: { ...shown(), traces, variants }, selected: { variant: 0, row: 0 } })
   setAppState({ only: 'differences' })
   tools()
   render(<Events />)
@@ -193,6 +191,6 @@ test('only the compared variants have differing rows', () => {
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
   setAppState({ compared: [0, 2] })
   const masks = renderHook(() => useDifferingRows(shown())).result.current
-  expect(masks?.map((mask) => mask.length)).toEqual(shown().answers.map(({ trace }) => trace.rows))
+  expect(masks?.map((mask) => mask.length)).toEqual(shown().traces.map((trace) => trace.rows))
   expect(masks?.map((mask) => mask.includes(1))).toEqual([true, false, true])
 })

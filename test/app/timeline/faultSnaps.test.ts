@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { snapTargetsOf } from '../../../src/app/timeline/tools/faultSnaps.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 const { scenario } = defaultPreset
 const question: Scenario = {
@@ -18,7 +18,7 @@ const question: Scenario = {
 /** The distinct labels of the snap targets near an instant. */
 function near(at: number, besides?: number): string[] {
   openLab(question)
-  const found = snapTargetsOf(shown(), asked(), besides)(at - 1, at + 1)
+  const found = snapTargetsOf(shown(), currentScenario(), besides)(at - 1, at + 1)
   return [...new Set(found.map(({ text }) => text))]
 }
 

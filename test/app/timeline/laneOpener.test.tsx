@@ -22,7 +22,7 @@ const opener = () => screen.getByRole('button', { name: /^Batches of partition 0
 
 beforeEach(() => {
   openLab(many)
-  const lane = shown().answers[0]?.group.lanes.find(({ inside }) => inside)
+  const lane = shown().variants[0]?.group.lanes.find(({ inside }) => inside)
   render(<LaneOpener lane={lane as Lane} />)
 })
 

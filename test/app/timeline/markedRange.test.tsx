@@ -348,7 +348,7 @@ test('with reduced motion, playback jumps between events', () => {
 
 /** The event times of all variants up to `at`. */
 function lossesUntil(at: number): number[] {
-  const marks = shown().answers.flatMap(({ group }) => group.lanes.flatMap(({ tracks }) => tracks))
+  const marks = shown().variants.flatMap(({ group }) => group.lanes.flatMap(({ tracks }) => tracks))
   return marks.flatMap(({ from, to }) => [...from, ...to]).filter((instant) => instant <= at)
 }
 

@@ -18,7 +18,7 @@ beforeEach(() => {
 /** The selected event and the related page state. */
 function here() {
   const { variant, row } = selectedEvent(appState()) ?? { variant: -1, row: -1 }
-  const trace = shown().answers[variant]?.trace
+  const trace = shown().traces[variant]
   if (trace === undefined) throw new Error('nothing is selected')
   const name = trace.subjects[subjectOf(trace, row)]?.name
   return { variant, row, at: timeOfRow(trace, row), kind: kindOf(trace, row), name, cursor: cursorTime(appState()) }
@@ -89,7 +89,7 @@ test('with shift, steps keep to the variant and the broker of the selected event
 })
 
 test('with shift, from a poll they lead to the next poll', () => {
-  const { trace } = shown().answers[0] ?? {}
+  const [trace] = shown().traces
   const poll = Array.from({ length: trace?.rows ?? 0 }, (_, row) => row).find(
     (row) => trace && kindOf(trace, row) === POLL,
   )

@@ -14,12 +14,12 @@ import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
 import { liveView } from '../../../src/app/timeline/liveView.ts'
 import { Timelines } from '../../../src/app/timeline/Timelines.tsx'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import { labOf } from '../../../src/labs/lab.ts'
 import { copyVariant, removeFault, removeVariant } from '../../../src/scenario/edit/edit.ts'
 import { decode } from '../../../src/scenario/link/link.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { markOfRow } from '../../../src/timeline/hitTest.ts'
-import { asked, openLab, shown } from '../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../support/page.ts'
+import { modelOf } from '../../support/run.ts'
 
 const four: Scenario = {
   ...defaultPreset.scenario,
@@ -53,10 +53,10 @@ afterEach(() => {
 const band = (letter: string) => screen.getByRole('button', { name: new RegExp(`^${letter} Kafka`) })
 const openVariants = () => visibleLaneGroups(appState()).flatMap(({ lanes }, i) => (lanes.length > 1 ? [i] : []))
 
-function openLink(link: string): void {
+async function openLink(link: string) {
   const decoded = decode(link)
   if (!('scenario' in decoded)) throw new Error(decoded.problem)
-  act(() => navigateToScenario(decoded.scenario))
+  await act(() => navigateToScenario(decoded.scenario))
 }
 
 test('a band shows the result, and the previous one after an edit', () => {
@@ -68,7 +68,7 @@ test('a band shows the result, and the previous one after an edit', () => {
 test('an open band selects the event of its result, and its causes are the chain', () => {
   fireEvent.click(band('A'))
   const { row } = variantResultsOf(shown())[0]
-  const causes = labOf(four).events.causes(shown().answers[0].trace, row, four, 0)
+  const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().selected).toEqual({ variant: 0, row })
   expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
 })
@@ -83,7 +83,7 @@ test('clicks on 2 closed bands compare these variants', () => {
 })
 
 test('a selected event becomes visible in any lane of a closed variant', async () => {
-  const rows = shown().answers[2].group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
+  const rows = shown().variants[2].group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
   for (const row of rows.filter((each) => each >= 0)) {
     act(() => selectEvent(2, row))
     expect(markOfRow(visibleLaneGroups(appState()), 2, row)).toBeDefined()
@@ -108,18 +108,18 @@ test('the pair, the overlay and the selection follow their variants when another
   expect(openVariants()).toContain(2)
 })
 
-test('a link stores the pair and the switches, and a new scenario resets them', () => {
+test('a link stores the pair and the switches, and a new scenario resets them', async () => {
   const view = { compared: [1, 3], allLanes: true, allMessages: true } as const
   act(() => setAppState(view))
   const link = linkOf(appState())
-  act(() => navigateToScenario(defaultPreset.scenario))
+  await act(() => navigateToScenario(defaultPreset.scenario))
   expect(appState()).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
-  openLink(link)
+  await openLink(link)
   expect(appState()).toMatchObject(view)
 })
 
-test('the overlay of a link sets the compared pair', () => {
-  act(() => navigateToScenario({ ...four, view: { overlay: [3, 1] } }))
+test('the overlay of a link sets the compared pair', async () => {
+  await act(() => navigateToScenario({ ...four, view: { overlay: [3, 1] } }))
   expect(openVariants()).toEqual([1, 3])
   expect(scenarioWithView(appState()).view).toEqual({ overlay: [3, 1] })
 })
@@ -143,5 +143,5 @@ test('the minimap appears when the user zooms', async () => {
 test('N adds 1 fault, even before the tools are loaded', async () => {
   onTestFinished(listenForShortcuts(() => undefined))
   fireEvent.keyDown(document.body, { key: 'n' })
-  await waitFor(() => expect(asked().world.faults).toHaveLength(3), { timeout: 10_000 })
+  await waitFor(() => expect(currentScenario().world.faults).toHaveLength(3), { timeout: 10_000 })
 })

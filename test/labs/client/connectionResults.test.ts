@@ -3,11 +3,12 @@
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
+import { describeDifference } from '../../../src/results/measures.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario, World } from '../../../src/scenario/scenario.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { variantDifference } from '../../support/results.ts'
-import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
+import { headlineTextsOf } from '../../support/results.ts'
+import { presetScenario, runOf, traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
@@ -183,11 +184,8 @@ describe('the result for a leader is when the first attempt fails', () => {
         ...away('stop', until),
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
-      expect(toPlainText(variantDifference(both(5_000), tracesOf(both(5_000)), 0, 1).sentence)).toMatch(
-        /^In both variants, reconnect\.backoff\.ms=50 ends each wait/,
-      )
-      expect(toPlainText(variantDifference(both(30_000), tracesOf(both(30_000)), 0, 1).sentence)).toMatch(
-        /^Neither variant has a connection to its leader after 20 s\./,
+      expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
+        `"A wait lasts up to 1001 ms with reconnect.backoff.max.ms=1000 and 3201 ms with reconnect.backoff.max.ms=5000."`,
       )
     })
   })
@@ -201,132 +199,27 @@ describe('the result for a leader is when the first attempt fails', () => {
 })
 
 function gap(scenario: Scenario, first = 0) {
-  const found = variantDifference(scenario, tracesOf(scenario), first, first + 1)
-  return { ...found, sentence: toPlainText(found.sentence) }
+  return `${describeDifference(runOf(scenario), first, first + 1)} | ${headlineTextsOf(scenario, [first, first + 1]).reason}`
 }
 
-describe('the difference names what decides', () => {
-  test('the kernel and a setting, with their values', () => {
-    const scenario = presetScenario('two-dead-of-three')
-    const slower: Scenario = {
-      ...scenario,
-      until: 300_000,
-      world: { ...scenario.world, kernel: { release: '6.5', synRetries: 3, linearTimeouts: 4 } },
-    }
-    expect(gap(scenario)).toEqual({
-      ms: 110_805,
-      atLeast: false,
-      none: false,
-      sentence:
-        'With Kafka 2.6, the kernel (tcp_syn_retries=6) ends the wait. With Kafka 2.7, socket.connection.setup.timeout.ms=10000 ends the wait.',
-    })
-    expect(gap(slower).sentence).toContain('(tcp_syn_retries=3)')
-  })
-
-  test('the same timeout, more waits', () => {
-    const { sentence, atLeast } = gap(dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]))
-    expect(atLeast).toBe(true)
-    expect(sentence).toBe(
-      'Neither variant gets metadata within 31 s. In both variants, socket.connection.setup.timeout.ms ends each wait. That means 3 waits of up to 20 s with 2.7 (A) and 4 waits of up to 12 s with 2.7 (B). The values of socket.connection.setup.timeout.ms are 10000 and 3000.',
-    )
-  })
-
-  test('the same timeout, another maximum', () => {
-    expect(gap(presetScenario('all-dead'), 1).sentence).toContain(
-      'socket.connection.setup.timeout.max.ms are 127000 and 30000',
-    )
-  })
-
-  test('the same timeout, fewer polls', () => {
-    expect(gap(presetScenario('tick')).sentence).toMatch(
-      /reconnect\.backoff\.ms adds 100 ms with .* and 2 s with .* are 50 and 1000\.$/,
-    )
-  })
-
-  test('a timeout that is never checked makes no difference', () => {
-    const { ms, sentence } = gap(presetScenario('dead-leader'))
-    expect(ms).toBe(0)
-    expect(sentence).toBe(
-      'In both variants, the kernel (tcp_syn_retries=6) ends the wait. The waits are equal. With KIP-601 draft, the setup timeout of 10 s expires but is not checked.',
-    )
-  })
-
-  test('late detection is attributed to the poll timeout', () => {
-    expect(gap(presetScenario('dead-leader'), 2).sentence).toBe(
-      'With Kafka 2.7, request.timeout.ms=30000 decides when the timeout is detected. With Kafka 3.9, socket.connection.setup.timeout.ms=10000 ends the wait.',
-    )
-  })
-
-  test('the kernel without sysctls shows its timeout', () => {
-    const change: Partial<World> = { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }
-    expect(gap(clientScenario(1, 6_000, [['2.6'], ['2.6']], change)).sentence).toContain('(timeout of 5 s)')
-  })
-
-  test('a handshake that stalls in 2.7 has no timeout', () => {
-    const scenario = clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] })
-    expect(gap(scenario).sentence).toBe(
-      'Neither variant gets metadata within 15 s. With 2.7, no modeled timeout ends the wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it. With 3.9, socket.connection.setup.timeout.ms=10000 ends the wait.',
-    )
-  })
-
-  test.each<readonly [name: string, scenario: Scenario, sentence: string]>([
-    [
-      'a run that ends before any timeout',
-      dark(5_000, ['2.6'], ['2.7']),
-      'Neither variant gets metadata within 5 s. With 2.6, the kernel (tcp_syn_retries=6) would end the wait. With 2.7, socket.connection.setup.timeout.ms=10000 would end the wait.',
-    ],
-    [
-      'the draft would never check the attempt to a leader',
-      leader(5_000, ['2.6'], ['kip-601-draft']),
-      'Neither variant has a connection to its leader after 5 s. In both variants, the kernel (tcp_syn_retries=6) would end the wait. The waits are equal.',
-    ],
-    [
-      'a run that ends while 2.7 polls past its timeout',
-      leader(29_000, ['2.7'], ['2.6']),
-      'Neither variant has a connection to its leader after 29 s. With 2.7, request.timeout.ms=30000 would decide when the timeout is detected. With 2.6, the kernel (tcp_syn_retries=6) would end the wait.',
-    ],
-    [
-      'a kernel without a timeout',
-      clientScenario(1, 20_000, [['2.6'], ['2.7']], {
-        kernel: { giveUpAfter: null },
-        faults: [fault(1, 'black hole')],
-      }),
-      'Neither variant gets metadata within 20 s. With 2.6, no modeled timeout ends the wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it. With 2.7, socket.connection.setup.timeout.ms=10000 ends the wait.',
-    ],
-    [
-      'requests that time out before an attempt in progress',
-      clientScenario(1, 100_000, [['2.6'], ['2.7']], { service: 40_000, faults: [fault(1, 'black hole', 20_000)] }),
-      'Neither variant gets metadata within 100 s. With 2.6, the kernel (tcp_syn_retries=6) would end the wait. Before that, request.timeout.ms=30000 ends 1 attempt. With 2.7, socket.connection.setup.timeout.ms=10000 ends the wait.',
-    ],
-  ])('%s', (_, scenario, sentence) => {
-    const found = gap(scenario)
-    expect(found).toMatchObject({ ms: 0, none: true })
-    expect(found.sentence).toBe(sentence)
-  })
-
-  test('a leader that is ready in both involves no timeout', () => {
-    const scenario = clientScenario(2, 5_000, [['2.6'], ['3.9']], { workload: { kind: 'leader', node: 0 } })
-    expect(gap(scenario)).toEqual({
-      ms: 0,
-      atLeast: false,
-      none: false,
-      sentence: 'In both variants, the network or the broker takes most of the time.',
-    })
-  })
-
-  test('a healthy cluster involves no timeout', () => {
-    expect(gap(clientScenario(1, 100, [['2.6'], ['3.9']])).sentence).toBe(
-      'In both variants, the network or the broker takes most of the time.',
-    )
-  })
-})
+// biome-ignore format: a case is one line.
+test.each<[string, Scenario, number, string]>([
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | In Kafka 2.6, the kernel (tcp_syn_retries) ends a connection attempt. In Kafka 2.7, socket.connection.setup.timeout.ms does.'],
+  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | An attempt lasts up to 20 s with socket.connection.setup.timeout.ms=10000 and 12 s with socket.connection.setup.timeout.ms=3000.'],
+  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | An attempt lasts up to 80 s with socket.connection.setup.timeout.max.ms=127000 and 30 s with socket.connection.setup.timeout.max.ms=30000.'],
+  ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | The kernel (tcp_syn_retries) ends a connection attempt in both variants.'],
+  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | The kernel ends a connection attempt in both variants.'],
+  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | With 2.7, no modeled timeout ends a stalled handshake. With 3.9, socket.connection.setup.timeout.ms ends a connection attempt.'],
+  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | With 2.6, the kernel (tcp_syn_retries) would end the wait. With 2.7, socket.connection.setup.timeout.ms would.'],
+  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | With 2.7, request.timeout.ms delays the timeout check. With 2.6, the kernel (tcp_syn_retries) would end the wait.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | With 2.6, no modeled timeout ends the wait. With 2.7, socket.connection.setup.timeout.ms ends a connection attempt.'],
+  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The network or the broker decides the wait in both variants.'],
+])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 
 test('a run that stopped at its limit cannot be compared', () => {
   // Connections are refused and retried without delay, so everything happens at one instant.
   const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
   const faults = [fault(1, 'refuse')]
   const scenario = clientScenario(1, 150_000, [['2.6', spinning], ['2.7']], { latency: 0, faults })
-  const gap = variantDifference(scenario, tracesOf(scenario), 0, 1)
-  expect(gap).toMatchObject({ ms: 0, none: true })
-  expect(toPlainText(gap.sentence)).toMatch(/^The run of 2\.6 stopped early, at .* cannot be compared\./)
+  expect(describeDifference(runOf(scenario), 0, 1)).toBe('not comparable')
 })

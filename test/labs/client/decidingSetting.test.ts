@@ -75,7 +75,7 @@ describe('what decides a wait', () => {
 describe('the details of a wait', () => {
   const says = (scenario: Scenario, row: (trace: Trace) => number, variant = 0): string => {
     const trace = traceOf(scenario, variant)
-    const { owner, setting, says: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
+    const { owner, setting, description: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
     return `${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`
   }
   const state = (to: string) => (trace: Trace) =>

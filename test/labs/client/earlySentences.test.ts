@@ -12,8 +12,8 @@ import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { causeText } from '../../support/client/events.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { causesOf, sentence, variantDifference } from '../../support/results.ts'
-import { traceOf, tracesOf } from '../../support/run.ts'
+import { causesOf, headlineTextsOf, sentence } from '../../support/results.ts'
+import { traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
@@ -173,20 +173,20 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      'Neither variant gets metadata within 100 s. With 0.8.2, no modeled timeout ends the wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it. With 0.9, request.timeout.ms=30000 ends the wait.',
+      'With 0.8.2, no modeled timeout ends the wait. With 0.9, request.timeout.ms does.',
     ],
     [
       'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'In both variants, the kernel (tcp_syn_retries=6) ends the wait. The waits are equal.',
+      'The kernel (tcp_syn_retries) ends a connection attempt in both variants.',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      'With 0.9, retry.backoff.ms=100 ends the wait. With 2.6, the network or the broker takes most of the time.',
+      'With 0.9, retry.backoff.ms delays the request. With 2.6, the network or the broker decides the wait.',
     ],
   ])('%s', (_, scenario, says) => {
-    expect(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence)).toBe(says)
+    expect(headlineTextsOf(scenario).reason).toBe(says)
   })
 })
 
@@ -194,7 +194,7 @@ describe('deciding settings and causes', () => {
   const owner = (scenario: Scenario, row: (trace: Trace) => number): string => {
     const trace = traceOf(scenario)
     const found = decidingSettingOf(trace, row(trace), scenario, 0)
-    return `${found.owner} ${found.setting?.key ?? ''}: ${found.says ? toPlainText(found.says) : ''}`
+    return `${found.owner} ${found.setting?.key ?? ''}: ${found.description ? toPlainText(found.description) : ''}`
   }
 
   test.each<readonly [name: string, scenario: Scenario, row: (trace: Trace) => number, says: string]>([

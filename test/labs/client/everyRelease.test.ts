@@ -7,7 +7,7 @@ import { missingClientProblem, settingOf } from '../../../src/kafka/settings/set
 import { world } from '../../../src/labs/client/presets/world.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile/compile.ts'
 import type { ProduceCall } from '../../../src/labs/client/scenario/types.ts'
-import { componentOf } from '../../../src/labs/lab.ts'
+import { componentOf } from '../../../src/labs/index.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { fault } from '../../support/client/scenario.ts'
 import { expectCausalAndRepeatable } from '../../support/traceProperties.ts'

@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest'
+import type { ClientFaultKind } from '../../../src/labs/client/faults.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import { callRemarksOn } from '../../../src/labs/client/requests/scenario/callRemarks.ts'
 import { clientFaultRemarks } from '../../../src/labs/client/scenario/faultRemarks.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../src/labs/client/scenario/types.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
-import type { Fault, FaultKind } from '../../../src/scenario/faults.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 
 /** A fault of broker 1. */
-const fault = (kind: FaultKind, at: number, until?: number, more: Partial<Fault> = {}): Fault => ({
+const fault = (kind: ClientFaultKind, at: number, until?: number, more: Partial<Fault> = {}): Fault => ({
   at,
   ...(until !== undefined && { until }),
   kind,
@@ -22,7 +23,7 @@ const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(default
 
 /** The remarks as `1: ...`, with faults numbered from 1. */
 const textOf = (scenario: Scenario): string[] =>
-  clientFaultRemarks(scenario).map((each) => `${each.fault + 1}: ${each.says}`)
+  clientFaultRemarks(scenario).map((each) => `${each.fault + 1}: ${each.text}`)
 
 const hole = fault('black hole', 0)
 const cutTo = (at: number, until?: number) => fault('cut link', at, until, { way: 'to broker' })
@@ -42,9 +43,9 @@ const asking = (workload: Partial<ProduceWorkload>, faults: readonly Fault[] = [
 
 describe('remarks on calls', () => {
   const saidOf = (calls: readonly ProduceCall[], kafka?: string): string[] =>
-    callRemarksOn(asking({ calls }, [], kafka)).map(({ call, path, says }) => {
+    callRemarksOn(asking({ calls }, [], kafka)).map(({ call, path, description }) => {
       expect(path).toBe(`world.workload.calls.${call}`)
-      return `${call + 1}: ${says}`
+      return `${call + 1}: ${description}`
     })
   const send = (at: number, more: Partial<ProduceCall> = {}): ProduceCall =>
     ({ at, what: 'send', ...more }) as ProduceCall
@@ -82,7 +83,7 @@ describe('remarks on calls', () => {
       'producer.boundedClose': false,
     })
     const named = edit.setVariantName(scenario, 0, 'no flush')
-    expect(callRemarksOn(named).map(({ says }) => says)).toEqual([
+    expect(callRemarksOn(named).map(({ description }) => description)).toEqual([
       'flush() does not exist in no flush, so the call is skipped there.',
     ])
   })
@@ -140,8 +141,8 @@ describe('a fault that cannot happen', () => {
     ['it starts after the run', fault('stop', 200_000), 'This fault has no effect. It starts at 200 s, but the run ends at 150 s.'],
     ['it starts when the run ends', fault('stop', 150_000), 'This fault starts at 150 s, in the last millisecond of the run.'],
     ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s.'],
-  ])('%s', (_, only, says) => {
-    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, says }])
+  ])('%s', (_, only, description) => {
+    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, text: description }])
   })
 })
 
@@ -156,7 +157,7 @@ describe('a fault that another one covers', () => {
     ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
     ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect. It is covered by fault 1 (stops responding), which does the same.']],
     ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect. It is covered by fault 1 (has a cut link), which blocks packets to the broker.']],
-  ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
+  ])('%s', (_, faults, description) => expect(textOf(withFaults(faults))).toEqual(description))
 
   test('has an effect in a variant in which the other is off', () => {
     const own = edit.setVariantFault(withFaults([hole, lose('SYN')]), 1, 0, false)
@@ -179,7 +180,7 @@ describe('overlapping faults', () => {
     ['a full backlog does not hide missing responses', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s, fault 1 (has a full listen backlog) also applies.']],
     ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: This fault starts in the same millisecond as fault 1 (stalls the handshake), which is applied first.', '2: From 7 ms on, fault 1 (stalls the handshake) also applies.']],
     ['a lost message is applied after a fault with the same start', [fault('mute', 7), fault('lose message', 7)], ['2: This fault starts in the same millisecond as fault 1 (stops responding), which is applied first.']],
-  ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
+  ])('%s', (_, faults, description) => expect(textOf(withFaults(faults))).toEqual(description))
 
   test('a fault has at most 3 remarks on overlaps', () => {
     const all = Array.from({ length: 200 }, (_, i) => fault(i % 2 ? 'stop' : 'mute', i * 10, 100_000 + i * 10))

@@ -5,11 +5,10 @@ import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
 import { declarationOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
-import { runInputsOf } from '../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { presetScenario, run, traceOf } from '../../support/run.ts'
+import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
 
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {

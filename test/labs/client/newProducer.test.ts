@@ -4,22 +4,18 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { lab } from '../../../src/labs/client/lab.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { firstMetadataRow } from '../../../src/labs/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../src/labs/client/results/producerId.ts'
-import { shortResults } from '../../../src/labs/client/results/shortResults.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { detailsOf } from '../../../src/labs/lab.ts'
-import { chooseCompared, headlineOf, headlineText } from '../../../src/results/answer.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
+import { shortResultsOf } from '../../../src/results/measures.ts'
 import { setWorld } from '../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { causesOf, lanesOfRun, sentence } from '../../support/results.ts'
-import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
+import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
+import { modelOf, presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
 
 const variants = [variant('Kafka 3.9', '3.9'), variant('Kafka 2.8', '2.8')]
 const running = { ...presetScenario('two-dead-of-three'), seed: 4, until: 30_000, variants }
@@ -29,13 +25,11 @@ const arrivals = (trace: Trace) =>
   [firstMetadataRow(trace), producerIdRowsOf(trace).received].map((row) => row >= 0 && timeOfRow(trace, row))
 
 function texts(scenario: Scenario): string[] {
-  const traces = tracesOf(scenario)
-  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
+  const run = runOf(scenario)
   return [
-    headlineText(headline),
-    toPlainText(headline.reason),
-    ...shortResults(scenario, traces).map(({ outcome }) => outcome),
-    toPlainText(connectionResult(traces[0], scenario).sentence),
+    ...Object.values(headlineTextsOf(scenario)),
+    ...shortResultsOf(run).map(({ outcome }) => outcome),
+    toPlainText(connectionResult(run.traces[0], scenario).sentence),
   ]
 }
 
@@ -76,7 +70,7 @@ test('every event has a sentence and causes, and the ID has a lane', () => {
       const causes = producerIdRowsOf(trace).steps.flatMap((row) => causesOf(trace, row))
       const all = [
         ...texts(scenario),
-        ...causes.map(({ says }) => toPlainText(says)),
+        ...causes.map(({ description }) => toPlainText(description)),
         ...Array.from({ length: trace.rows }, (_, row) => sentence(trace, row)),
       ]
       expect(all.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
@@ -93,7 +87,7 @@ test('without idempotence, a new producer runs like any other', () => {
 test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
-      "Kafka 3.9 waits 6 ms for its first metadata, Kafka 2.8 10 s",
+      "The client waits 0.006 s for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
       "The first record also needs the producer ID, which arrives after 10 s in Kafka 3.9.",
       "producer ID after 10 s",
       "send() succeeded",
@@ -105,11 +99,11 @@ test('the results say that the ID is late', () => {
 test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
-      "The first metadata takes 6 ms with either Kafka 3.9 or Kafka 2.8",
+      "In both variants, the client waits 6 ms for metadata",
       "The first record also needs the producer ID, which does not arrive within 200 s in Kafka 3.9.",
-      "no producer ID",
-      "send() succeeded",
-      "send() succeeded",
+      "6 ms",
+      "6 ms",
+      "6 ms",
       "The first metadata arrives from the first broker tried. The first record also needs the producer ID, which does not arrive",
     ]
   `)
@@ -118,9 +112,9 @@ test('the results say that the ID never arrives', () => {
 test('an ID that arrives with the metadata is not the reason', () => {
   expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
     [
-      "The first metadata takes 6 ms with either Kafka 3.9 or Kafka 2.8",
+      "In both variants, the client waits 6 ms for metadata",
       "The network or the broker decides the wait in both variants.",
-      "producer ID after 6 ms",
+      "send() succeeded",
       "send() succeeded",
       "The first metadata arrives. The first record also needs the producer ID, which arrives after 6 ms",
     ]
@@ -129,8 +123,8 @@ test('an ID that arrives with the metadata is not the reason', () => {
 
 test('causes and timers explain a late ID', () => {
   const trace = traceOf(twoDead)
-  const { row = 0 } = lab.results.firstEvent?.(twoDead, [trace], [0]) ?? {}
-  expect(causesOf(trace, row).map(({ says }) => toPlainText(says))).toMatchInlineSnapshot(`
+  const { row = 0 } = firstEventOf(runOf(twoDead), [0]) ?? {}
+  expect(causesOf(trace, row).map(({ description }) => toPlainText(description))).toMatchInlineSnapshot(`
     [
       "The producer gets its producer ID from broker 3 (node 3).",
       "INIT_PRODUCER_ID request 4 to broker 3 (node 3) gets a response.",
@@ -146,8 +140,8 @@ test('causes and timers explain a late ID', () => {
     ]
   `)
   expect(
-    detailsOf(trace)
-      .timers(trace, 5000, twoDead, 0)
+    modelOf(trace)
+      .events.timers(trace, 5000, twoDead, 0)
       .map(({ name }) => name),
   ).toContain('request.timeout.ms, node for the producer ID')
 })

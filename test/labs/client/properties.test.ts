@@ -36,12 +36,11 @@ import {
   UNREACHABLE,
 } from '../../../src/labs/client/trace/events.ts'
 import { SLEEP } from '../../../src/labs/client/trace/producerEvents.ts'
-import { runInputsOf } from '../../../src/scenario/compile.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
-import { beginRun, run } from '../../support/run.ts'
+import { beginRun, run, runInputsOf } from '../../support/run.ts'
 
 /** The events by which the selector reports a lost connection. */
 const DISCONNECTS: readonly number[] = [KERNEL_TIMEOUT, REFUSED, UNREACHABLE, DROPPED, AUTH_FAILED]

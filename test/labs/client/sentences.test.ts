@@ -1,7 +1,7 @@
 // The sentence for each event of a run.
 
 import { describe, expect, test } from 'vitest'
-import { clientFaultKinds } from '../../../src/labs/client/scenario/types.ts'
+import { brokerFaults } from '../../../src/labs/client/faults.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
@@ -18,7 +18,7 @@ const meets = (each: Fault, until = 20_000): Scenario =>
   clientScenario(1, until, [['3.9', { 'request.timeout.ms': 5_000 }]], { faults: [each] })
 
 describe('every event has a sentence', () => {
-  test.each(clientFaultKinds)('during and after the fault %s', (kind) => {
+  test.each(Object.keys(brokerFaults))('during and after the fault %s', (kind) => {
     const ends = kind === 'forget connections' ? {} : { until: 15_000 }
     for (const each of sentences(meets({ ...fault(1, kind, 1), ...ends })))
       expect(each).toMatch(/^([A-Z]|send\(\)).*[^.]\.$/)

@@ -123,7 +123,7 @@ test.each<[string, Settings, string]>([
   ],
 ])('Kafka %s with %o has a note on the first setting', (kafka, settings, says) => {
   const marks = settingMarks(scenarioOf(kafka, settings, 1), 0)
-  expect(marks.find(({ key }) => key === Object.keys(settings)[0])?.says).toContain(says)
+  expect(marks.find(({ key }) => key === Object.keys(settings)[0])?.text).toContain(says)
 })
 
 test('faults without an effect have a remark', () => {
@@ -134,8 +134,8 @@ test('faults without an effect have a remark', () => {
     { ...fault('pause', 0), node: 5 },
   ]
   expect(faultRemarks(scenarioOf('4.4', {}, 1, faults))).toEqual([
-    { fault: 1, says: expect.stringContaining('Only the first start') },
-    { fault: 2, says: expect.stringContaining('no effect') },
-    { fault: 3, says: expect.stringContaining('no consumer 6') },
+    { fault: 1, text: expect.stringContaining('Only the first start') },
+    { fault: 2, text: expect.stringContaining('no effect') },
+    { fault: 3, text: expect.stringContaining('no consumer 6') },
   ])
 })

@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { simulateSteps } from '../../../src/cli/replay/group.ts'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import { behaviorOf } from '../../../src/labs/groups/behavior/releases.ts'
+import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
-import type { GroupFaultKind, GroupProtocol, GroupWorld } from '../../../src/labs/groups/scenario/world.ts'
+import type { GroupProtocol, GroupWorld } from '../../../src/labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../src/labs/groups/simulation/group.ts'
 
 type Fault = readonly [kind: GroupFaultKind, at: number, until: number, consumer?: number]

@@ -5,8 +5,8 @@ import { kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
 import { eventDetails } from '../../../src/labs/groups/explain/details.ts'
 import { events } from '../../../src/labs/groups/explain/events.ts'
+import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
-import type { GroupFaultKind } from '../../../src/labs/groups/scenario/world.ts'
 import { notableRows } from '../../../src/results/notableEvents.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -37,7 +37,8 @@ function explain(kafka: string, group: Settings, ...faults: Fault[]) {
     trace,
     find,
     decided: (text: string) => events.decided(trace, find(text), scenario, 0),
-    causes: (text: string) => events.causes(trace, find(text), scenario, 0).map(({ says }) => toPlainText(says)),
+    causes: (text: string) =>
+      events.causes(trace, find(text), scenario, 0).map(({ description }) => toPlainText(description)),
     timers: (at: number) => eventDetails.timers(trace, at, scenario, 0),
   }
 }

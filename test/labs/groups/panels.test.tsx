@@ -11,14 +11,15 @@ import { engine } from '../../../src/labs/groups/engine.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import Advice from '../../../src/labs/groups/panels/Advice.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
+import { enter } from '../../support/form.tsx'
 import { openLab, shown } from '../../support/page.ts'
+import { runInputOf } from '../../support/run.ts'
 
 function type(label: string, value: string): void {
   openLab(lab.blank)
   render(<World />)
-  fireEvent.change(screen.getByLabelText(label), { target: { value } })
+  enter(screen.getByLabelText(label), value)
 }
 
 test('a click applies the advice, and the focus moves to the new verdict', () => {
@@ -37,7 +38,7 @@ test('a number out of range is reported with the limit of this lab', () => {
 test.each(lab.presets)('$id: the page builds the detail lanes when they are shown', ({ scenario }) => {
   openLab(scenario)
   const [variant] = comparedIn(shown())
-  const { trace, group } = shown().answers[variant]
+  const [trace, { group }] = [shown().traces[variant], shown().variants[variant]]
   const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
   expect(selectLanes(group, 'main').lanes).toEqual(selectLanes(all, 'main').lanes)
   expect(visibleLaneGroups({ ...appState(), allLanes: true })[variant]).toEqual(all)
@@ -46,12 +47,12 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
 test('selecting an event opens a lane that the worker has left out', () => {
   openLab(lab.blank)
   const ids = ({ lanes }: LaneGroup) => lanes.map(({ id }) => id)
-  expect(ids(shown().answers[0].group)).not.toContain('consumer 3')
+  expect(ids(shown().variants[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
   expect(ids(visibleLaneGroups({ ...appState(), selected: { variant: 0, row } })[0])).toContain('consumer 3')
 })
 
 test('a scenario without a preset has one field for the number of consumers', () => {
   const { rows } = layOutInputs(setNodeCount(lab.blank, 2))
-  expect(rows.map(({ name }) => name).slice(0, 2)).toEqual(['nodes', 'partitions'])
+  expect(rows.map(({ id }) => id).slice(0, 2)).toEqual(['nodes', 'partitions'])
 })

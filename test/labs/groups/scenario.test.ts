@@ -1,14 +1,14 @@
 // Consumer group scenarios: files, links, edits and the input of a run.
 
 import { describe, expect, test } from 'vitest'
-import { settingInput } from '../../../src/app/scenario/inputs/settingInput.ts'
-import { withSettings } from '../../../src/cli/setOption.ts'
+import { withInputs } from '../../../src/cli/setOption.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { comparedVariant } from '../../../src/scenario/edit/compareRelease.ts'
 import { setNodeCount, updateFault } from '../../../src/scenario/edit/edit.ts'
 import { accessibleFaultLabel } from '../../../src/scenario/faultTexts.ts'
 import { fromValue } from '../../../src/scenario/file.ts'
+import { inputOf } from '../../../src/scenario/inputs/inputs.ts'
 import { inputFromParams, linkParamsOf } from '../../../src/scenario/link/params.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import { describeProblem, Reader } from '../../../src/scenario/parse/reader.ts'
@@ -80,7 +80,7 @@ describe('variants of both protocols', () => {
   const mixed = read({ variants: [{ kafka: '3.9', config: { [SESSION]: 9000 } }, { config: consumerProtocol }] })
 
   test('one input edits the session timeout of each', () => {
-    const edited = settingInput(mixed, SESSION, [SESSION])!.change([0, 1], 20_000)(mixed)
+    const edited = inputOf(mixed, SESSION)!.set(mixed, [0, 1], 20_000)
     expect([0, 1].map((variant) => groupWorldOf(edited, variant).config.sessionTimeout)).toEqual([20_000, 20_000])
   })
 
@@ -89,13 +89,13 @@ describe('variants of both protocols', () => {
   })
 
   test.each([[[]], [['group.protocol=classic']]])('--set changes the session timeout of each, before %j', (more) => {
-    const edited = withSettings(mixed, [`${SESSION}=20s`, ...more], new Reader(), () => undefined)
+    const edited = withInputs(mixed, [`${SESSION}=20s`, ...more], new Reader(), () => undefined)
     expect([0, 1].map((variant) => groupWorldOf(edited, variant).config.sessionTimeout)).toEqual([20_000, 20_000])
   })
 
   test('--set names the setting that the consumer protocol uses', () => {
     const warnings: string[] = []
-    withSettings(mixed, [`${SESSION}=20s`], new Reader(), (text) => warnings.push(text))
+    withInputs(mixed, [`${SESSION}=20s`], new Reader(), (text) => warnings.push(text))
     expect(warnings).toEqual([expect.stringContaining(`sets the broker's group.consumer.${SESSION}`)])
   })
 })

@@ -3,12 +3,12 @@
 import { expect, it } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { lab } from '../../../src/labs/quorum/lab.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { wasFaultEncountered } from '../../../src/results/faultEffect.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
+import { modelOf } from '../../support/run.ts'
 
 /** The first event of a kind. */
 function first({ trace }: VariantRun, kind: number): number {
@@ -104,7 +104,12 @@ it.each([
 ])('a BeginQuorumEpoch without effect is in either the chain or the note: %s', (link, at, isInChain) => {
   const preset = runPreset(link)
   const event = [preset.traces[1], roleChangeRow(variantRun(preset, 'B'), 'n2', at), preset.scenario, 1] as const
-  const texts = [lab.events.causes(...event).flatMap(({ says }) => says), lab.events.decided(...event).says ?? []]
+  const texts = [
+    modelOf({ lab: 'quorum' })
+      .events.causes(...event)
+      .flatMap(({ description }) => description),
+    modelOf({ lab: 'quorum' }).events.decided(...event).description ?? [],
+  ]
   expect(texts.map((text) => toPlainText(text).includes('BeginQuorumEpoch'))).toEqual([isInChain, !isInChain])
 })
 
@@ -120,5 +125,8 @@ it('blames the cut that is still active when cuts overlap', () => {
   expect(causeTexts(cut, roleChangeRow(cut, 'n2', 2000)).at(-1)).toMatch(
     /^100 Fault: all links to and from n1 are cut\./,
   )
-  expect([0, 1].map((fault) => wasFaultEncountered(cut.trace, fault))).toEqual([true, false])
+  expect([0, 1].map((fault) => wasFaultEncountered(modelOf({ lab: 'quorum' }).events, cut.trace, fault))).toEqual([
+    true,
+    false,
+  ])
 })

@@ -6,11 +6,10 @@ import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { behaviorOf } from '../../../src/labs/quorum/behavior/releases.ts'
 import { setLinkLatency, setObserver } from '../../../src/labs/quorum/scenario/edit.ts'
 import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { presetScenario } from '../../support/run.ts'
+import { presetScenario, runInputOf } from '../../support/run.ts'
 
 const ELECTION = 'controller.quorum.election.timeout.ms'
 

@@ -15,8 +15,13 @@ function decided(
 ): string {
   const question = runPreset(link)
   const ran = variantRun(question, letter)
-  const { owner, lead, setting, says } = decidedBy(ran.trace, rowOf(ran), question.scenario, 'ABCD'.indexOf(letter))
-  return [owner, lead, setting && `${setting.key} = ${setting.value}`, says && toPlainText(says)]
+  const { owner, lead, setting, description } = decidedBy(
+    ran.trace,
+    rowOf(ran),
+    question.scenario,
+    'ABCD'.indexOf(letter),
+  )
+  return [owner, lead, setting && `${setting.key} = ${setting.value}`, description && toPlainText(description)]
     .filter(Boolean)
     .join('; ')
 }
@@ -83,6 +88,6 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     first(SPIN),
     `setting; ${FETCH} = 600; Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.`,
   ],
-])('%s (%s %s)', (_, link, letter, rowOf, says) => {
-  expect(decided(link, letter, rowOf)).toBe(says)
+])('%s (%s %s)', (_, link, letter, rowOf, description) => {
+  expect(decided(link, letter, rowOf)).toBe(description)
 })

@@ -11,10 +11,9 @@ import { analyzeRun } from '../../../src/labs/quorum/results/analysis.ts'
 import { leaderlessTime } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { engineFor, presetScenario, run } from '../../support/run.ts'
+import { engineFor, presetScenario, run, runInputOf } from '../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }
 

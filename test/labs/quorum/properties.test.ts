@@ -154,8 +154,8 @@ test('each row has a whole sentence, and each cause lies before what it explains
       const chain = quorumCauses(trace, row, world)
       const last = kindOf(trace, chain.at(-1)?.row ?? row)
       expect([RUN, HAPPENED, LIMIT]).toContain(last)
-      for (const { says, at } of chain) {
-        expect(toPlainText(says)).toSatisfy(isWhole)
+      for (const { description, at } of chain) {
+        expect(toPlainText(description)).toSatisfy(isWhole)
         expect(at).toBeLessThanOrEqual(timeOfRow(trace, row))
       }
     }
@@ -164,12 +164,12 @@ test('each row has a whole sentence, and each cause lies before what it explains
 
 test('results, elections and conditions are complete, and running timers started earlier', () => {
   check((trace, world) => {
-    const { headline, sentence: says, caller, row } = quorumResult(trace, world)
+    const { headline, sentence: description, caller, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
     expect(row).toBeLessThan(trace.rows)
     for (const text of [
-      toPlainText(says),
+      toPlainText(description),
       toPlainText(caller),
       ...electionsOf(trace, world).map((each) => describeElectionReason(trace, each)),
     ])

@@ -10,11 +10,10 @@ import {
   timeoutAdviceFor,
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { presetScenario, run } from '../../support/run.ts'
+import { presetScenario, run, runInputOf } from '../../support/run.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
@@ -39,7 +38,7 @@ describe('timeout advice', () => {
   ])('%s', (_, variant, fetch, latency, holds, says) => {
     const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'I1')
     expect(found?.holds).toBe(holds)
-    expect(found?.says).toContain(says)
+    expect(found?.description).toContain(says)
   })
 
   test('followers that are as far away are named together', () => {
@@ -63,7 +62,7 @@ describe('timeout advice', () => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(scenario, 0, 'I5')
     expect(found?.holds).toBe(holds)
-    expect(found?.says).toMatch(says)
+    expect(found?.description).toMatch(says)
   })
 
   test('reports a request timeout that is shorter than an idle Fetch', () => {
@@ -76,11 +75,13 @@ describe('timeout advice', () => {
     const far = edit.setWorld(edit.setSetting(start, 1, REQUEST, 600), { latency: 200 })
     const [found] = advice(far, 1, 'I5')
     expect(found).toMatchObject({ holds: false, moot: true })
-    expect(found?.says).toBe(
+    expect(found?.description).toBe(
       'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not. Use controller.quorum.fetch.timeout.ms=2000 with controller.quorum.request.timeout.ms=1000.',
     )
     expect(
-      proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ says }) => says.includes('lost or not')),
+      proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>
+        description.includes('lost or not'),
+      ),
     ).toEqual([])
   })
 
@@ -116,7 +117,7 @@ describe('timeout advice', () => {
     expect(advice(start, 3, 'I2')[0]).toMatchObject({ holds: true })
     const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'I2')[0]
     expect(tight?.holds).toBe(false)
-    expect(tight?.says).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
+    expect(tight?.description).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
   })
 
   test('an election takes a round trip, two with pre-vote, and a way more', () => {
@@ -130,7 +131,7 @@ describe('timeout advice', () => {
   test('the proposed bound marks what it rejects and accepts', () => {
     const shown = setQuorum(start, { proposedBound: true })
     const marks = (scenario: Scenario) =>
-      proposedBoundMarks(scenario, 1).map(({ key, text }) => [key, text.replace('KIP-1236 ', '')])
+      proposedBoundMarks(scenario, 1).map(({ key, label }) => [key, label.replace('KIP-1236 ', '')])
     expect(proposedBoundMarks(start, 1)).toEqual([])
     expect(marks(edit.setSetting(shown, 1, FETCH, 999))).toEqual([
       [FETCH, 'rejects'],
@@ -151,6 +152,6 @@ describe('timeout advice', () => {
     ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8/],
   ])('%s has no effect', (_, fault, says) => {
     const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
-    expect(quorumFaultRemarks(scenario).map((remark) => remark.says)).toEqual([expect.stringMatching(says)])
+    expect(quorumFaultRemarks(scenario).map((remark) => remark.text)).toEqual([expect.stringMatching(says)])
   })
 })

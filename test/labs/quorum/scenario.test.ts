@@ -14,7 +14,6 @@ import {
   setQuorum,
   setVoters,
 } from '../../../src/labs/quorum/scenario/edit.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
@@ -22,7 +21,7 @@ import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
 import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
-import { presetScenario, run } from '../../support/run.ts'
+import { presetScenario, run, runInputOf } from '../../support/run.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
@@ -146,7 +145,7 @@ describe('edits', () => {
   test('removing voters keeps their faults', () => {
     const fewer = setVoters(edit.addFault(start, { at: 5, kind: 'stop', node: 2, on: true }), 2)
     expect(fewer.world.nodes.map(({ name }) => name)).toEqual(['n1', 'n2'])
-    expect(quorumFaultRemarks(fewer).map(({ says }) => says)).toEqual([
+    expect(quorumFaultRemarks(fewer).map(({ text: description }) => description)).toEqual([
       'There is no node n3. The fault applies when you add that node.',
     ])
     expect(quorumFaultRemarks(setVoters(fewer, 3))).toEqual([])

@@ -287,8 +287,8 @@ describe('why a timer expired', () => {
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
     const row = tell(story)
-    return quorumCauses(story.finish(), row, undefined).map(({ says }) =>
-      plainly(says.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
+    return quorumCauses(story.finish(), row, undefined).map(({ description }) =>
+      plainly(description.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
     )
   }
 

@@ -4,9 +4,10 @@ import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
-import { detailsOf, labOf } from '../../../src/labs/lab.ts'
+import { labOf } from '../../../src/labs/index.ts'
 import { settingProblem } from '../../../src/scenario/parse/fields.ts'
 import { readGolden } from '../../support/golden.ts'
+import { modelOf } from '../../support/run.ts'
 
 type Recorded = {
   from: string
@@ -106,13 +107,12 @@ describe('what a person can pick', () => {
     ]))
 
   test('each with a note, the others with a reason', () => {
-    for (const { id } of controllerReleases)
-      expect(detailsOf({ lab: 'quorum' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
+    for (const { id } of controllerReleases) expect(modelOf({ lab: 'quorum' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
     for (const { label, reason } of labOf({ lab: 'quorum' }).notOffered) {
       expect(reason).toMatch(/\.$/)
       expect(controllerReleases.map(({ id }) => id)).not.toContain(label)
     }
-    expect(detailsOf({ lab: 'quorum' }).releaseNotes['2.7']).toBeUndefined()
-    expect(detailsOf({ lab: 'client' }).releaseNotes['3.9.0']).toBeUndefined()
+    expect(modelOf({ lab: 'quorum' }).releaseNotes['2.7']).toBeUndefined()
+    expect(modelOf({ lab: 'client' }).releaseNotes['3.9.0']).toBeUndefined()
   })
 })

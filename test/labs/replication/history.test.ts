@@ -6,13 +6,10 @@ import { lab } from '../../../src/labs/replication/lab.ts'
 import { lastRowOfKind } from '../../../src/labs/replication/results/history.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { ACKED_LOST, ELECTED, LOG_CUT } from '../../../src/labs/replication/trace/events.ts'
-import { traceOf } from '../../support/run.ts'
+import { modelOf, traceOf } from '../../support/run.ts'
 
 function play(kafka: string, topic: Record<string, string | number>, schedule: string) {
-  const scenario = setReplication(
-    { ...lab.blank, variants: [{ name: kafka, kafka, config: { topic } }] },
-    { schedule },
-  )
+  const scenario = setReplication({ ...lab.blank, variants: [{ name: kafka, kafka, config: { topic } }] }, { schedule })
   return { scenario, trace: traceOf(scenario) }
 }
 
@@ -20,18 +17,20 @@ test('a loss is not attributed to an older truncation of another record', () => 
   // A truncates m0. It never receives m1.
   const { scenario, trace } = play('2.1', { acks: '1' }, 'p; c A; d A; r A; f A; f A; p; c B; d B')
   expect(lastRowOfKind(trace, LOG_CUT)).toBeGreaterThan(0)
-  expect(toPlainText(lab.results.resultOf(trace, scenario, 0).sentence)).toMatch(
+  expect(toPlainText(modelOf(scenario).resultOf(trace, scenario, 0).sentence)).toMatch(
     /m1 is lost at step 9\. A is elected without it in a clean election\.$/,
   )
-  const causes = lab.events.causes(trace, lastRowOfKind(trace, ACKED_LOST), scenario, 0)
+  const causes = modelOf({ lab: 'replication' }).events.causes(trace, lastRowOfKind(trace, ACKED_LOST), scenario, 0)
   expect(causes.map(({ row }) => row)).not.toContain(lastRowOfKind(trace, LOG_CUT))
 })
 
 test.each([
   [1, /^When the ISR and the ELR are empty/],
   [2, /^When no in-sync replica is live/],
-])('the ELR is called empty only if it is, with min.insync.replicas=%i', (minIsr, says) => {
+])('the ELR is called empty only if it is, with min.insync.replicas=%i', (minIsr, description) => {
   const topic = { 'min.insync.replicas': minIsr, 'unclean.leader.election.enable': 'true' }
   const { trace } = play('4.1', topic, 'c B; d B; c C; d C; c A; d A; r A')
-  expect(lab.events.ruleText(trace, lastRowOfKind(trace, ELECTED)).says).toMatch(says)
+  expect(modelOf({ lab: 'replication' }).events.ruleText(trace, lastRowOfKind(trace, ELECTED)).description).toMatch(
+    description,
+  )
 })

@@ -14,9 +14,9 @@ import {
 import type { PartitionInput } from '../../../src/labs/replication/scenario/world.ts'
 import { effectiveBehavior, historyClasses, type PartitionWorld } from '../../../src/labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { runInputOf } from '../../support/run.ts'
 
 const cells = promiseRows.flatMap(cellsOf).filter(({ impossible }) => impossible === undefined)
 const named = cells.map((cell) => [`${cell.row.name}, ${cell.column.name}`, cell] as const)

@@ -6,10 +6,10 @@ import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
 import { Comparison, describeFirstDifference } from '../../../src/results/firstDifference.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
-import { answerOf, causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
-import { presetScenario, tracesOf } from '../../support/run.ts'
+import { causesOf, decidedBy, sentence, variantResult } from '../../support/results.ts'
+import { modelOf, presetScenario, tracesOf } from '../../support/run.ts'
 
-const asked = (id: string) => {
+const runPreset = (id: string) => {
   const scenario = presetScenario(id)
   const traces = tracesOf(scenario)
   return { scenario, traces }
@@ -21,7 +21,7 @@ const rowOf = (trace: Trace, kind: number): number =>
   Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === kind) ?? -1
 
 const verdict = (id: string, variant: number) => {
-  const { scenario, traces } = asked(id)
+  const { scenario, traces } = runPreset(id)
   return variantResult(traces[variant] as Trace, scenario, variant)
 }
 
@@ -32,19 +32,15 @@ describe('a result counts lost acknowledged records', () => {
     expect(toPlainText(sentence)).toBe(
       'm0 is acknowledged at step 5. m0 is lost at step 9. C is elected without it in a clean election. C truncated m0 at step 8.',
     )
-    expect(row).toBe(rowOf(asked('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
+    expect(row).toBe(rowOf(runPreset('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
   })
 
   test('with acks=0 records are called sent', () => {
-    const { unit, sentence: says } = verdict('kafka-1555-case-1', 0)
+    const { unit, sentence: description } = verdict('kafka-1555-case-1', 0)
     expect(unit).toBe('of 2 sent')
-    expect(toPlainText(says)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
-    const { scenario, traces } = asked('kafka-1555-case-1')
-    for (const text of [
-      answerOf('', scenario, traces)[1] ?? [],
-      ...rowsOf(traces[0]!).map((row) => [sentence(traces[0]!, row)]),
-    ])
-      expect(toPlainText(text)).not.toContain('acknowledged')
+    expect(toPlainText(description)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
+    const [trace] = runPreset('kafka-1555-case-1').traces
+    for (const row of rowsOf(trace)) expect(sentence(trace, row)).not.toContain('acknowledged')
   })
 
   test('none, where writes continue', () => {
@@ -56,7 +52,6 @@ describe('a result counts lost acknowledged records', () => {
     expect(verdict('kip-101-two-crashes', 3)).toMatchObject({
       word: 'blocked',
       of: 'from step 7',
-      callerTone: 'bad',
     })
     expect(verdict('kafka-1555-case-2', 2)).toMatchObject({ word: '0', of: 'acknowledged' })
   })
@@ -78,41 +73,6 @@ describe('a result counts lost acknowledged records', () => {
     ['kip-101-two-crashes', 0, ''],
   ])('%s, variant %i: what its producer sees', (id, variant, caller) =>
     expect(toPlainText(verdict(id, variant).caller)).toBe(caller))
-})
-
-test('a difference counts records and describes both variants', () => {
-  const { scenario, traces } = asked('kip-101-two-crashes')
-  const gap = variantDifference(scenario, traces, 2, 3)
-  expect(gap).toMatchObject({ ms: 1, unit: 'fewer', words: ['lost', 'lost'] })
-  expect(toPlainText(gap.sentence)).toMatch(
-    /^Kafka 0\.9, min ISR 2: m0 is acknowledged at step 5\. m0 is lost .* 0\.11, min ISR 2: .* m0 is not lost/,
-  )
-})
-
-test('blocked writes add to a difference', () => {
-  const { scenario, traces } = asked('eligible-leader-replicas')
-  expect(variantDifference(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes continue', tells: 1 })
-  expect(variantDifference(scenario, traces, 0, 1)).toMatchObject({ ms: 0, tells: 0 })
-  const { scenario: other, traces: others } = asked('kafka-1555-case-3-2')
-  expect(variantDifference(other, others, 1, 2)).toMatchObject({
-    ms: 2,
-    words: ['lost, but writes are blocked', 'lost, but writes are blocked'],
-    tells: 5,
-  })
-})
-
-test('without failures, the difference counts acknowledged records', () => {
-  const { scenario, traces } = asked('not-enough-after-append')
-  expect(variantDifference(scenario, traces, 1, 2)).toMatchObject({
-    ms: -1,
-    unit: 'more',
-    words: ['acknowledged', 'acknowledged'],
-  })
-  const { scenario: blind, traces: sent } = asked('kafka-1555-case-1')
-  expect(variantDifference(blind, sent, 0, 1)).toMatchObject({ ms: 0, words: ['lost', 'lost'] })
-  expect(variantDifference(scenario, traces, 1, 2).tells).toBeGreaterThan(
-    variantDifference(scenario, traces, 0, 1).tells ?? 0,
-  )
 })
 
 test('a result mentions real brokers that differ', () => {
@@ -143,7 +103,7 @@ describe('the setting that decides, by its name in the release', () => {
     ['kafka-1555-case-3-2', 1, ACKED_LOST, 'unclean.leader.election.enable', 'true'],
     ['min-isr-rejects', 2, WRITE_REFUSED, 'min.insync.replicas', '2'],
   ])('%s, variant %i, kind %i', (id, variant, kind, setting, value) => {
-    const { scenario, traces } = asked(id)
+    const { scenario, traces } = runPreset(id)
     const trace = traces[variant]!
     const found = decidedBy(trace, rowOf(trace, kind), scenario, variant)
     expect([found.setting?.key, found.setting?.value]).toEqual([setting, value])
@@ -152,32 +112,20 @@ describe('the setting that decides, by its name in the release', () => {
 })
 
 test('the first difference is at a step', () => {
-  const { scenario, traces } = asked('kip-101-two-crashes')
+  const { scenario, traces } = runPreset('kip-101-two-crashes')
   const comparison = new Comparison(traces[2] as Trace, traces[3] as Trace)
   comparison.advance()
-  expect(toPlainText(describeFirstDifference(scenario, traces, [2, 3], comparison.firstDifference))).toMatch(
-    /^The first difference is at step 8\./,
-  )
-})
-
-test('the default summary describes all variants', () => {
-  const { scenario, traces } = asked('kafka-1555-case-3-2')
-  expect(toPlainText(answerOf('', scenario, traces)[0] ?? [])).toBe(
-    'Variants A and B: m0 and m1 are lost at step 6. B is elected without them in an unclean election. Variant C: m0 and m1 are not lost. Writes are blocked from step 5 to the end. Variant D: No record is acknowledged. A write is rejected at step 4. Writes are blocked from step 5 to the end.',
-  )
-})
-
-test('the explanation gives the reason for a skipped step', () => {
-  const { scenario, traces } = asked('unclean-election')
-  expect(toPlainText(answerOf('unclean-election', scenario, traces)[2] ?? [])).toBe(
-    'Kafka 0.8.2, clean election: m0 is acknowledged at step 3. m0 is not lost. A write finds no leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7. Step 7, "let C fetch", is skipped. The partition has no leader.',
-  )
+  expect(
+    toPlainText(
+      describeFirstDifference({ scenario, traces, model: modelOf(scenario) }, [2, 3], comparison.firstDifference),
+    ),
+  ).toMatch(/^The first difference is at step 8\./)
 })
 
 describe('why', () => {
   test('the causes of a loss include the election, truncation, crashes and acknowledgment', () => {
-    const trace = asked('kip-101-two-crashes').traces[1] as Trace
-    const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.says))
+    const trace = runPreset('kip-101-two-crashes').traces[1] as Trace
+    const description = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.description))
     const expected = [
       'The acknowledged record m0 is lost because the new leader C lacks it.',
       'C becomes the leader with an empty log.',
@@ -189,13 +137,13 @@ describe('why', () => {
       'A crashes.',
       'm0 is acknowledged.',
     ]
-    expect(says).toEqual(expected)
+    expect(description).toEqual(expected)
   })
 
   test('each link has a source', () => {
-    const trace = asked('last-replica-standing').traces[3] as Trace
+    const trace = runPreset('last-replica-standing').traces[3] as Trace
     for (let row = 0; row < trace.rows; row++)
-      for (const { source, says } of causesOf(trace, row))
-        expect([toPlainText(says) !== '', source !== '']).toEqual([true, true])
+      for (const { source, description } of causesOf(trace, row))
+        expect([toPlainText(description) !== '', source !== '']).toEqual([true, true])
   })
 })

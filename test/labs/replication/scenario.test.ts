@@ -7,14 +7,13 @@ import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { formatSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
 import type { PartitionInput } from '../../../src/labs/replication/scenario/world.ts'
 import { assignments, type PartitionSpec } from '../../../src/labs/replication/scenario/world.ts'
-import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../../../src/scenario/scenario.ts'
 import { changedSwitches, setSwitch, switchValue } from '../../../src/scenario/switches.ts'
-import { presetScenario } from '../../support/run.ts'
+import { presetScenario, runInputOf } from '../../support/run.ts'
 
 const start = presetScenario('kip-101-two-crashes')
 

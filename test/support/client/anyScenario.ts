@@ -7,9 +7,10 @@ import { clientReleases } from '../../../src/kafka/releases.ts'
 import { declaredSetting, settingInAnyRelease, settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
+import { brokerFaults } from '../../../src/labs/client/faults.ts'
 import { normalizeCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
-import { clientFaultKinds, losableMessages, type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
-import { componentOf, labOf, labOfWorkload } from '../../../src/labs/lab.ts'
+import { losableMessages, type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import { componentOf, labOfInput } from '../../../src/labs/index.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import {
   type Fault,
@@ -20,7 +21,7 @@ import {
 } from '../../../src/scenario/faults.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import { limits, memberships, type Scenario, type Workload } from '../../../src/scenario/scenario.ts'
-import { switchNamed } from '../../../src/scenario/switches.ts'
+import { switchesOf, switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'client' }
 
@@ -77,7 +78,7 @@ const fault: fc.Arbitrary<Fault> = fc
     {
       at: length(limits.untilMs - 1),
       lasts: fc.integer({ min: 1, max: 1e7 }),
-      kind: fc.constantFrom(...clientFaultKinds),
+      kind: fc.constantFrom(...Object.keys(brokerFaults)),
       node: fc.nat({ max: limits.nodes - 1 }),
       address: fc.integer({ min: 1, max: limits.addresses }),
       way: fc.constantFrom(...linkDirections),
@@ -314,7 +315,7 @@ export const anyClientScenario: fc.Arbitrary<Scenario> = fc
   .map((input) => {
     const workload = input.world.workload as Workload
     const variants = input.variants.map((each) => ofClient(each, componentOf(workload)))
-    const parsed = parse({ ...input, variants, lab: labOfWorkload(workload.kind)?.name })
+    const parsed = parse({ ...input, variants, lab: labOfInput(undefined, workload.kind).name })
     if ('problems' in parsed) throw new Error(`not valid: ${JSON.stringify(parsed.problems)}`)
     return parsed.scenario
   })

@@ -21,8 +21,8 @@ export function rowOf(trace: Trace, what: number, word?: string): number {
 }
 
 /** The sentence of a cause, with its details in brackets. */
-export const causeText = ({ says, details }: CauseLink): string =>
-  `${toPlainText(says)}${details ? ` [${toPlainText(details)}]` : ''}`
+export const causeText = ({ description, details }: CauseLink): string =>
+  `${toPlainText(description)}${details ? ` [${toPlainText(details)}]` : ''}`
 
 export const chain = (trace: Trace, row: number): string[] =>
   causesOf(trace, row).map((cause) => `${cause.at} ${cause.link}: ${causeText(cause)}`)

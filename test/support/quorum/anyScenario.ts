@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
-import { switchNames } from '../../../src/labs/quorum/behavior/switches.ts'
+import { labOf } from '../../../src/labs/index.ts'
 import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
 import { faultKindsIn, losableMessagesIn, withApplicableFields } from '../../../src/scenario/faultFields.ts'
-import { type Fault, type FaultKind, linkDirections, resumeOrders } from '../../../src/scenario/faults.ts'
+import { type Fault, linkDirections, resumeOrders } from '../../../src/scenario/faults.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
 import { switchNamed } from '../../../src/scenario/switches.ts'
@@ -21,7 +21,7 @@ const fault = (nodes: number, until: number): fc.Arbitrary<Fault> =>
       {
         at: fc.nat({ max: until }),
         lasts: fc.integer({ min: 1, max: until }),
-        kind: fc.constantFrom<FaultKind[]>(...faultKindsIn(LAB)),
+        kind: fc.constantFrom(...faultKindsIn(LAB)),
         node: fc.nat({ max: nodes }),
         peer: fc.nat({ max: nodes }),
         way: fc.constantFrom(...linkDirections),
@@ -51,7 +51,7 @@ const variant = (faults: number) =>
         .subarray([...settingKeysIn(LAB)])
         .chain((keys) => fc.tuple(...keys.map((key) => fc.tuple(fc.constant(key), length(20_000))))),
       turned: fc
-        .subarray([...switchNames], { maxLength: 3 })
+        .subarray(Object.keys(labOf(LAB).switches), { maxLength: 3 })
         .chain((knobs) =>
           fc.tuple(...knobs.map((knob) => fc.tuple(fc.constant(knob), fc.constantFrom(...switchNamed(knob).values)))),
         ),

@@ -8,11 +8,9 @@ import { quorumWorldOf } from '../../../src/labs/quorum/results/variantRuns.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
 import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
-import { runInputsOf } from '../../../src/scenario/compile.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { answerOf } from '../results.ts'
-import { run } from '../run.ts'
+import { run, runInputsOf } from '../run.ts'
 
 /** A scenario and the traces of its variants. */
 export type PresetRun = { readonly id: string; readonly scenario: Scenario; readonly traces: readonly Trace[] }
@@ -35,10 +33,6 @@ export function variantRun({ scenario, traces }: PresetRun, letter: 'A' | 'B' | 
   return { trace, world }
 }
 
-/** The explanation of a preset's results. */
-export const answersOf = ({ id, scenario, traces }: PresetRun): string[] =>
-  answerOf(id, scenario, traces).map(toPlainText)
-
 /** A node's last role change event at an instant. */
 export function roleChangeRow({ trace }: VariantRun, name: string, at: number): number {
   let found = -1
@@ -55,8 +49,8 @@ export function roleChangeRow({ trace }: VariantRun, name: string, at: number): 
 
 /** An event and its causes, as text with details. */
 export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] =>
-  quorumCauses(trace, row, world).map(({ at, says, details = [] }, i) =>
-    `${i > 0 ? at : ''} ${toPlainText(says)} ${toPlainText(details)}`.trim(),
+  quorumCauses(trace, row, world).map(({ at, description, details = [] }, i) =>
+    `${i > 0 ? at : ''} ${toPlainText(description)} ${toPlainText(details)}`.trim(),
   )
 
 /** Runs a quorum to the end with the given random source. */

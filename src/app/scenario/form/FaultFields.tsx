@@ -1,4 +1,4 @@
-import { type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/index.ts'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { settingKeysIn } from '../../../kafka/settings/form.ts'
-import { componentOf } from '../../../labs/index.ts'
+import { componentOf, labOf } from '../../../labs/index.ts'
 import './settings.css'
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../../core/problem.ts'
@@ -30,7 +30,8 @@ export function Settings() {
   const [chosen, choose] = useState<Cell>()
   const component = componentOf(scenario.world.workload)
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
-  const keys = settingKeysIn(scenario).filter(has)
+  const simulated = settingKeysIn(scenario).filter(has)
+  const keys = [...new Set([...labOf(scenario).mainInputs.filter((id) => simulated.includes(id)), ...simulated])]
   // A row must not move to the other group while it is edited.
   const [opened] = useState(scenario)
   const [common, rare] = splitAdvanced(keys, opened)

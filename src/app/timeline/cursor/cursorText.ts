@@ -12,13 +12,13 @@ export function describeCursor(at: number): string {
   const variant = selectedEvent(appState())?.variant ?? 0
   const trace = run?.traces[variant]
   const row = trace && lastEvent(trace, at)
-  const says = trace && row !== undefined && run.model.events.sentence(trace, row)
-  if (run === undefined || trace === undefined || row === undefined || !says)
+  const description = trace && row !== undefined && run.model.events.sentence(trace, row)
+  if (run === undefined || trace === undefined || row === undefined || !description)
     return formatShortInstant(run?.scenario, at)
   const ago = at - timeOfRow(trace, row)
   const context = [
     ...(run.scenario.variants.length > 1 ? [run.scenario.variants[variant]?.name] : []),
     ...(ago > 0 && !isStepBased(run.scenario) ? [`${formatDuration(ago)} earlier`] : []),
   ].join(', ')
-  return `${formatShortInstant(run.scenario, at)}. ${context && `${context}: `}${says}`
+  return `${formatShortInstant(run.scenario, at)}. ${context && `${context}: `}${description}`
 }

@@ -4,7 +4,7 @@ import { subjectOf } from '../../../core/trace/trace.ts'
 import { labOf } from '../../../labs/index.ts'
 import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
 import { faultHasDuration, faultKindsIn, faultLabel, faultWordingOf } from '../../../scenario/faultFields.ts'
-import { type Fault } from '../../../scenario/faults.ts'
+import type { Fault } from '../../../scenario/faults.ts'
 import {
   accessibleFaultLabel,
   firstHealthyNode,

@@ -1,6 +1,6 @@
 // The settings of a KRaft controller.
 
-import { type Settings } from './setting.ts'
+import type { Settings } from './setting.ts'
 
 export const controllerSettings: Settings = {
   'controller.quorum.fetch.timeout.ms': {

@@ -209,11 +209,11 @@ function resetsOf(faults: readonly IndexedFault[], byAddress: Host['conditions']
     if (fault.kind === 'forget connections') return [of(answers ? 'forgotten by the host' : 'forgotten by the path')]
     if (!refuses(fault)) return []
     // Each address can have different conditions, so the reset can reach the client at different times.
-    const told = byAddress.flatMap((conditions, address) => {
+    const resets = byAddress.flatMap((conditions, address) => {
       const at = only === undefined || only === address ? resetSeenAt(fault, conditions, until) : undefined
       return at === undefined ? [] : [of('told', at, byAddress.length > 1 ? address : only)]
     })
-    return [of('forgotten by the host'), ...told]
+    return [of('forgotten by the host'), ...resets]
   })
   return resets.sort((a, b) => a.at - b.at)
 }

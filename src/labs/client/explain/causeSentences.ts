@@ -26,15 +26,15 @@ import { faultText } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { metadataBackoffText, textByRule } from './sentences.ts'
 
-export type CauseText = Pick<CauseLink, 'says' | 'details'>
+export type CauseText = Pick<CauseLink, 'description' | 'details'>
 
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
   kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 'what') === what
 
 export const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
-const explained = (says: string, ...details: RichTextParts): CauseText => ({
-  says: [says],
+const explained = (description: string, ...details: RichTextParts): CauseText => ({
+  description: [description],
   ...(details.length > 0 && { details }),
 })
 
@@ -50,7 +50,7 @@ export function describeEvent(
   return explained(first, rest.join(' '), ...(more.length > 0 ? [' ', ...more] : []))
 }
 
-const ruleSentence = (trace: Trace, row: number): string => clientRuleText(ruleOf(trace, row)).says
+const ruleSentence = (trace: Trace, row: number): string => clientRuleText(ruleOf(trace, row)).description
 
 export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   switch (kindOf(trace, row)) {
@@ -89,7 +89,7 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
       ? ['The attempt to reach', 'setup', fieldOf(trace, armedBy, 'setupTimeout')]
       : ['A request to', 'request', fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)]
   return {
-    says: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
+    description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
     details: [`The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it when a poll returns.`],
   }
 }
@@ -135,7 +135,7 @@ function isLastSyn(trace: Trace, row: number): boolean {
 function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   if (!isMetadata(trace, row, 'failed')) return describeEvent(sentence, trace, row)
   return {
-    says: [
+    description: [
       'The metadata update fails, so the next one waits ',
       linkedNumber(metadataBackoffText(trace, row), row),
       '.',
@@ -172,7 +172,7 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
     // A select can return later than its timeout.
     const late = formatSecondsOrMillis(fieldOf(trace, poll, 'wakesAt') - timeOfRow(trace, poll))
     return {
-      says: ['The client polls every ', length, '.'],
+      description: ['The client polls every ', length, '.'],
       details: [code(setting), ` sets this interval. The client detects a timeout up to ${late} late.`],
     }
   }
@@ -180,7 +180,7 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
     textByRule(pollWaitTexts, trace, poll) ??
     'Connection and request deadlines do not shorten a poll. It uses the shortest of its other timeouts'
   return {
-    says: ['The client starts a poll that waits up to ', length, '.'],
+    description: ['The client starts a poll that waits up to ', length, '.'],
     details: [`${why} (`, code(setting), ').'],
   }
 }
@@ -206,7 +206,7 @@ export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace
       return describeMetadataEvent(sentence, trace, row)
     case kind.SYN:
       return {
-        says: [
+        description: [
           `SYN ${fieldOf(trace, row, 'nth') + 1} gets no response by `,
           linkedNumber(formatMillis(fieldOf(trace, row, 'nextAt')), row),
           '.',
@@ -225,7 +225,7 @@ function describeBackoff(trace: Trace, row: number): CauseText {
   const state = wordAt(trace, row, 'to')
   if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${state}.`)
   return {
-    says: [
+    description: [
       `The reconnect backoff for ${peer} lasts until `,
       linkedNumber(formatMillis(fieldOf(trace, row, 'until')), row),
       '.',

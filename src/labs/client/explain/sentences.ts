@@ -65,7 +65,7 @@ function describeUnblocked(trace: Trace, row: number): string {
 }
 
 /** The reason for a select's timeout, by rule. */
-const waitTexts: readonly (readonly [rule: number, says: string])[] = [
+const waitTexts: readonly (readonly [rule: number, description: string])[] = [
   [rule.WAIT_CALLER, 'The caller set this timeout'],
   [rule.WAIT_BACKOFF, 'No node is available for a metadata request, so reconnect.backoff.ms applies'],
   [rule.WAIT_RETRY, 'The next metadata update must wait for retry.backoff.ms'],
@@ -96,7 +96,7 @@ export function describePoll(trace: Trace, row: number, why: string = textByRule
   return `The poll waits ${most}.${why && ` ${capitalize(why)}.`}`
 }
 
-const updateReasonTexts: readonly (readonly [rule: number, says: string])[] = [
+const updateReasonTexts: readonly (readonly [rule: number, description: string])[] = [
   [rule.UPDATE_ON_DISCONNECT, 'The client needs a metadata update because a connection was lost.'],
   [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not request its ID, so it requests metadata.'],
   [rule.REBOOTSTRAP_REQUIRED, 'The broker tells the client to return to its bootstrap servers.'],
@@ -161,7 +161,7 @@ function describeDraw(trace: Trace, row: number): string {
 }
 
 const describeThrow: RowDescriber = (trace, row) =>
-  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${clientRuleText(ruleOf(trace, row)).says}`
+  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${clientRuleText(ruleOf(trace, row)).description}`
 
 function describeStateChange(trace: Trace, row: number): string {
   const to = wordAt(trace, row, 'to')
@@ -219,8 +219,8 @@ const describeUnreachable: RowDescriber = (trace, row) =>
 function describeDropped(trace: Trace, row: number): string {
   const error = wordAt(trace, row, 'error')
   const kernel = `The kernel times out the connection to ${peerOf(trace, row)} (${error}).`
-  const told = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
-  if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${told}`
+  const unreachable = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
+  if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${unreachable}`
   if (hasRule(trace, row, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
   return `${capitalize(peerOf(trace, row))} resets the connection (RST).`
 }
@@ -240,7 +240,7 @@ function describeClose(trace: Trace, row: number): string {
     return `${what} to rebootstrap. It got no metadata within metadata.recovery.rebootstrap.trigger.ms.`
   if (hasRule(trace, row, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
   if (hasRule(trace, row, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
-  return `${what}. ${clientRuleText(ruleOf(trace, row)).says}`.replace(/\. $/, '.')
+  return `${what}. ${clientRuleText(ruleOf(trace, row)).description}`.replace(/\. $/, '.')
 }
 
 /** Names a request by API and correlation id, the first two fields of its rows: `METADATA request 4`. */

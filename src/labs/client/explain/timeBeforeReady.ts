@@ -27,7 +27,7 @@ export function explainTimeBeforeReady(
   row: number,
   scenario: Scenario,
   variant: number,
-): { readonly rule: Rule; readonly says: RichTextParts } | undefined {
+): { readonly rule: Rule; readonly description: RichTextParts } | undefined {
   // If no send() of a producer waits for metadata, the time of its records is explained instead.
   const isBeside = isProducerTrace(trace) && firstRowOfKind(trace, AWAITS) < 0
   if (isBeside || !isArrival(trace, row)) return undefined
@@ -39,7 +39,7 @@ export function explainTimeBeforeReady(
   const parts = waits.slice(0, MAX_DESCRIBED_WAITS).map((waited) => describeWaitTotals(waited, scenario, variant))
   return {
     rule,
-    says: [
+    description: [
       `It takes ${formatDuration(timeOfRow(trace, row))} to get here.`,
       ...parts.flatMap((part) => [' ', ...part]),
     ],

@@ -20,7 +20,7 @@ export function explainUnfinishedAttempt(
   row: number,
   scenario: Scenario,
   variant: number,
-): { readonly rule: Rule; readonly says: RichTextParts } | undefined {
+): { readonly rule: Rule; readonly description: RichTextParts } | undefined {
   if (!beginsWait(trace, row) || lastRow(trace, subjectOf(trace, row), STATE) !== row) return undefined
   const connect = lastRow(trace, subjectOf(trace, row), CONNECT)
   const attempt = connectionAttemptsIn(trace, trace.rows).find((each) => each.row === connect)
@@ -28,13 +28,13 @@ export function explainUnfinishedAttempt(
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
     const rule = rules[UNBOUNDED_WAIT] as Rule
-    return { rule, says: ['The wait continues at the end of the run. ', clientRuleText(rule).says] }
+    return { rule, description: ['The wait continues at the end of the run. ', clientRuleText(rule).description] }
   }
   const at = formatMillis(deadlineOf(trace, attempt, ender))
   const detection = ender === KERNEL_GAVE_UP ? '' : ' The next poll after that would detect it.'
   return {
     rule: rules[ender] as Rule,
-    says: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],
+    description: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],
   }
 }
 

@@ -38,7 +38,7 @@ export const connectionPresets: readonly Preset[] = [
     title: '4 of 5 bootstrap servers drop all packets',
     question: 'An old client is often said to wait 127 s for each unreachable server. Does it wait 4 × 127 s?',
     background:
-      'Without a setup timeout, each attempt on an unreachable server lasts until the kernel gives up. Kafka 2.6 chooses the next server at random, so it can skip an unreachable one or try it again.',
+      'Without a setup timeout, each attempt on an unreachable server lasts until the kernel stops retrying. Kafka 2.6 chooses the next server at random, so it can skip an unreachable one or try it again.',
     next: 'Change the random seed a few times. Kafka 2.6 can choose a failed server again, so its wait has no upper limit.',
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KIP-601', 'leastLoadedNode'],
@@ -63,7 +63,7 @@ export const connectionPresets: readonly Preset[] = [
     title: 'All 3 bootstrap servers drop all packets',
     question: 'In which order does a client try the servers, and how long does each attempt take?',
     background:
-      'An attempt ends when the kernel or the setup timeout gives up. The setup timeout doubles with each failure of the same server, up to socket.connection.setup.timeout.max.ms. Since Kafka 2.7, the client prefers the server whose last attempt is the oldest.',
+      'The kernel or the setup timeout ends an attempt. The setup timeout doubles with each failure of the same server, up to socket.connection.setup.timeout.max.ms. Since Kafka 2.7, the client prefers the server whose last attempt is the oldest.',
     next: 'End one fault at 60 s, and see which variant connects first.',
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'leastLoadedNode'],

@@ -6,7 +6,7 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
 import { limits } from '../../../scenario/scenario.ts'
 import type { ClientWorld } from '../compile/world.ts'
-import { connectionMeasures } from '../measures.ts'
+import type { connectionMeasures } from '../measures.ts'
 import { connectionAttemptsIn } from './connectionAttempts.ts'
 import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
 import { goalOf } from './goal.ts'
@@ -15,7 +15,7 @@ import { firstMetadataRow, leaderHeadlineRow } from './headlineEvent.ts'
 const subject = 'the client'
 
 const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
-  connect: ['connects to its leader after # and stays connected', 'has no connection to its leader for #'],
+  connect: ['stays connected to its leader from #', 'has no connection to its leader for #'],
   detect: ['detects the failed connection after #', ''],
   reconnect: ['reconnects to its leader at #', 'has not reconnected after #'],
 }

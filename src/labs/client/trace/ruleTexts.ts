@@ -12,289 +12,321 @@ export type NewProducerRuleId = Extract<
 /** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId> = {
   // The kernel.
-  syn: { source: 'RFC 9293 3.5; Linux tcp_connect', says: 'connect() sends the first SYN immediately.' },
+  syn: { source: 'RFC 9293 3.5; Linux tcp_connect', description: 'connect() sends the first SYN immediately.' },
   'syn-retransmitted': {
     source: 'Linux tcp_retransmit_timer',
-    says: 'No SYN-ACK has arrived. In its linear phase, the kernel retransmits the SYN at intervals of the initial RTO.',
+    description:
+      'No SYN-ACK has arrived. In its linear phase, the kernel retransmits the SYN at intervals of the initial RTO.',
   },
   'syn-doubled': {
     source: 'RFC 6298 5.5',
-    says: 'No SYN-ACK has arrived. The kernel retransmits the SYN after the initial RTO, and then doubles the interval each time.',
+    description:
+      'No SYN-ACK has arrived. The kernel retransmits the SYN after the initial RTO, and then doubles the interval each time.',
   },
-  'syn-lost': { source: 'the scenario', says: 'The network drops the SYN.' },
+  'syn-lost': { source: 'the scenario', description: 'The network drops the SYN.' },
   'syn-refused': {
     source: 'RFC 9293 3.10.7.1',
-    says: 'The host is up, but the port is closed. The host responds with RST.',
+    description: 'The host is up, but the port is closed. The host responds with RST.',
   },
   'kernel-gave-up': {
     source: 'Linux tcp_write_timeout',
-    says: 'The last retransmission gets no response. The kernel ends the attempt with ETIMEDOUT.',
+    description: 'The last retransmission gets no response. The kernel ends the attempt with ETIMEDOUT.',
   },
-  reset: { source: 'RFC 9293 3.10.7.1', says: 'The host no longer has this connection, so it responds with RST.' },
+  reset: {
+    source: 'RFC 9293 3.10.7.1',
+    description: 'The host no longer has this connection, so it responds with RST.',
+  },
   'syn-ignored': {
     source: 'Linux tcp_conn_request',
-    says: 'The accept queue of the listener is full, so its kernel ignores the SYN. The client sees a lost SYN.',
+    description: 'The accept queue of the listener is full, so its kernel ignores the SYN. The client sees a lost SYN.',
   },
   'arp-failed': {
     source: 'Linux neigh_timer_handler; arp(7)',
-    says: 'The kernel sends 3 ARP requests, 1 s apart. Without a response, the attempt fails with EHOSTUNREACH.',
+    description: 'The kernel sends 3 ARP requests, 1 s apart. Without a response, the attempt fails with EHOSTUNREACH.',
   },
   'icmp-unreachable': {
     source: 'Linux tcp_v4_err; RFC 1122 4.2.3.9',
-    says: 'A router reports that the host is unreachable. During connection setup, Linux treats this error as fatal.',
+    description:
+      'A router reports that the host is unreachable. During connection setup, Linux treats this error as fatal.',
   },
   'data-retransmitted': {
     source: 'RFC 6298 5; Linux tcp_send_loss_probe, tcp_retransmit_timer',
-    says: 'The data is not acknowledged. The kernel retransmits it after the retransmission timeout, and then doubles the interval each time.',
+    description:
+      'The data is not acknowledged. The kernel retransmits it after the retransmission timeout, and then doubles the interval each time.',
   },
   'data-gave-up': {
     source: 'Linux tcp_write_timeout',
-    says: 'The data is not acknowledged in time, so the kernel closes the connection.',
+    description: 'The data is not acknowledged in time, so the kernel closes the connection.',
   },
   'keepalive-gave-up': {
     source: 'Linux tcp_keepalive_timer',
-    says: 'The keepalive probes of an idle connection get no response, so the kernel closes it.',
+    description: 'The keepalive probes of an idle connection get no response, so the kernel closes it.',
   },
   'handshake-stalls': {
     source: 'KafkaChannel.prepare',
-    says: 'The TCP connection is established, but the TLS or SASL handshake never completes.',
+    description: 'The TCP connection is established, but the TLS or SASL handshake never completes.',
   },
   // NetworkClient's poll timeouts. The shortest one decides the wait.
-  'wait-caller': { source: 'NetworkClient.poll', says: 'The poll uses the timeout that its caller passed.' },
+  'wait-caller': { source: 'NetworkClient.poll', description: 'The poll uses the timeout that its caller passed.' },
   'wait-reconnect-backoff': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'A metadata update is due, but no node is available. The client polls again after reconnect.backoff.ms, without growth or jitter.',
+    description:
+      'A metadata update is due, but no node is available. The client polls again after reconnect.backoff.ms, without growth or jitter.',
   },
   'wait-retry-backoff': {
     source: 'Metadata.timeToAllowUpdate',
-    says: 'The last update is too recent, so the next one waits for the retry backoff. Up to Kafka 2.4.0, the start of the client counts as an update.',
+    description:
+      'The last update is too recent, so the next one waits for the retry backoff. Up to Kafka 2.4.0, the start of the client counts as an update.',
   },
   'wait-metadata-age': {
     source: 'Metadata.timeToNextUpdate',
-    says: 'The metadata is fresh until it reaches its maximum age.',
+    description: 'The metadata is fresh until it reaches its maximum age.',
   },
   'wait-metadata-answer': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'A metadata request is in flight. The client waits for the response or the request timeout.',
+    description: 'A metadata request is in flight. The client waits for the response or the request timeout.',
   },
   'wait-answer': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, up to 0.10.1',
-    says: 'A metadata request is in flight. The client waits for the response without a timeout.',
+    description: 'A metadata request is in flight. The client waits for the response without a timeout.',
   },
   'wait-no-node': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, up to 0.10.1',
-    says: 'leastLoadedNode found no available node. The client calls it again after the retry backoff.',
+    description: 'leastLoadedNode found no available node. The client calls it again after the retry backoff.',
   },
   'wait-request-timeout': {
     source: 'NetworkClient.poll',
-    says: 'No poll waits longer than the default request timeout, regardless of what is in flight.',
+    description: 'No poll waits longer than the default request timeout, regardless of what is in flight.',
   },
   'wait-request-deadline': {
     source: 'KIP-19 draft',
-    says: 'A poll waits at most until the first in-flight request would time out.',
+    description: 'A poll waits at most until the first in-flight request would time out.',
   },
-  'wait-nothing': { source: 'NetworkClient.poll', says: 'Work is pending, so the poll returns immediately.' },
+  'wait-nothing': { source: 'NetworkClient.poll', description: 'Work is pending, so the poll returns immediately.' },
   'wait-spin': {
     source: 'NetworkClient.poll',
-    says: 'The poll timeout is 0 ms, so the loop spins. The simulator runs the next poll 1 ms later.',
+    description: 'The poll timeout is 0 ms, so the loop spins. The simulator runs the next poll 1 ms later.',
   },
   'wait-setup-timeout': {
     source: 'ClusterConnectionStates.connectionDelay',
-    says: 'The caller needs a connecting node. The poll waits for the whole setup timeout, not for the remaining time.',
+    description:
+      'The caller needs a connecting node. The poll waits for the whole setup timeout, not for the remaining time.',
   },
   'wait-reconnect': {
     source: 'ClusterConnectionStates.connectionDelay',
-    says: 'The caller needs a node that is in reconnect backoff.',
+    description: 'The caller needs a node that is in reconnect backoff.',
   },
   'wait-throttle': {
     source: 'ClusterConnectionStates.throttleDelayMs',
-    says: 'The broker returned a throttle time. The caller waits until it ends.',
+    description: 'The broker returned a throttle time. The caller waits until it ends.',
   },
-  'wait-call': { source: 'KafkaProducer', says: 'The caller wakes the client for its next call.' },
+  'wait-call': { source: 'KafkaProducer', description: 'The caller wakes the client for its next call.' },
   // Connections.
   'connect-metadata': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'A metadata update is due. The client connects to the node that leastLoadedNode chose.',
+    description: 'A metadata update is due. The client connects to the node that leastLoadedNode chose.',
   },
   'chosen-ready': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'The client prefers the ready node with the fewest in-flight requests.',
+    description: 'The client prefers the ready node with the fewest in-flight requests.',
   },
   'chosen-last-visited': {
     source: 'NetworkClient.leastLoadedNode (2.3 to 2.6)',
-    says: 'The scan starts at a random node and chooses the last available one. It can choose a node that has just failed.',
+    description:
+      'The scan starts at a random node and chooses the last available one. It can choose a node that has just failed.',
   },
   'chosen-fewest-failures': {
     source: 'KIP-601, as first proposed',
-    says: 'The client chooses an available node with the fewest failed attempts.',
+    description: 'The client chooses an available node with the fewest failed attempts.',
   },
   'chosen-oldest-attempt': {
     source: 'NetworkClient.leastLoadedNode; KIP-601',
-    says: 'The client chooses the available node whose last attempt is oldest. It tries all nodes before it repeats one.',
+    description:
+      'The client chooses the available node whose last attempt is oldest. It tries all nodes before it repeats one.',
   },
   'chosen-fewest-in-flight': {
     source: 'NetworkClient.leastLoadedNode (up to 2.2)',
-    says: 'The client chooses the first node with the fewest in-flight requests, whether it is connected or not.',
+    description:
+      'The client chooses the first node with the fewest in-flight requests, whether it is connected or not.',
   },
   'chosen-from-one-place': {
     source: 'NetworkClient.leastLoadedNode, 0.8.2',
-    says: 'The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.',
+    description:
+      'The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.',
   },
   'chosen-from-anywhere': {
     source: 'NetworkClient.leastLoadedNode, 0.9',
-    says: 'The scan starts at a random node. It chooses the first node that has the fewest in-flight requests and is not in backoff. It does not wait for a connecting node.',
+    description:
+      'The scan starts at a random node. It chooses the first node that has the fewest in-flight requests and is not in backoff. It does not wait for a connecting node.',
   },
   'connect-caller': {
     source: 'NetworkClient.ready',
-    says: 'The caller needs this node, and the node is not in backoff.',
+    description: 'The caller needs this node, and the node is not in backoff.',
   },
   'setup-timed-out': {
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
-    says: 'Each poll closes the connection attempts that are strictly older than their setup timeout.',
+    description: 'Each poll closes the connection attempts that are strictly older than their setup timeout.',
   },
   'setup-timed-out-lazily': {
     source: 'KIP-601 draft, leastLoadedNode',
-    says: 'leastLoadedNode closes an attempt that is older than the fixed setup timeout. No other code checks this timeout.',
+    description:
+      'leastLoadedNode closes an attempt that is older than the fixed setup timeout. No other code checks this timeout.',
   },
   'request-timed-out': {
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
-    says: 'If an in-flight request is strictly older than its timeout, the client closes the whole connection.',
+    description: 'If an in-flight request is strictly older than its timeout, the client closes the whole connection.',
   },
   'request-expired': {
     source: 'KIP-19 draft',
-    says: 'Only the request times out, and its connection stays open. The client discards a late response.',
+    description: 'Only the request times out, and its connection stays open. The client discards a late response.',
   },
   'idle-expired': {
     source: 'Selector.maybeCloseOldestConnection',
-    says: 'Each poll closes at most 1 connection that has been idle for longer than connections.max.idle.ms.',
+    description: 'Each poll closes at most 1 connection that has been idle for longer than connections.max.idle.ms.',
   },
   'disconnect-seen': {
     source: 'NetworkClient.handleDisconnections',
-    says: 'The selector reports that the connection is closed.',
+    description: 'The selector reports that the connection is closed.',
   },
   'backoff-from-start': {
     source: 'ClusterConnectionStates.disconnected, 0.8.2 (KAFKA-2459)',
-    says: 'The selector reports that the connection is closed. The reconnect backoff counts from the start of the attempt.',
+    description:
+      'The selector reports that the connection is closed. The reconnect backoff counts from the start of the attempt.',
   },
   'reconnect-backoff': {
     source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
-    says: 'The client can connect to a node again after its reconnect backoff.',
+    description: 'The client can connect to a node again after its reconnect backoff.',
   },
-  'tcp-up': { source: 'NetworkClient.handleConnections', says: 'The TCP handshake is complete.' },
+  'tcp-up': { source: 'NetworkClient.handleConnections', description: 'The TCP handshake is complete.' },
   'api-versions-queued': {
     source: 'NetworkClient.handleInitiateApiVersionRequests',
-    says: 'The channel is ready, so the client requests the broker’s API versions.',
+    description: 'The channel is ready, so the client requests the broker’s API versions.',
   },
-  ready: { source: 'ClusterConnectionStates.ready', says: 'The connection is ready for requests.' },
+  ready: { source: 'ClusterConnectionStates.ready', description: 'The connection is ready for requests.' },
   'authentication-failed': {
     source: 'ClusterConnectionStates.authenticationFailed',
-    says: 'The broker rejected the handshake.',
+    description: 'The broker rejected the handshake.',
   },
-  'caller-closed': { source: 'NetworkClient.close, disconnect', says: 'The caller closes the connection.' },
+  'caller-closed': { source: 'NetworkClient.close, disconnect', description: 'The caller closes the connection.' },
   // Requests.
   'metadata-sent': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'The chosen node is ready, so the client sends the metadata request.',
+    description: 'The chosen node is ready, so the client sends the metadata request.',
   },
-  'user-sent': { source: 'NetworkClient.doSend', says: 'The node is ready, so the client sends the caller’s request.' },
+  'user-sent': {
+    source: 'NetworkClient.doSend',
+    description: 'The node is ready, so the client sends the caller’s request.',
+  },
   'answer-handled': {
     source: 'NetworkClient.handleCompletedReceives',
-    says: 'The selector passes the response to the client.',
+    description: 'The selector passes the response to the client.',
   },
   cancelled: {
     source: 'NetworkClient.cancelInFlightRequests',
-    says: 'When a connection closes, the client cancels all its in-flight requests.',
+    description: 'When a connection closes, the client cancels all its in-flight requests.',
   },
   // Metadata.
-  'update-requested': { source: 'Metadata.requestUpdate', says: 'A part of the client requests a metadata update.' },
+  'update-requested': {
+    source: 'Metadata.requestUpdate',
+    description: 'A part of the client requests a metadata update.',
+  },
   'update-on-disconnect': {
     source: 'NetworkClient.DefaultMetadataUpdater.handleServerDisconnect',
-    says: 'A lost connection triggers a metadata update, because the cluster may have changed.',
+    description: 'A lost connection triggers a metadata update, because the cluster may have changed.',
   },
   'update-failed': {
     source: 'Metadata.failedUpdate',
-    says: 'After a failed update, the next one waits for the retry backoff.',
+    description: 'After a failed update, the next one waits for the retry backoff.',
   },
   'update-failed-while-due': {
     source: 'NetworkClient.DefaultMetadataUpdater.handleServerDisconnect',
-    says: 'A connection that is lost while an update is due counts as a failed update.',
+    description: 'A connection that is lost while an update is due counts as a failed update.',
   },
-  'update-arrived': { source: 'Metadata.update', says: 'The response lists the brokers.' },
+  'update-arrived': { source: 'Metadata.update', description: 'The response lists the brokers.' },
   rebootstrapped: {
     source: 'Metadata.rebootstrap; KIP-899',
-    says: 'No known broker is available, so the client returns to its bootstrap servers.',
+    description: 'No known broker is available, so the client returns to its bootstrap servers.',
   },
   'rebootstrap-triggered': {
     source: 'NetworkClient.handleRebootstrap; KIP-1102',
-    says: 'The client gets no metadata within the trigger time, so it returns to its bootstrap servers.',
+    description: 'The client gets no metadata within the trigger time, so it returns to its bootstrap servers.',
   },
-  'rebootstrap-required': { source: 'KIP-1102', says: 'The broker tells the client to rebootstrap.' },
+  'rebootstrap-required': { source: 'KIP-1102', description: 'The broker tells the client to rebootstrap.' },
   // The caller.
   'send-blocks': {
     source: 'KafkaProducer.waitOnMetadata',
-    says: 'send() waits up to max.block.ms for the topic’s metadata.',
+    description: 'send() waits up to max.block.ms for the topic’s metadata.',
   },
   'send-timed-out': {
     source: 'KafkaProducer.waitOnMetadata',
-    says: 'No metadata arrives within max.block.ms. The future and the callback get a TimeoutException.',
+    description: 'No metadata arrives within max.block.ms. The future and the callback get a TimeoutException.',
   },
   'send-blocks-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
-    says: 'send() waits up to metadata.fetch.timeout.ms for the topic’s metadata.',
+    description: 'send() waits up to metadata.fetch.timeout.ms for the topic’s metadata.',
   },
   'send-timed-out-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
-    says: 'No metadata arrives within metadata.fetch.timeout.ms. The future and the callback get a TimeoutException.',
+    description:
+      'No metadata arrives within metadata.fetch.timeout.ms. The future and the callback get a TimeoutException.',
   },
-  'send-goes-on': { source: 'KafkaProducer.waitOnMetadata', says: 'The metadata is available, so send() continues.' },
-  called: { source: 'the caller', says: 'The application makes this call.' },
+  'send-goes-on': {
+    source: 'KafkaProducer.waitOnMetadata',
+    description: 'The metadata is available, so send() continues.',
+  },
+  called: { source: 'the caller', description: 'The application makes this call.' },
   // Kafka bugs that the model reproduces.
   'connecting-set-bug': {
     source: 'KAFKA-12948',
-    says: 'A removed node is still in the set of connecting nodes, so the next poll throws an exception.',
+    description: 'A removed node is still in the set of connecting nodes, so the next poll throws an exception.',
   },
   'metadata-forgotten-bug': {
     source: 'KAFKA-9261',
-    says: 'A disconnect from another node cleared the pending metadata request, so the response causes an exception.',
+    description:
+      'A disconnect from another node cleared the pending metadata request, so the response causes an exception.',
   },
   // A new idempotent producer.
   'producer-id-awaits-node': {
     source: 'NetworkClientUtils.awaitReady',
-    says: 'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
+    description:
+      'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
   },
   'producer-id-no-node': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
+    description: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
   },
   'producer-id-node-failed': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
+    description:
+      'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
   },
   'producer-id-backoff': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
+    description:
+      'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
   },
   'producer-id-sent': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
+    description: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
   },
   'producer-id-received': {
     source: 'TransactionManager; KIP-98',
-    says: 'An idempotent producer needs a producer ID before it sends its first batch.',
+    description: 'An idempotent producer needs a producer ID before it sends its first batch.',
   },
   'wait-producer-id': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
+    description: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
   },
   'update-not-enough': {
     source: 'Metadata.update',
-    says: 'Another update is due if the response lacks a leader or a newly requested topic.',
+    description: 'Another update is due if the response lacks a leader or a newly requested topic.',
   },
 
   // Not modeled.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',
-    says: 'No modeled timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it.',
+    description:
+      'No modeled timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it.',
   },
 }
 

@@ -40,7 +40,7 @@ function eventLink(trace: Trace, row: number, label = kindOf(trace, row) === FAU
   return {
     row,
     at: timeOfRow(trace, row),
-    says: [label ? `${label}: ${lowerFirst(brief)}` : brief],
+    description: [label ? `${label}: ${lowerFirst(brief)}` : brief],
     ...(more && { details: [more] }),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,

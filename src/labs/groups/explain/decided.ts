@@ -30,8 +30,8 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
   const deciding = gap ? decidingRowOf(trace, gap) : own
   const general = ruleOf(trace, deciding)
   const rule = general.setting ? { ...general, setting: keyInForce(general.setting, world) } : general
-  const says = deciding === row ? noteOn(trace, row, world) : ['The deciding event: ', linkTo(trace, deciding)]
-  const factor = withSetting({ owner: rule.owner, rule, ...(says && { says }) }, (key) =>
+  const description = deciding === row ? noteOn(trace, row, world) : ['The deciding event: ', linkTo(trace, deciding)]
+  const factor = withSetting({ owner: rule.owner, rule, ...(description && { description }) }, (key) =>
     settingValue(scenario, variant, key),
   )
   // An old release can lack the setting of a rule.

@@ -5,7 +5,7 @@ import { countReading } from '../../../core/measure.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import { limits } from '../../../scenario/scenario.ts'
-import { groupMeasures } from '../measures.ts'
+import type { groupMeasures } from '../measures.ts'
 import { decidingRowOf } from './decidingEvent.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupRun } from './groupRun.ts'
@@ -29,7 +29,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       subject,
       noun: 'record',
       predicate: growth > 0 ? 'falls behind by # per minute' : 'keeps up',
-      figure: growth > 0 ? 'lag grows by # per minute' : 'lag does not grow',
+      figure: growth > 0 ? 'lag grows by # per minute' : 'keeps up',
     },
     unread: gap
       ? {
@@ -51,9 +51,10 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
         },
     removals: countReading(run.timeouts, isEndless ? 'failure' : 'problem', {
       subject: 'a timeout',
-      predicate: 'removes #',
-      noun: 'consumer',
-      figure: '# removed',
+      // The same consumer can be removed again and again.
+      ...(run.timeouts.length > 1
+        ? { predicate: 'removes a consumer #', noun: 'time', figure: 'removed #' }
+        : { predicate: 'removes #', noun: 'consumer', figure: '# removed' }),
     }),
     duplicates: {
       ...countReading(run.repeats, 'problem', {

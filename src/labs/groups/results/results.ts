@@ -10,7 +10,7 @@ import { decidingRowOf } from './decidingEvent.ts'
 import { lagGrowthOf } from './lag.ts'
 import { describeUnread } from './readings.ts'
 import { describeReasons } from './reason.ts'
-import { type VariantRun } from './variantRun.ts'
+import type { VariantRun } from './variantRun.ts'
 
 const limitOf = ({ trace }: VariantRun): string => (trace.ended === 'steps' ? 'step limit' : 'event limit')
 

@@ -3,7 +3,7 @@
 import type { Input } from '../../../scenario/inputs/input.ts'
 import { sharedInput } from '../../../scenario/inputs/input.ts'
 import { groupOf, setGroup } from './edit.ts'
-import { groupBounds, groupFields } from './read.ts'
+import { groupBounds, type groupFields } from './read.ts'
 
 const numberOfGroup = (
   name: (typeof groupFields)[number],

@@ -6,115 +6,130 @@ import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../cor
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'group-at-start': {
     source: 'the scenario',
-    says: 'The consumers that run from the start already form a stable group.',
+    description: 'The consumers that run from the start already form a stable group.',
   },
   'group-steady': {
     source: 'the simulator',
-    says: 'A long run skips the time in which only polls, heartbeats and commits repeat.',
+    description: 'A long run skips the time in which only polls, heartbeats and commits repeat.',
   },
   processing: {
     source: 'the scenario',
-    says: 'The application calls poll() again when it has processed its batch. Only then can it revoke partitions or join.',
+    description:
+      'The application calls poll() again when it has processed its batch. Only then can it revoke partitions or join.',
   },
   'session-timeout': {
     source: 'GroupMetadataManager (GroupCoordinator before 4.0)',
-    says: 'The coordinator removes a member when no heartbeat arrives within the session timeout. A closed connection does not remove it.',
+    description:
+      'The coordinator removes a member when no heartbeat arrives within the session timeout. A closed connection does not remove it.',
   },
   'rebalance-timeout': {
     source: 'GroupMetadataManager; KIP-62',
-    says: 'The coordinator waits for a member for at most the rebalance timeout. That is max.poll.interval.ms, or session.timeout.ms before 0.10.1.',
+    description:
+      'The coordinator waits for a member for at most the rebalance timeout. That is max.poll.interval.ms, or session.timeout.ms before 0.10.1.',
   },
   'initial-rebalance-delay': {
     source: 'GroupMetadataManager (GroupCoordinator before 4.0)',
-    says: 'The first rebalance of an empty group waits for more members. It waits again while new ones arrive, up to the rebalance timeout.',
+    description:
+      'The first rebalance of an empty group waits for more members. It waits again while new ones arrive, up to the rebalance timeout.',
   },
   'assignment-interval': {
     source: 'KIP-1263',
-    says: 'The coordinator computes at most 1 target assignment per second. It does so when a heartbeat arrives.',
+    description:
+      'The coordinator computes at most 1 target assignment per second. It does so when a heartbeat arrives.',
   },
   'new-member': {
     source: 'GroupMetadataManager',
-    says: 'A consumer that has started or was removed joins as a new member.',
+    description: 'A consumer that has started or was removed joins as a new member.',
   },
   'static-return': {
     source: 'KIP-345',
-    says: 'A static member that returns within the session timeout keeps its assignment.',
+    description: 'A static member that returns within the session timeout keeps its assignment.',
   },
   'left-group': {
     source: 'GroupMetadataManager',
-    says: 'The coordinator removes a member that leaves without waiting for the session timeout.',
+    description: 'The coordinator removes a member that leaves without waiting for the session timeout.',
   },
   'members-changed': {
     source: 'GroupMetadataManager',
-    says: 'A rebalance starts when a member joins, leaves or is removed.',
+    description: 'A rebalance starts when a member joins, leaves or is removed.',
   },
   'all-joined': {
     source: 'GroupMetadataManager; ClassicGroup',
-    says: 'The coordinator holds all JoinGroup responses until every member has joined or is removed.',
+    description: 'The coordinator holds all JoinGroup responses until every member has joined or is removed.',
   },
   'assignment-complete': {
     source: 'GroupMetadataManager; KIP-848',
-    says: 'In the classic protocol, the group leader computes the assignment and SyncGroup distributes it. In the consumer protocol, the coordinator computes it and heartbeats distribute it.',
+    description:
+      'In the classic protocol, the group leader computes the assignment and SyncGroup distributes it. In the consumer protocol, the coordinator computes it and heartbeats distribute it.',
   },
   'heartbeat-interval': {
     source: 'AbstractCoordinator; KIP-848',
-    says: 'The coordinator cannot contact a member. The member learns of a change from the response to its next heartbeat.',
+    description:
+      'The coordinator cannot contact a member. The member learns of a change from the response to its next heartbeat.',
   },
   'max-poll-interval': {
     source: 'AbstractCoordinator.HeartbeatThread; KIP-62',
-    says: 'A background thread checks the time since the last poll(). When the poll timer expires, it stops the heartbeats. A dynamic member leaves the group. A static member stays until its session times out.',
+    description:
+      'A background thread checks the time since the last poll(). When the poll timer expires, it stops the heartbeats. A dynamic member leaves the group. A static member stays until its session times out.',
   },
   'max-poll-records': {
     source: 'KafkaConsumer.poll',
-    says: 'One poll() returns the available records, from 0.10.0 at most max.poll.records. A backlog therefore makes batches longer.',
+    description:
+      'One poll() returns the available records, from 0.10.0 at most max.poll.records. A backlog therefore makes batches longer.',
   },
   'join-backoff': {
     source: 'AbstractCoordinator.joinGroupIfNeeded',
-    says: 'A consumer that has lost its coordinator waits for the retry backoff before it joins again.',
+    description: 'A consumer that has lost its coordinator waits for the retry backoff before it joins again.',
   },
   'join-group': {
     source: 'AbstractCoordinator.joinGroupIfNeeded; KIP-848',
-    says: 'A consumer joins the group and applies its assignment inside poll().',
+    description: 'A consumer joins the group and applies its assignment inside poll().',
   },
   'eager-revoke': {
     source: 'ConsumerCoordinator.onJoinPrepare',
-    says: 'In an eager rebalance, each member revokes all its partitions before it joins, even those that it gets back.',
+    description:
+      'In an eager rebalance, each member revokes all its partitions before it joins, even those that it gets back.',
   },
   'incremental-revoke': {
     source: 'KIP-429; KIP-848',
-    says: 'A member revokes only the partitions that move, and keeps reading the others. The new owner gets a partition only after it is revoked.',
+    description:
+      'A member revokes only the partitions that move, and keeps reading the others. The new owner gets a partition only after it is revoked.',
   },
   'acknowledge-assignment': {
     source: 'KIP-848',
-    says: 'A member acknowledges a new assignment with a heartbeat, without waiting for the heartbeat interval.',
+    description: 'A member acknowledges a new assignment with a heartbeat, without waiting for the heartbeat interval.',
   },
   'not-a-member': {
     source: 'ConsumerCoordinator',
-    says: 'Only a member of the current generation can commit offsets. A removed consumer loses its partitions and must join again.',
+    description:
+      'Only a member of the current generation can commit offsets. A removed consumer loses its partitions and must join again.',
   },
   'consumer-closing': {
     source: 'KafkaConsumer.close; KIP-345',
-    says: 'With auto-commit, close() commits the offsets. A dynamic member then leaves the group. A static member keeps its partitions until its session times out.',
+    description:
+      'With auto-commit, close() commits the offsets. A dynamic member then leaves the group. A static member keeps its partitions until its session times out.',
   },
   'since-auto-commit': {
     source: 'ConsumerCoordinator',
-    says: 'A new owner starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
+    description:
+      'A new owner starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
   },
   'since-sync-commit': {
     source: 'KafkaConsumer.commitSync',
-    says: 'A new owner starts at the committed offset, so it repeats a batch that was not committed.',
+    description: 'A new owner starts at the committed offset, so it repeats a batch that was not committed.',
   },
   'slow-commit': {
     source: 'KafkaConsumer.commitSync',
-    says: 'commitSync() blocks until the coordinator responds. The application does not poll in that time.',
+    description: 'commitSync() blocks until the coordinator responds. The application does not poll in that time.',
   },
   'session-limits': {
     source: 'group.min.session.timeout.ms, group.max.session.timeout.ms',
-    says: 'The coordinator rejects a session timeout outside its limits. poll() throws InvalidSessionTimeoutException, and the application closes the consumer.',
+    description:
+      'The coordinator rejects a session timeout outside its limits. poll() throws InvalidSessionTimeoutException, and the application closes the consumer.',
   },
   prefetched: {
     source: 'recordings of real consumers',
-    says: 'A removed consumer can still get records from poll() until it learns of its removal.',
+    description: 'A removed consumer can still get records from poll() until it learns of its removal.',
   },
 }
 

@@ -23,7 +23,7 @@ import { resetBlockerOf } from './missingReset.ts'
 const linkAt = (
   trace: Trace,
   row: number,
-  text: Pick<CauseLink, 'says' | 'details' | 'owner' | 'source'>,
+  text: Pick<CauseLink, 'description' | 'details' | 'owner' | 'source'>,
 ): CauseLink => ({ row, at: timeOfRow(trace, row), link: 'happened', ...text })
 
 /**
@@ -48,12 +48,12 @@ export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
     if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue
     if (wordAt(trace, at, 'message') !== 'BeginQuorumEpoch') continue
-    const says = ['BeginQuorumEpoch does not reset the fetch timer.']
+    const description = ['BeginQuorumEpoch does not reset the fetch timer.']
     const details = [
       `${subjectAt(trace, at).name} receives it from ${raftNodeName(trace, fieldOf(trace, at, 'from'))}.`,
     ]
     const source = 'FollowerState.resetFetchTimeoutForSuccessfulFetch'
-    return [linkAt(trace, at, { says, details, owner: 'client', source })]
+    return [linkAt(trace, at, { description, details, owner: 'client', source })]
   }
   return []
 }
@@ -65,7 +65,7 @@ function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): Caus
   const { needed, came, missed } = checkQuorumFailureOf(trace, row, world)
   const name = subjectAt(trace, row).name
   const fetching = came.length > 0 ? `one only from ${nodeNames(trace, came)}` : 'none'
-  const says = [`${name} needs a Fetch from ${formatCount(needed, 'other voter')}, but gets ${fetching}.`]
+  const description = [`${name} needs a Fetch from ${formatCount(needed, 'other voter')}, but gets ${fetching}.`]
   const details = [
     'The check-quorum timer starts here. It lasts 1.5 × ',
     settingCode(world.config, 'fetchTimeout'),
@@ -74,7 +74,7 @@ function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): Caus
   const source = 'LeaderState.updateCheckQuorumForFollowingVoter, timeUntilCheckQuorumExpires'
   return [
     ...missed.flatMap((each) => missingVoterReasons(trace, row, each)),
-    { ...linkAt(trace, armedBy, { says, details, owner: 'setting', source }), link: 'armed' },
+    { ...linkAt(trace, armedBy, { description, details, owner: 'setting', source }), link: 'armed' },
   ]
 }
 
@@ -89,13 +89,13 @@ function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: M
   if (lost < 0) {
     const state = stateBefore(quorumHistory(trace), node, row)
     if (!state) return []
-    const says = [`${voter} sends no Fetch to ${leader} in the ${state.role} state.`]
-    return [linkAt(trace, state.row, { says, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
+    const description = [`${voter} sends no Fetch to ${leader} in the ${state.role} state.`]
+    return [linkAt(trace, state.row, { description, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
   }
-  const says = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
+  const description = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
   const fault = faultOfLoss(trace, lost)
   return [
-    linkAt(trace, lost, { says, details, owner: 'world', source: 'the scenario' }),
+    linkAt(trace, lost, { description, details, owner: 'world', source: 'the scenario' }),
     ...(fault >= 0 ? [eventLink(trace, fault)] : []),
   ]
 }
@@ -124,16 +124,19 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
   const { stay, inFlight } = spin
   const name = subjectAt(trace, row).name
   const due = linkAt(trace, stay.row, {
-    says: [`${name} becomes a follower and starts its UpdateRaftVoter timer.`],
+    description: [`${name} becomes a follower and starts its UpdateRaftVoter timer.`],
     details: ['It must send its voter information to the leader after ', settingCode(config, 'fetchTimeout'), '.'],
     owner: 'setting',
     source: 'FollowerState.hasUpdateVoterPeriodExpired; KafkaRaftClient.shouldSendUpdateVoteRequest',
   })
   const timer = spin.why === 'update voter' ? [due] : []
   if (inFlight < 0) return timer
-  const says = [`${name}’s ${numberedMessage(trace, inFlight)} is in flight and blocks the next request.`]
+  const description = [`${name}’s ${numberedMessage(trace, inFlight)} is in flight and blocks the next request.`]
   const details = ['Only 1 request to each node can be in flight.']
-  return [linkAt(trace, inFlight, { says, details, owner: 'client', source: 'RequestManager.isReady' }), ...timer]
+  return [
+    linkAt(trace, inFlight, { description, details, owner: 'client', source: 'RequestManager.isReady' }),
+    ...timer,
+  ]
 }
 
 /** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
@@ -150,12 +153,12 @@ function slotReason(trace: Trace, row: number, { config, behavior }: QuorumWorld
   ]
   const source = 'RequestManager.isReady, hasRequestTimedOut'
   if (held.until >= timeOfRow(trace, row)) {
-    const says = [`${name} cannot retry until ${request} times out.`]
-    return [linkAt(trace, held.row, { says, details, owner: 'setting', source })]
+    const description = [`${name} cannot retry until ${request} times out.`]
+    return [linkAt(trace, held.row, { description, details, owner: 'setting', source })]
   }
   const failure = behavior.requestSlots === 'by id' ? 'does not wake up to retry' : 'does not retry in time'
-  const says = [`${name} ${failure} when ${request} times out.`]
-  return [linkAt(trace, held.row, { says, details, owner: 'client', source })]
+  const description = [`${name} ${failure} when ${request} times out.`]
+  return [linkAt(trace, held.row, { description, details, owner: 'client', source })]
 }
 
 /** Explains whether an election was necessary. Applies to the row of its trigger and the row of its start. */

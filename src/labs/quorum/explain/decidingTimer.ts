@@ -31,7 +31,7 @@ export type TimerDecision = {
   readonly owner: DecidedBy
   readonly rule: Rule
   readonly lead?: string
-  readonly says?: RichTextParts
+  readonly description?: RichTextParts
 }
 
 const ruleByNumber = (number: number): Rule => rules[number] as Rule
@@ -43,7 +43,7 @@ export function decidedBy(trace: Trace, row: number, world: QuorumWorld | undefi
     const what = kindOf(trace, at)
     if (what === FAULT || what === kind.HAPPENED) return faultDecision(trace, at)
     const found = timerDecision(trace, at, world)
-    if (found) return { ...found, says: found.says ?? describeExpiry(trace, at) }
+    if (found) return { ...found, description: found.description ?? describeExpiry(trace, at) }
   }
   const by = ruleOf(trace, row)
   return { owner: by.owner, rule: by }
@@ -170,7 +170,7 @@ function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: 
     owner: place === 0 ? 'client' : 'setting',
     rule: ruleByNumber(rule.FETCH_TIMER_SHORTENED),
     lead: `EndQuorumEpoch ${first}`,
-    says: waits.length > 0 ? [`It sets the fetch timer to ${formatList(waits)}, based on `, max, '.'] : [],
+    description: waits.length > 0 ? [`It sets the fetch timer to ${formatList(waits)}, based on `, max, '.'] : [],
   }
 }
 

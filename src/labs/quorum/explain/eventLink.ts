@@ -24,7 +24,7 @@ export function eventLink(trace: Trace, row: number): CauseLink {
   return {
     row,
     at: timeOfRow(trace, row),
-    says: [isInjected(trace, row) ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    description: [isInjected(trace, row) ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
     details: joinSentences([...rest.map((text) => (text ? [text] : [])), describeTimerStart(trace, row)]),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,

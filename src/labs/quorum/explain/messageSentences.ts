@@ -190,7 +190,7 @@ export function describeCompletedFetch(trace: Trace, row: number): EventText {
     return [
       `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 'until') - timeOfRow(trace, began))}.`,
     ]
-  return [`${completes}.`, textOf(ruleOf(trace, row)).says]
+  return [`${completes}.`, textOf(ruleOf(trace, row)).description]
 }
 
 /** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */

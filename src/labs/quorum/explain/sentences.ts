@@ -47,7 +47,7 @@ function wait(trace: Trace, row: number): EventText {
   const until = fieldOf(trace, row, 'wakesAt')
   const waits = `${subjectName(trace, row)}’s Raft thread waits for a message`
   if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
-  return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).says]
+  return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).description]
 }
 
 /** `the leader in epoch 2`, `a follower of n1 in epoch 1`, `Unattached in epoch 2`. */

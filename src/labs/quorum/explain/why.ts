@@ -28,12 +28,12 @@ export const decided: LabEvents['decided'] = (trace, row, scenario, variant) => 
   const factor = withSetting(decidedBy(trace, row, world), (key) => settingValue(scenario, variant, key))
   const [, , details] = eventText(trace, row)
   const omitted = isAboutBeginQuorumEpoch(scenario) ? [] : beginQuorumEpochReason(trace, row)
-  const says = joinSentences([
-    factor.says ?? [],
+  const description = joinSentences([
+    factor.description ?? [],
     details ? [details] : [],
     describeTimerStart(trace, row),
-    ...omitted.map((link) => [linkedText(toPlainText(link.says), link.row)]),
+    ...omitted.map((link) => [linkedText(toPlainText(link.description), link.row)]),
     world ? describeNecessity(trace, row, world) : [],
   ])
-  return says.length > 0 ? { ...factor, says } : factor
+  return description.length > 0 ? { ...factor, description } : factor
 }

@@ -14,7 +14,7 @@ export type SentMessage = {
   readonly epoch: number
   readonly error: string
   /** The record count of a Fetch response, or 1 for a granted vote. NONE for other kinds of messages. */
-  readonly says: number
+  readonly result: number
 }
 
 /** A reference to an arrow, so that later events can update it. */
@@ -77,10 +77,10 @@ class ArrowLabels {
     )
   }
 
-  of({ message, epoch, error, says }: SentMessage): string | number {
+  of({ message, epoch, error, result }: SentMessage): string | number {
     if (error !== 'NONE') return joinLabels(message, error)
-    if (message === 'Fetch answer') return says > 0 ? this.records.of(says) : joinLabels(message, '')
-    if (isVoteResponse(message)) return joinLabels(message, says === 1 ? 'granted' : 'rejected')
+    if (message === 'Fetch answer') return result > 0 ? this.records.of(result) : joinLabels(message, '')
+    if (isVoteResponse(message)) return joinLabels(message, result === 1 ? 'granted' : 'rejected')
     return (epoch === NONE ? undefined : this.epochs.get(message)?.of(epoch)) ?? joinLabels(message, '')
   }
 

@@ -23,12 +23,18 @@ export type Timer = 'election' | 'backoff' | 'check-quorum'
 /** Also includes the fetch timer, which is drawn as a sawtooth. */
 export type ExpiredTimer = Timer | 'fetch'
 
-type TimerStyle = { readonly says: (ms: number) => string; readonly tone: Tone }
+const actionLabels: { readonly [what: string]: string } = {
+  resign: 'asked to resign',
+  append: quorumFaults.append.label,
+  shutdown: 'asked to shut down',
+}
+
+type TimerStyle = { readonly label: (ms: number) => string; readonly tone: Tone }
 
 const timers: { readonly [timer in Timer]: TimerStyle } = {
-  election: { says: (ms) => `election timer ${formatNumber(ms)} ms`, tone: 'setting' },
-  backoff: { says: (ms) => `election backoff ${formatNumber(ms)} ms`, tone: 'backoff' },
-  'check-quorum': { says: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, tone: 'setting' },
+  election: { label: (ms) => `election timer ${formatNumber(ms)} ms`, tone: 'setting' },
+  backoff: { label: (ms) => `election backoff ${formatNumber(ms)} ms`, tone: 'backoff' },
+  'check-quorum': { label: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, tone: 'setting' },
 }
 
 const expiryLabels: { readonly [timer in ExpiredTimer]: string } = {
@@ -125,7 +131,7 @@ export class NodeLane {
     fetchTimeout: number,
   ) {
     this.saw = new TimeLeftColumns(this.labels, fetchTimeout)
-    const lengthOf = (timer: Timer) => new NumberedLabel(this.labels, timers[timer].says)
+    const lengthOf = (timer: Timer) => new NumberedLabel(this.labels, timers[timer].label)
     this.lengths = {
       election: lengthOf('election'),
       backoff: lengthOf('backoff'),
@@ -231,13 +237,7 @@ export class NodeLane {
       case 'start':
         break
       default:
-        this.dots.push(
-          at,
-          at,
-          'plain',
-          what === 'resign' ? 'asked to resign' : quorumFaults[what as QuorumFaultKind].label,
-          row,
-        )
+        this.dots.push(at, at, 'plain', actionLabels[what] ?? what, row)
     }
   }
 

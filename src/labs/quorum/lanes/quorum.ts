@@ -145,7 +145,7 @@ class QuorumLanePass implements RowPass {
     const row = this.trace.rows - 1
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
     return {
-      to: this.trace.until,
+      to: this.world.until,
       limit: `${formatNumber(this.field(row, 'limit'))} ${this.word(row, 'what').replace('rows', 'events')}`,
       row,
     }
@@ -209,7 +209,7 @@ class QuorumLanePass implements RowPass {
         message,
         epoch: this.field(row, 'epoch'),
         error: this.word(row, 'error'),
-        says: hasResultField(message) ? restFieldsOf(this.trace, row)[1] : NONE,
+        result: hasResultField(message) ? restFieldsOf(this.trace, row)[1] : NONE,
       },
       isLost ? at + this.latency(from, to, at) : arrivesAt,
       isLost,

@@ -41,12 +41,12 @@ type ChecksProps = { readonly advice: readonly TimeoutAdvice[]; readonly variant
 function Checks({ advice, variant }: ChecksProps) {
   return (
     <ul className="checks">
-      {advice.map(({ about, holds, moot, key, says }) => (
+      {advice.map(({ about, holds, moot, key, description }) => (
         <li key={about} className={holds ? 'quiet' : 'ruling bad'}>
           <strong>
             {about}: {holds ? 'passed' : moot ? 'does not apply' : 'failed'}.
           </strong>{' '}
-          {says}{' '}
+          {description}{' '}
           {!holds && (
             <button type="button" className="link" onClick={() => focusField(settingPath(variant, key, 'controller'))}>
               Go to the setting

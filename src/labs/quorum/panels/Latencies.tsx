@@ -6,6 +6,7 @@ import { Row } from '../../../app/controls/Row.tsx'
 import { FormDialog } from '../../../app/scenario/form/FormDialog.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 import { quorumOf, setQuorum } from '../scenario/edit.ts'
 import { describeLatency, directionInput, pairInput, pairsOf } from '../scenario/inputs.ts'
 
@@ -56,8 +57,11 @@ export function LatencyTable() {
   const isBoth = wantsBoth && isSymmetric
   const cell = (from: number, to: number): ReactNode => {
     if (from === to || (isBoth && from > to)) return null
-    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={String(latency)} />
+    return <InputField input={(isBoth ? pairInput : directionInput)(from, to)} placeholder={formatDuration(latency)} />
   }
+  // With one value for both directions, the first column and the last row would be empty.
+  const all = [...nodes.keys()]
+  const [rows, columns] = isBoth ? [all.slice(0, -1), all.slice(1)] : [all, all]
   return (
     <div className="part">
       <div className="ways">
@@ -66,19 +70,19 @@ export function LatencyTable() {
           <thead>
             <tr>
               <th scope="col">from \ to</th>
-              {nodes.map(({ name }) => (
-                <th key={name} scope="col">
-                  {name}
+              {columns.map((to) => (
+                <th key={to} scope="col">
+                  {nodes[to].name}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {nodes.map(({ name }, from) => (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                {nodes.map((node, to) => (
-                  <td key={node.name}>{cell(from, to)}</td>
+            {rows.map((from) => (
+              <tr key={from}>
+                <th scope="row">{nodes[from].name}</th>
+                {columns.map((to) => (
+                  <td key={to}>{cell(from, to)}</td>
                 ))}
               </tr>
             ))}

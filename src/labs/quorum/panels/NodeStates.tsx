@@ -52,7 +52,7 @@ type LineProps = {
 
 function Line({ state, variant, trace, among }: LineProps) {
   const { name, role, epoch, leader, logEnd, left, paused, row } = state
-  const says =
+  const description =
     role === 'ABSENT'
       ? 'Not running'
       : role === 'Follower' && leader !== undefined
@@ -65,7 +65,7 @@ function Line({ state, variant, trace, among }: LineProps) {
       </th>
       <td>
         {row < 0 ? (
-          says
+          description
         ) : (
           <button
             type="button"
@@ -73,7 +73,7 @@ function Line({ state, variant, trace, among }: LineProps) {
             title="Show the transition to this state"
             onClick={() => selectEvent(variant, row)}
           >
-            {says}
+            {description}
           </button>
         )}
         {paused && ', paused'}

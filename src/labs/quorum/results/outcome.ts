@@ -1,6 +1,6 @@
 // Classifies the outcome of a run for the line below the headline.
 
-import { type Trace } from '../../../core/trace/trace.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
 import { electionsOf } from './elections.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { type QuorumVariantRun, stopRow } from './result.ts'

@@ -119,9 +119,9 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   const gone = leaderlessRow(trace, world)
   const raised = gone === undefined ? -1 : epochRaisedBy(trace, gone)
   // A Vote comes from the candidate itself. A response only shows that some node was a candidate.
-  const asked =
+  const request =
     raised >= 0 && electionsOf(trace, world).find(({ epoch }) => epoch === fieldOf(trace, gone ?? 0, 'epoch'))
-  if (asked && wordAt(trace, raised, 'message') === 'Vote') return describeTrigger(trace, world, asked.trigger)
+  if (request && wordAt(trace, raised, 'message') === 'Vote') return describeTrigger(trace, world, request.trigger)
   if (raised >= 0 && gone !== undefined) return describeStepDown(trace, gone, raised)
   const notice = firstTrigger(trace, world)
   if (notice) return describeTrigger(trace, world, notice)
@@ -228,15 +228,23 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
   const several = concurrentLeaders(trace, world)
   const gaps = withoutWorkingLeader(trace, world)
   const skipped = skippedEpochCount(trace)
-  const says = [describeElectionCount(elections), describeLastWinner(trace, elections), describePreVoteCount(trace)]
-  if (gaps.at(-1)?.to === trace.until && elections.length === 0) says.push(['The run ends without a working leader'])
-  if (skipped > 0) says.push([`${formatCount(skipped, 'epoch is', 'epochs are')} skipped`])
-  if (gaps[0] && quorumMetric(trace, world).of === 'margin') says.push(describeLeaderlessTime(trace, world))
+  const description = [
+    describeElectionCount(elections),
+    describeLastWinner(trace, elections),
+    describePreVoteCount(trace),
+  ]
+  if (gaps.at(-1)?.to === trace.until && elections.length === 0)
+    description.push(['The run ends without a working leader'])
+  if (skipped > 0) description.push([`${formatCount(skipped, 'epoch is', 'epochs are')} skipped`])
+  if (gaps[0] && quorumMetric(trace, world).of === 'margin') description.push(describeLeaderlessTime(trace, world))
   if (several[0])
-    says.push(['There are 2 working leaders for ', linkedNumber(formatMillis(totalDuration(several)), several[0].row)])
-  says.push(...describeStaleLeaders(trace, world))
+    description.push([
+      'There are 2 working leaders for ',
+      linkedNumber(formatMillis(totalDuration(several)), several[0].row),
+    ])
+  description.push(...describeStaleLeaders(trace, world))
   return joinRichText(
-    says.filter((parts) => parts.length > 0),
+    description.filter((parts) => parts.length > 0),
     '. ',
   )
 }
@@ -284,7 +292,7 @@ function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
   const [first] = unnecessary
   const isMixed = first !== undefined && unnecessary.length < elections.length
   const noun = isMixed ? 'election' : `${first ? 'unnecessary' : 'necessary'} election`
-  const says = [
+  const description = [
     `There ${elections.length > 1 ? 'are' : 'is'} `,
     linkedText(formatCount(elections.length, noun), elections[0].row),
   ]
@@ -292,14 +300,16 @@ function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
     some[0] ? ['. ', linkedText(formatCount(some.length, `election ${one}`, `elections ${many}`), some[0].row)] : []
   // These are necessary even if the leader was healthy.
   const afterCheck = elections.filter(({ need }) => need === 'check-quorum')
-  if (afterCheck.length === elections.length) return [...says, ' after check-quorum fails']
-  if (!first) return [...says, ...count(afterCheck, 'follows a check-quorum failure', 'follow a check-quorum failure')]
-  if (isMixed) says.push(', including ', linkedText(formatCount(unnecessary.length, 'unnecessary one'), first.row))
-  if (!unnecessary.some(({ isHeard }) => isHeard)) says.push(' that no other node learns of')
+  if (afterCheck.length === elections.length) return [...description, ' after check-quorum fails']
+  if (!first)
+    return [...description, ...count(afterCheck, 'follows a check-quorum failure', 'follow a check-quorum failure')]
+  if (isMixed)
+    description.push(', including ', linkedText(formatCount(unnecessary.length, 'unnecessary one'), first.row))
+  if (!unnecessary.some(({ isHeard }) => isHeard)) description.push(' that no other node learns of')
   const repairs = elections.filter(
     ({ need, row }) => (need === 'stepped down' || need === 'check-quorum') && row > first.row,
   )
-  return [...says, ...count(repairs, 'is needed to recover', 'are needed to recover')]
+  return [...description, ...count(repairs, 'is needed to recover', 'are needed to recover')]
 }
 
 /** Names the last election winner. Empty if there was no election. */

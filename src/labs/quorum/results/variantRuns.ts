@@ -5,7 +5,7 @@ import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { compileQuorum } from '../scenario/compile.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
-import { type QuorumVariantRun } from './result.ts'
+import type { QuorumVariantRun } from './result.ts'
 
 const worldCache = new WeakMap<Scenario, (QuorumWorld | undefined)[]>()
 

@@ -31,7 +31,7 @@ export type TimeoutAdvice = {
   /** A short title. */
   readonly about: string
   /** The calculation as a sentence. */
-  readonly says: string
+  readonly description: string
 }
 
 type AdviceInput = {
@@ -119,7 +119,7 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
     rule: 'I1',
     holds,
     about: `An idle Fetch from ${namesOf(sums, nodes)} completes in time`,
-    says: holds
+    description: holds
       ? `${parts} The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms for a leader pause.`
       : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
   }
@@ -143,7 +143,7 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
       rule: 'request',
       holds,
       about: 'A Fetch completes before the request times out',
-      says: holds
+      description: holds
         ? `${parts} is longer.`
         : `${parts} expires first. The follower retries every idle Fetch and ignores the late response.`,
     },
@@ -156,14 +156,15 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   const node = farthestFollower(sums)
   const common = { key: REQUEST, rule: 'I5', about: 'A follower tolerates 1 lost Fetch or response' } as const
   if (behavior.requestSlots === 'by id') {
-    const says = 'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
-    return { ...common, holds: false, says }
+    const description =
+      'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
+    return { ...common, holds: false, description }
   }
   const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
   const timeout = `The request timeout of ${config.requestTimeout} ms`
   if (config.requestTimeout <= idle) {
-    const says = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not. ${describeSuggestion(sums)}`
-    return { ...common, holds: false, moot: true, says }
+    const description = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not. ${describeSuggestion(sums)}`
+    return { ...common, holds: false, moot: true, description }
   }
   const detour = retryDetour(sums, node)
   const room = config.fetchTimeout - idle - detour
@@ -172,7 +173,7 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   return {
     ...common,
     holds,
-    says: holds
+    description: holds
       ? `${parts} is shorter, so ${nameOf(sums, node)} retries in time.`
       : `${parts} is not shorter, so ${nameOf(sums, node)} retries too late. ${describeSuggestion(sums)}`,
   }
@@ -225,7 +226,7 @@ function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
       rule: 'I2',
       holds,
       about: 'A healthy voter receives no BeginQuorumEpoch',
-      says: holds
+      description: holds
         ? `${parts} The next Fetch arrives before BeginQuorumEpoch is due.`
         : `${parts} A healthy voter may receive BeginQuorumEpoch, which only costs a message.`,
     },
@@ -248,7 +249,7 @@ function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
     rule: 'election',
     holds,
     about: 'An election completes before the next one starts',
-    says: holds ? `${parts} is longer.` : `${parts} can expire first, so another voter may start an election.`,
+    description: holds ? `${parts} is longer.` : `${parts} can expire first, so another voter may start an election.`,
   }
 }
 
@@ -267,7 +268,7 @@ function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
       rule: 'I9',
       holds,
       about: 'The leader tolerates 1 failed pre-vote',
-      says: holds ? `${parts} is longer.` : `${parts} expires first, so the leader resigns.`,
+      description: holds ? `${parts} is longer.` : `${parts} expires first, so the leader resigns.`,
     },
   ]
 }
@@ -283,7 +284,13 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
   const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
   const rest = broken
     .filter(({ key, rule }) => key !== FETCH || rule === 'I1')
-    .map(({ key, says }): SettingMark => ({ key, label: ACCEPTS, text: `KIP-1236 would accept this value. ${says}` }))
+    .map(
+      ({ key, description }): SettingMark => ({
+        key,
+        label: ACCEPTS,
+        text: `KIP-1236 would accept this value. ${description}`,
+      }),
+    )
   if (fetchTimeout >= PROPOSED_BOUND) return rest
   const fits = !broken.some(({ rule }) => rule === 'I1')
   const text = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`

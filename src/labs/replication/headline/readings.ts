@@ -3,8 +3,7 @@
 import type { Reading, Readings, Severity } from '../../../core/measure.ts'
 import { countReading } from '../../../core/measure.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import type { PartitionMeasure } from '../measures.ts'
-import { partitionMeasures } from '../measures.ts'
+import type { PartitionMeasure, partitionMeasures } from '../measures.ts'
 import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
 
 const subject = 'the partition'
@@ -39,7 +38,7 @@ export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
   const blocking = (id: PartitionMeasure, severity: Severity, how: string): Reading =>
     rows[id].length > 0
       ? counted(id, severity, `blocks writes${how}`, '', `writes blocked${how}`)
-      : counted(id, severity, 'does not block them', '', 'writes not blocked')
+      : counted(id, severity, 'does not block writes', '', 'writes not blocked')
   const isSafe = rows.lost.length === 0 && rows.acked.length > 0
   return {
     lost: counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),

@@ -19,13 +19,13 @@ const UNCLEAN = 'unclean.leader.election.enable'
 const LAG_MAX = 'replica.lag.max.messages'
 
 /** A true statement about the runs, and the setting or switch that it depends on. */
-type Reason = readonly [factor: Factor | undefined, ...says: RichTextParts]
+type Reason = readonly [factor: Factor | undefined, ...description: RichTextParts]
 type Reasons = Generator<Reason>
 
 /** Explains the count of `own`. `other` is given only if its count is lower. */
 export function reasonFor(measure: PartitionMeasure, own: ComparedRun, other?: ComparedRun): RichTextParts {
-  for (const [factor, ...says] of reasonsFor(measure, own, other))
-    if (!other || (factor && own.factors[factor] !== other.factors[factor])) return says
+  for (const [factor, ...description] of reasonsFor(measure, own, other))
+    if (!other || (factor && own.factors[factor] !== other.factors[factor])) return description
   return other ? describeFactors(own, other) : [sentence(own.trace, rowsOf(own.trace)[measure][0])]
 }
 

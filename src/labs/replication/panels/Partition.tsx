@@ -145,7 +145,7 @@ function VariantDiagram({ moments, variant, question, trace, name, step, slots, 
         <Logs {...{ name, moments, acks, lost, step, slots }} />
         <RealRunNotes {...{ variant, shown }} />
       </div>
-      <div className="picture-told">
+      <div className="picture-details">
         <div className="row-of picture-says">
           <Producers {...{ trace, step, acks, blocked, onRow }} />
         </div>

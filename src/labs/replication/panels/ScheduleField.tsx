@@ -1,3 +1,4 @@
+import { useTypedText } from '../../../app/controls/useTypedText.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { nameVariants } from '../results/variantLetters.ts'
 import { scheduleInWords } from '../scenario/scheduleText.ts'
@@ -24,9 +25,9 @@ export function ScheduleField() {
   const invalid = useAppState((state) => state.draft.invalidInputs[PATH])
   const [typing, setTyping] = useState<{ readonly text: string; readonly schedule: string }>()
   // Undo can change the schedule while the field has the focus.
-  const value = invalid?.text ?? (typing?.schedule === stored ? typing.text : scheduleInWords(stored))
+  const value = typing?.schedule === stored ? typing.text : (invalid?.text ?? scheduleInWords(stored))
   const complaint = useId()
-  const type = (text: string) => {
+  const typed = useTypedText((text) => {
     const read = validateSchedule(text)
     const parsed =
       'problem' in read
@@ -34,7 +35,7 @@ export function ScheduleField() {
         : { value: formatSchedule(read.steps) }
     setTyping(parsed.value === undefined ? undefined : { text, schedule: parsed.value })
     applyInput(PATH, text, parsed, (schedule) => (scenario) => setReplication(scenario, { schedule }))
-  }
+  })
   return (
     <div>
       <div className="schedule-text" data-text={value}>
@@ -49,8 +50,12 @@ export function ScheduleField() {
           aria-invalid={invalid !== undefined}
           aria-describedby={invalid && complaint}
           value={value}
-          onChange={(event) => type(event.target.value)}
+          onChange={({ target }) => {
+            setTyping({ text: target.value, schedule: stored })
+            typed.type(target.value)
+          }}
           onBlur={() => {
+            typed.flush()
             setTyping(undefined)
             endGesture()
           }}
@@ -73,10 +78,10 @@ function SkippedSteps() {
   const more = all.length - MAX_LISTED
   return (
     <div role="status">
-      {all.slice(0, MAX_LISTED).map(({ says, row, variants }) => (
-        <p key={says} className="quiet kind-help">
+      {all.slice(0, MAX_LISTED).map(({ description, row, variants }) => (
+        <p key={description} className="quiet kind-help">
           {variants.length < run.variants.length && `In ${nameVariants(variants)}: `}
-          <RichTextView richText={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
+          <RichTextView richText={[linkedText(description, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}
       {more > 0 && <p className="quiet kind-help">The Events tab lists {formatCount(more, 'more skipped step')}.</p>}

@@ -35,7 +35,7 @@ type StepOption = {
 
 /** Buttons for the next step at the cursor. An impossible step shows the reason. */
 export function Steps({ shown, step, last }: Props) {
-  const [told, tell] = useState<StepOption>()
+  const [hinted, setHinted] = useState<StepOption>()
   const group = useRef<HTMLDivElement>(null)
   const variants = shown.scenes.length
   const full = step >= limits.steps
@@ -43,12 +43,12 @@ export function Steps({ shown, step, last }: Props) {
   const hasLag = shown.scenes.some((_, i) => shown.questions[i]?.config['replica.lag.max.messages'] !== undefined)
   const shownKinds = kinds.filter(([word]) => word !== 'm' || hasLag)
   const take = (chosen: StepOption) => {
-    if (chosen.where.length === 0 || full) return tell(chosen)
+    if (chosen.where.length === 0 || full) return setHinted(chosen)
     takeStep(chosen.words)
-    tell(undefined)
+    setHinted(undefined)
   }
   const button = (chosen: StepOption, label: string, name: string) => (
-    <StepButton key={chosen.words} {...{ chosen, label, name, variants, full }} onTake={take} onTell={tell} />
+    <StepButton key={chosen.words} {...{ chosen, label, name, variants, full }} onTake={take} onTell={setHinted} />
   )
   return (
     <section className="steps" aria-labelledby="steps">
@@ -71,7 +71,9 @@ export function Steps({ shown, step, last }: Props) {
           </div>
         ))}
       </div>
-      <output className="step-told">{told ? describeOption(offer(told.words), full) : defaultHint(step, last)}</output>
+      <output className="step-details">
+        {hinted ? describeOption(offer(hinted.words), full) : defaultHint(step, last)}
+      </output>
     </section>
   )
 }

@@ -41,11 +41,11 @@ const isRepeatedByEffect = (trace: Trace, row: number): boolean =>
 
 function causeLinkOf(trace: Trace, row: number): CauseLink {
   const rule = effectiveRule(trace, row)
-  const [says, details] = describeRow(trace, row)
+  const [description, details] = describeRow(trace, row)
   return {
     row,
     at: timeOfRow(trace, row),
-    says: [says],
+    description: [description],
     ...(details && { details: [details] }),
     source: partitionRuleText(rule).source || 'the schedule',
     owner: rule.owner,

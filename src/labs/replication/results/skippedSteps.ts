@@ -5,18 +5,20 @@ import { partitionOutcomes } from './recordOutcomes.ts'
 import { sentence } from './sentences.ts'
 
 /** A step that one or more variants skipped for the same reason. `row` refers to the first variant in `variants`. */
-export type SkippedStep = { readonly says: string; readonly row: number; readonly variants: readonly number[] }
+export type SkippedStep = { readonly description: string; readonly row: number; readonly variants: readonly number[] }
 
 /** The skipped steps in schedule order. Variants that skip a step for the same reason share an entry. */
 export function skippedSteps(traces: readonly Trace[]): SkippedStep[] {
-  const found = new Map<string, { at: number; says: string; row: number; variants: number[] }>()
+  const found = new Map<string, { at: number; description: string; row: number; variants: number[] }>()
   traces.forEach((trace, variant) => {
     for (const row of partitionOutcomes(trace).skipped) {
-      const says = sentence(trace, row)
-      const known = found.get(says)
+      const description = sentence(trace, row)
+      const known = found.get(description)
       if (known) known.variants.push(variant)
-      else found.set(says, { at: timeOfRow(trace, row), says, row, variants: [variant] })
+      else found.set(description, { at: timeOfRow(trace, row), description, row, variants: [variant] })
     }
   })
-  return [...found.values()].sort((a, b) => a.at - b.at).map(({ says, row, variants }) => ({ says, row, variants }))
+  return [...found.values()]
+    .sort((a, b) => a.at - b.at)
+    .map(({ description, row, variants }) => ({ description, row, variants }))
 }

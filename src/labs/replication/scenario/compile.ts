@@ -16,10 +16,10 @@ import { type PartitionConfig, type PartitionInput, type PartitionSpec, unbounde
 
 /** The run input of a variant. The scenario must be a validated replication scenario. */
 export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionInput {
-  const asked = replicationOf(scenario)
-  assert(asked !== undefined, 'the scenario is about no partition')
-  const read = validateSchedule(asked.schedule)
-  const question = partitionSpecOf(variantOf(scenario, variant), asked)
+  const workload = replicationOf(scenario)
+  assert(workload !== undefined, 'the scenario is about no partition')
+  const read = validateSchedule(workload.schedule)
+  const question = partitionSpecOf(variantOf(scenario, variant), workload)
   return {
     partition: {
       lab: 'replication',

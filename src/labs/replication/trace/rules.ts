@@ -3,246 +3,269 @@
 
 import { createRuleTextLookup, defineRulesFrom } from '../../../core/trace/rules.ts'
 
-type PartitionRule = { readonly says: string; readonly source: string; readonly setting?: string }
+type PartitionRule = { readonly description: string; readonly source: string; readonly setting?: string }
 
 /** The rules by id. */
 export const partitionRules = {
   append: {
-    says: 'The leader appends a record at its log end offset, in its leader epoch.',
+    description: 'The leader appends a record at its log end offset, in its leader epoch.',
     source: 'Partition.appendRecordsToLeader',
   },
   'sent-blindly': {
-    says: 'With acks=0, the producer considers a record sent as soon as it is written to the socket.',
+    description: 'With acks=0, the producer considers a record sent as soon as it is written to the socket.',
     source: 'KafkaApis.handleProduceRequest',
     setting: 'acks',
   },
   fetch: {
-    says: 'A follower fetches from its log end offset. The leader learns that the follower has a record only from the next fetch.',
+    description:
+      'A follower fetches from its log end offset. The leader learns that the follower has a record only from the next fetch.',
     source: 'ReplicaFetcherThread.processPartitionData; Partition.updateFollowerFetchState',
   },
   'fetch-lost': {
-    says: 'The leader records the follower’s fetch offset even if the response is lost.',
+    description: 'The leader records the follower’s fetch offset even if the response is lost.',
     source: 'Partition.updateFollowerFetchState',
   },
   'follower-watermark': {
-    says: 'A follower takes its high watermark from the fetch response, so it lags behind the leader’s.',
+    description: 'A follower takes its high watermark from the fetch response, so it lags behind the leader’s.',
     source: 'ReplicaFetcherThread.processPartitionData',
   },
   'watermark-rises': {
-    says: 'The high watermark is the lowest log end offset in the ISR, as known to the leader.',
+    description: 'The high watermark is the lowest log end offset in the ISR, as known to the leader.',
     source: 'Partition.maybeIncrementLeaderHW',
   },
   'watermark-frozen': {
-    says: 'The high watermark does not advance while the ISR is smaller than min.insync.replicas.',
+    description: 'The high watermark does not advance while the ISR is smaller than min.insync.replicas.',
     source: 'Partition.maybeIncrementLeaderHW, KAFKA-15583',
     setting: 'min.insync.replicas',
   },
   'acked-at-append': {
-    says: 'With acks=1, the leader acknowledges a record as soon as it is in the leader’s log.',
+    description: 'With acks=1, the leader acknowledges a record as soon as it is in the leader’s log.',
     source: 'ReplicaManager.appendRecords',
     setting: 'acks',
   },
   'acked-by-number': {
-    says: 'With acks=n, the leader acknowledges a record when n in-sync replicas have it. Other replicas do not count.',
+    description:
+      'With acks=n, the leader acknowledges a record when n in-sync replicas have it. Other replicas do not count.',
     source: 'Partition.checkEnoughReplicasReachOffset',
     setting: 'acks',
   },
   'acked-by-all': {
-    says: 'With acks=all, the leader acknowledges a record when the high watermark passes it. The ISR must have at least min.insync.replicas members.',
+    description:
+      'With acks=all, the leader acknowledges a record when the high watermark passes it. The ISR must have at least min.insync.replicas members.',
     source: 'Partition.checkEnoughReplicasReachOffset',
     setting: 'min.insync.replicas',
   },
   joins: {
-    says: 'A follower joins the ISR when its fetch offset reaches the high watermark. The lag limits are not checked.',
+    description:
+      'A follower joins the ISR when its fetch offset reaches the high watermark. The lag limits are not checked.',
     source: 'Partition.maybeExpandIsr',
   },
   'joins-after-epoch-start': {
-    says: 'A follower joins the ISR when its fetch offset reaches both the high watermark and the start of the leader epoch.',
+    description:
+      'A follower joins the ISR when its fetch offset reaches both the high watermark and the start of the leader epoch.',
     source: 'Partition.maybeExpandIsr, KAFKA-7128',
   },
   'too-far-behind': {
-    says: 'The leader periodically removes followers from the ISR that lag by too many records.',
+    description: 'The leader periodically removes followers from the ISR that lag by too many records.',
     source: 'Partition.getOutOfSyncReplicas',
     setting: 'replica.lag.max.messages',
   },
   'too-slow': {
-    says: 'The leader periodically removes followers from the ISR that have not caught up in time.',
+    description: 'The leader periodically removes followers from the ISR that have not caught up in time.',
     source: 'Partition.maybeShrinkIsr',
     setting: 'replica.lag.time.max.ms',
   },
   crash: {
-    says: 'The process stops immediately. The high watermark on disk is from the last checkpoint.',
+    description: 'The process stops immediately. The high watermark on disk is from the last checkpoint.',
     source: 'ReplicaManager.checkpointHighWatermarks',
   },
   'log-lost': {
-    says: 'Records that are only in the page cache are lost when the machine fails.',
+    description: 'Records that are only in the page cache are lost when the machine fails.',
     source: 'log.flush.interval.messages: no fsync before the ack',
   },
   detected: {
-    says: 'The controller marks a broker as failed when its session expires.',
+    description: 'The controller marks a broker as failed when its session expires.',
     source: 'KafkaController.onBrokerFailure; ReplicationControlManager.handleBrokerFenced',
   },
   'dead-leaves': {
-    says: 'The controller removes a failed broker from the ISR.',
+    description: 'The controller removes a failed broker from the ISR.',
     source: 'ReplicaStateMachine; PartitionChangeBuilder',
   },
   'last-stays': {
-    says: 'The last member stays in the ISR when it fails. No other replica can win a clean election.',
+    description: 'The last member stays in the ISR when it fails. No other replica can win a clean election.',
     source: 'KafkaController.removeReplicaFromIsr; PartitionChangeBuilder.build',
   },
   'positions-forgotten': {
-    says: 'When the controller changes the ISR, the leader discards its followers’ offsets until they fetch again.',
+    description:
+      'When the controller changes the ISR, the leader discards its followers’ offsets until they fetch again.',
     source: 'Partition.makeLeader',
   },
   'eligible-leaders': {
-    says: 'A replica stays eligible as leader if the ISR is below min.insync.replicas after it leaves. It has all committed records.',
+    description:
+      'A replica stays eligible as leader if the ISR is below min.insync.replicas after it leaves. It has all committed records.',
     source: 'PartitionChangeBuilder.maybeUpdateElr, KIP-966',
     setting: 'min.insync.replicas',
   },
   'unclean-restart': {
-    says: 'A broker that restarts after a crash may have lost records. It is removed from the ISR and the ELR.',
+    description: 'A broker that restarts after a crash may have lost records. It is removed from the ISR and the ELR.',
     source: 'ReplicationControlManager.handleUncleanBrokerShutdown, KIP-966',
   },
   restart: {
-    says: 'A restarted broker registers again with the log that is on its disk.',
+    description: 'A restarted broker registers again with the log that is on its disk.',
     source: 'BrokerLifecycleManager; ReplicaManager',
   },
   'elected-by-seniority': {
-    says: 'The controller elects the live replica that has been in the ISR longest. It does not compare logs.',
+    description: 'The controller elects the live replica that has been in the ISR longest. It does not compare logs.',
     source: 'PartitionLeaderSelector.selectLeader',
   },
   'elected-by-assignment': {
-    says: 'The controller elects the first live in-sync replica in assignment order. It does not compare logs.',
+    description: 'The controller elects the first live in-sync replica in assignment order. It does not compare logs.',
     source: 'Election; PartitionChangeBuilder.electAnyLeader',
   },
   'elected-eligible': {
-    says: 'When the ISR is empty, the controller elects the first live eligible leader replica in assignment order.',
+    description:
+      'When the ISR is empty, the controller elects the first live eligible leader replica in assignment order.',
     source: 'PartitionChangeBuilder.electAnyLeader, KIP-966',
     setting: 'eligible.leader.replicas.version',
   },
   'elected-last-known': {
-    says: 'When the ISR and the ELR are empty, the controller elects the last known leader, even if it has lost records.',
+    description:
+      'When the ISR and the ELR are empty, the controller elects the last known leader, even if it has lost records.',
     source: 'PartitionChangeBuilder.canElectLastKnownLeader, KIP-966',
     setting: 'eligible.leader.replicas.version',
   },
   'elected-uncleanly': {
-    says: 'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost.',
+    description:
+      'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
     setting: 'unclean.leader.election.enable',
   },
   'nobody-elected': {
-    says: 'No in-sync replica is live, and unclean leader election is disabled.',
+    description: 'No in-sync replica is live, and unclean leader election is disabled.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
     setting: 'unclean.leader.election.enable',
   },
   preferred: {
-    says: 'The first replica of the assignment becomes the leader if it is live and in sync.',
+    description: 'The first replica of the assignment becomes the leader if it is live and in sync.',
     source: 'PreferredReplicaPartitionLeaderSelector',
     setting: 'auto.leader.rebalance.enable',
   },
   'cut-to-watermark': {
-    says: 'A replica truncates its log to its own high watermark when it starts to follow a leader.',
+    description: 'A replica truncates its log to its own high watermark when it starts to follow a leader.',
     source: 'ReplicaManager.makeFollowers',
   },
   'cut-to-leader-end': {
-    says: 'A follower that fetches beyond the leader’s log end offset truncates its log to that offset.',
+    description: 'A follower that fetches beyond the leader’s log end offset truncates its log to that offset.',
     source: 'ReplicaFetcherThread.handleOffsetOutOfRange',
   },
   'cut-to-epoch-end': {
-    says: 'A follower truncates its log to where its last epoch ends on the leader. If the leader does not know that epoch, the follower uses its own high watermark.',
+    description:
+      'A follower truncates its log to where its last epoch ends on the leader. If the leader does not know that epoch, the follower uses its own high watermark.',
     source: 'LeaderEpochFileCache.endOffsetFor, KIP-101',
   },
   'cut-to-common-prefix': {
-    says: 'A follower truncates its log to the point where it diverges from the leader’s log.',
+    description: 'A follower truncates its log to the point where it diverges from the leader’s log.',
     source: 'AbstractFetcherThread, KIP-279',
   },
   'acked-lost': {
-    says: 'An acknowledged record is lost when the leader does not have it.',
+    description: 'An acknowledged record is lost when the leader does not have it.',
     source: 'what acks=all promises',
   },
   'after-append': {
-    says: 'The high watermark passes the record while the ISR is smaller than min.insync.replicas. The producer gets an error, but the record stays in the log.',
+    description:
+      'The high watermark passes the record while the ISR is smaller than min.insync.replicas. The producer gets an error, but the record stays in the log.',
     source: 'Partition.checkEnoughReplicasReachOffset, KAFKA-1555',
     setting: 'min.insync.replicas',
   },
   'leader-gone': {
-    says: 'If the connection closes before the response arrives, the producer cannot know whether the record was written.',
+    description:
+      'If the connection closes before the response arrives, the producer cannot know whether the record was written.',
     source: 'Sender.handleDisconnection',
   },
   'not-leader': {
-    says: 'A former leader responds to waiting requests with an error. Their records may still be in the new leader’s log.',
+    description:
+      'A former leader responds to waiting requests with an error. Their records may still be in the new leader’s log.',
     source: 'DelayedProduce.tryComplete',
   },
   'visible-lost': {
-    says: 'The leader lacks a record that was below an earlier high watermark. A consumer may have read it.',
+    description: 'The leader lacks a record that was below an earlier high watermark. A consumer may have read it.',
     source: 'ReplicaManager.readMessageSet',
   },
   'writes-blocked': {
-    says: 'Writes are blocked if they would still fail after all crashes are detected and all running followers have caught up.',
+    description:
+      'Writes are blocked if they would still fail after all crashes are detected and all running followers have caught up.',
     source: 'Partition.appendRecordsToLeader',
   },
   'lost-no-more': {
-    says: 'A lost record is available again when a replica that still has it becomes the leader.',
+    description: 'A lost record is available again when a replica that still has it becomes the leader.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
   },
-  step: { says: 'This step is in the schedule.', source: '' },
+  step: { description: 'This step is in the schedule.', source: '' },
   impossible: {
-    says: 'The step is not possible in this state. The schedule continues with the next step.',
+    description: 'The step is not possible in this state. The schedule continues with the next step.',
     source: '',
   },
   'acked-by-in-sync': {
-    says: 'With acks=all, the leader acknowledges a record when all in-sync replicas have it, however small the ISR is.',
+    description:
+      'With acks=all, the leader acknowledges a record when all in-sync replicas have it, however small the ISR is.',
     source: 'Partition.checkEnoughReplicasReachOffset',
     setting: 'acks',
   },
   'sent-lost': {
-    says: 'With acks=0, the producer gets no response. It cannot know whether a leader received the record.',
+    description: 'With acks=0, the producer gets no response. It cannot know whether a leader received the record.',
     source: 'KafkaApis.handleProduceRequest',
     setting: 'acks',
   },
   'acked-by-one-lost': {
-    says: 'With acks=1, only the leader must have the record. It is lost if a replica without it is elected.',
+    description: 'With acks=1, only the leader must have the record. It is lost if a replica without it is elected.',
     source: 'ReplicaManager.appendRecords',
     setting: 'acks',
   },
   'acked-by-number-lost': {
-    says: 'The required number of replicas had the record. However, any in-sync replica can be elected, even one without it.',
+    description:
+      'The required number of replicas had the record. However, any in-sync replica can be elected, even one without it.',
     source: 'Partition.checkEnoughReplicasReachOffset; PartitionLeaderSelector.selectLeader',
     setting: 'acks',
   },
   'elected-whoever-lives': {
-    says: 'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost. No setting prevents this before Kafka 0.8.2.',
+    description:
+      'When no in-sync replica is live, the controller elects the first live replica in assignment order. Records that it lacks are lost. No setting prevents this before Kafka 0.8.2.',
     source: 'OfflinePartitionLeaderSelector.selectLeader',
   },
   'nobody-lives': {
-    says: 'No replica is live, so no leader can be elected.',
+    description: 'No replica is live, so no leader can be elected.',
     source: 'PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader',
   },
   'too-few-in-sync': {
-    says: 'With acks=all, the leader rejects writes while the ISR is smaller than min.insync.replicas.',
+    description: 'With acks=all, the leader rejects writes while the ISR is smaller than min.insync.replicas.',
     source: 'Partition.appendRecordsToLeader, KAFKA-1555',
     setting: 'min.insync.replicas',
   },
   'no-leader-found': {
-    says: 'The producer requests metadata until the partition has a leader or the record times out. No broker rejects the record.',
+    description:
+      'The producer requests metadata until the partition has a leader or the record times out. No broker rejects the record.',
     source: 'RecordAccumulator.ready; Metadata.requestUpdate',
   },
   'blocked-by-min-isr': {
-    says: 'The ISR is too small for writes, even after all crashes are detected and all running followers have caught up.',
+    description:
+      'The ISR is too small for writes, even after all crashes are detected and all running followers have caught up.',
     source: 'Partition.appendRecordsToLeader, KAFKA-1555',
     setting: 'min.insync.replicas',
   },
   'blocked-by-acks': {
-    says: 'The ISR is smaller than acks requires, even after all crashes are detected and all running followers have caught up.',
+    description:
+      'The ISR is smaller than acks requires, even after all crashes are detected and all running followers have caught up.',
     source: 'Partition.checkEnoughReplicasReachOffset',
     setting: 'acks',
   },
   'stays-out': {
-    says: 'A follower that fetches below the high watermark may lack acknowledged records. It cannot join the ISR, however small its lag is.',
+    description:
+      'A follower that fetches below the high watermark may lack acknowledged records. It cannot join the ISR, however small its lag is.',
     source: 'Partition.maybeExpandIsr',
   },
   'stays-out-of-epoch': {
-    says: 'A follower that fetches below the start of the leader epoch cannot join the ISR, even if it has reached the high watermark.',
+    description:
+      'A follower that fetches below the start of the leader epoch cannot join the ISR, even if it has reached the high watermark.',
     source: 'Partition.maybeExpandIsr, KAFKA-7128',
   },
 } as const satisfies Record<string, PartitionRule>

@@ -9,7 +9,7 @@ import World from '../../../../src/labs/client/panels/World.tsx'
 import Application from '../../../../src/labs/client/requests/panels/Application.tsx'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
-import { asked, openLab, shown } from '../../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
 const records = producerScenario({ calls: [send(0)] })
@@ -40,21 +40,21 @@ test.each([
   const user = userEvent.setup()
   open()
   await user.selectOptions(selector(), choice)
-  expect(asked().world.workload).toEqual({ kind, known: false })
+  expect(currentScenario().world.workload).toEqual({ kind, known: false })
   expect(shown().scenario.world.workload.kind).toBe(kind)
   expect(selector()).toHaveValue(kind)
   expect(selector()).toHaveFocus()
   expect(heading().closest('section')).toContainElement(selector())
   expect(heading().closest('section')).toHaveTextContent(call)
   act(undo)
-  expect(asked().world).toEqual(records.world)
+  expect(currentScenario().world).toEqual(records.world)
 })
 
 test('switching back to a producer sends a record', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   await user.selectOptions(selector(), 'sends records')
-  expect(asked().world.workload).toMatchObject({ kind: 'produce', calls: [{ at: 0, what: 'send' }] })
+  expect(currentScenario().world.workload).toMatchObject({ kind: 'produce', calls: [{ at: 0, what: 'send' }] })
   expect(selector()).toHaveFocus()
 })
 
@@ -64,7 +64,7 @@ test('a checkbox sets whether the brokers are known', async () => {
   const known = screen.getByRole('checkbox', { name: 'The client already knows the brokers' })
   expect(known).not.toBeChecked()
   await user.click(known)
-  expect(asked().world.workload).toEqual({ kind: 'consumer', known: true })
+  expect(currentScenario().world.workload).toEqual({ kind: 'consumer', known: true })
   expect(known).toBeChecked()
 })
 
@@ -73,23 +73,23 @@ test('sets and clears the timeout of the call', async () => {
   open(presetScenario('mute-call'))
   const timeout = screen.getByRole('textbox', { name: 'Timeout argument of the call' })
   expect(timeout).toHaveAttribute('placeholder', 'not set')
-  await user.type(timeout, '5000')
-  expect(asked().world.workload).toEqual({ kind: 'consumer', known: false, timeout: 5000 })
+  await user.type(timeout, '5000{Enter}')
+  expect(currentScenario().world.workload).toEqual({ kind: 'consumer', known: false, timeout: 5000 })
   await user.clear(timeout)
-  expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })
+  await user.tab()
+  expect(currentScenario().world.workload).toEqual({ kind: 'consumer', known: false })
 })
 
 test('an invalid timeout shows an error and changes nothing', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   const timeout = screen.getByRole('textbox', { name: 'Timeout argument of the call' })
-  await user.type(timeout, 'soon')
+  await user.type(timeout, 'soon{Enter}')
   expect(timeout).toBeInvalid()
-  expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })
+  expect(currentScenario().world.workload).toEqual({ kind: 'consumer', known: false })
 })
 
-test('memory settings link to the record size if it is not set', async () => {
-  const user = userEvent.setup()
+test('memory settings say that they need a record size, until it is set', async () => {
   openLab(records)
   render(
     <>
@@ -97,17 +97,10 @@ test('memory settings link to the record size if it is not set', async () => {
       <Settings />
     </>,
   )
-  const links = () => screen.queryAllByRole('button', { name: /has no effect without a record size/, hidden: true })
-  const named = links().map((link) => link.getAttribute('aria-label')?.split(' ')[0])
-  expect(named).toEqual(expect.arrayContaining(['batch.size', 'buffer.memory']))
-  const size = screen.getByRole('textbox', { name: 'Record size', hidden: true })
-  expect(size.closest('details')).not.toHaveAttribute('open')
-  await user.click(links()[0] as HTMLElement)
-  expect(size.closest('details')).toHaveAttribute('open')
-  expect(size).toHaveFocus()
-  await user.type(size, '900')
-  expect(asked().world.workload).toMatchObject({ recordSize: 900 })
-  expect(links()).toEqual([])
+  expect(screen.getAllByText('needs a record size').length).toBeGreaterThan(1)
+  await userEvent.type(screen.getByRole('textbox', { name: 'Record size', hidden: true }), '900{Enter}')
+  expect(currentScenario().world.workload).toMatchObject({ recordSize: 900 })
+  expect(screen.queryByText('needs a record size')).toBeNull()
 })
 
 test('a producer has been running unless it is chosen to be new', async () => {
@@ -116,5 +109,5 @@ test('a producer has been running unless it is chosen to be new', async () => {
   await userEvent.selectOptions(producer, 'is new')
   expect(shown().scenario.world.workload).toMatchObject({ newProducer: true })
   await userEvent.selectOptions(producer, 'has been running')
-  expect(asked().world).toStrictEqual(records.world)
+  expect(currentScenario().world).toStrictEqual(records.world)
 })

@@ -5,14 +5,14 @@ import { edit } from '../../../../src/app/state/edits.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import World from '../../../../src/labs/client/panels/World.tsx'
 import { setWorld } from '../../../../src/scenario/edit/edit.ts'
-import { asked, openLab } from '../../../support/page.ts'
+import { currentScenario, openLab } from '../../../support/page.ts'
 
 beforeEach(async () => {
   openLab()
   render(<World />)
 })
 
-const nodes = () => asked().world.nodes
+const nodes = () => currentScenario().world.nodes
 const open = (name: string) => userEvent.setup().click(screen.getByRole('button', { name: `Details of ${name}` }))
 const nameOf = (n: number) => screen.getByRole('textbox', { name: `Name of broker ${n}` })
 
@@ -21,10 +21,10 @@ test('broker names must be unique', async () => {
   await user.clear(nameOf(2))
   expect(screen.getByRole('alert')).toHaveTextContent('A broker needs a name.')
   expect(nodes()[1]?.name).toBe('broker 2')
-  await user.type(nameOf(2), 'broker 1')
+  await user.type(nameOf(2), 'broker 1{Enter}')
   expect(nameOf(2)).toBeInvalid()
   expect(nameOf(2)).toHaveAccessibleDescription(/Another broker is named broker 1/)
-  await user.type(nameOf(2), '7')
+  await user.type(nameOf(2), '7{Enter}')
   expect(nodes()[1]?.name).toBe('broker 17')
   expect(screen.queryByRole('alert')).toBeNull()
   await user.tab()
@@ -47,7 +47,7 @@ test('the busy workload moves to a remaining bootstrap server', async () => {
   act(() => edit((scenario) => setWorld(scenario, { workload: { kind: 'busy', node: 0 } })))
   await open('broker 1')
   await userEvent.setup().click(screen.getByRole('checkbox', { name: /In bootstrap.servers/ }))
-  expect(asked().world.workload).toEqual({ kind: 'busy', node: 1 })
+  expect(currentScenario().world.workload).toEqual({ kind: 'busy', node: 1 })
 })
 
 test.each<[string, 'left' | 'joined' | undefined]>([
@@ -68,9 +68,9 @@ test('a name can resolve to several addresses, from 1 to 16', async () => {
   await open('broker 1')
   const field = screen.getByRole('textbox', { name: 'Addresses' })
   await user.clear(field)
-  await user.type(field, '3')
+  await user.type(field, '3{Enter}')
   expect(nodes()[0]?.addresses).toBe(3)
-  await user.type(field, '0')
+  await user.type(field, '0{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 16/)
   await user.keyboard('{Escape}')
   await user.click(screen.getByRole('button', { name: 'Reset Addresses to 1' }))
@@ -80,7 +80,7 @@ test('a name can resolve to several addresses, from 1 to 16', async () => {
 test('removing a broker keeps its faults and focuses a neighbor', async () => {
   await userEvent.setup().click(screen.getByRole('button', { name: 'Remove broker 1' }))
   expect(nodes().map(({ name }) => name)).toEqual(['broker 2', 'broker 3'])
-  expect(asked().world.faults).toHaveLength(2)
+  expect(currentScenario().world.faults).toHaveLength(2)
   expect(nameOf(1)).toHaveFocus()
 })
 

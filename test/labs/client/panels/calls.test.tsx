@@ -5,7 +5,7 @@ import { undo } from '../../../../src/app/state/undo.ts'
 import Application from '../../../../src/labs/client/requests/panels/Application.tsx'
 import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
-import { asked, openLab, shown } from '../../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 3000, what: 'close', timeout: 500 },
@@ -19,7 +19,7 @@ beforeEach(() => {
 })
 
 const calls = () => {
-  const { workload } = asked().world
+  const { workload } = currentScenario().world
   return workload.kind === 'produce' ? workload.calls : []
 }
 const names = () =>
@@ -50,20 +50,20 @@ test('an open call keeps its position until it is closed', async () => {
   await user.click(line(/^at 0 s: send/))
   const at = screen.getByRole('textbox', { name: 'At' })
   await user.clear(at)
-  await user.type(at, '2000')
+  await user.type(at, '2000{Enter}')
   expect(calls()[1]?.at).toBe(2000)
   expect(screen.getAllByRole('button', { expanded: true })[0]).toBe(
     within(screen.getByRole('list')).getAllByRole('button')[0],
   )
   await user.click(line(/^at 2 s: send/))
   expect(names()[1]).toBe('at 2 s send() 10 records, one every 100 ms')
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
 })
 
 test('removing a call discards its invalid text', async () => {
   const user = userEvent.setup()
   await user.click(line(/^at 0 s: send/))
-  await user.type(screen.getByRole('textbox', { name: 'Records' }), 'x')
+  await user.type(screen.getByRole('textbox', { name: 'Records' }), 'x{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
   expect(calls()[1]).toEqual(three[1])
   await user.click(line(/^Remove: at 0/))
@@ -74,7 +74,7 @@ test('removing a call discards its invalid text', async () => {
 test('all calls together send at most 10,000 records', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Add a call' }))
-  await user.type(screen.getByRole('textbox', { name: 'Records' }), '9991')
+  await user.type(screen.getByRole('textbox', { name: 'Records' }), '9991{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 10.?000 records.*Use at most 9990 in this call/)
 })
 
@@ -82,7 +82,7 @@ test('changing the method changes the fields', async () => {
   const user = userEvent.setup()
   await user.click(line(/^at 1 s: flush/))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Method' }), 'close')
-  await user.type(screen.getByRole('textbox', { name: 'Timeout' }), '0')
+  await user.type(screen.getByRole('textbox', { name: 'Timeout' }), '0{Enter}')
   expect(calls()[2]).toEqual({ at: 1000, what: 'close', timeout: 0 })
   expect(screen.queryByRole('textbox', { name: 'Records' })).toBeNull()
 })
@@ -117,24 +117,24 @@ test('records go to one partition or round-robin', async () => {
   expect(screen.queryByRole('textbox', { name: 'Partition' })).toBeNull()
   await user.click(screen.getByText(/^Topic/))
   await user.clear(screen.getByRole('textbox', { name: 'Partitions' }))
-  await user.type(screen.getByRole('textbox', { name: 'Partitions' }), '4')
+  await user.type(screen.getByRole('textbox', { name: 'Partitions' }), '4{Enter}')
   expect(line(/^at 0 s: send\(\) 10 records round-robin, one every 100 ms$/)).toBeVisible()
-  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '2')
+  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '2{Enter}')
   expect(calls()[1]).toEqual({ at: 0, what: 'send', partition: 2, count: 10, every: 100 })
   await user.clear(screen.getByRole('textbox', { name: 'Partition' }))
-  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '4')
+  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '4{Enter}')
   expect(screen.getByText(/partition 4 does not exist/)).toBeVisible()
 })
 
 test('edits the batch limit, known topic and metadata delay', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByText(/^Topic/))
-  await user.type(screen.getByRole('textbox', { name: 'Max records per batch' }), '5')
+  await user.type(screen.getByRole('textbox', { name: 'Max records per batch' }), '5{Enter}')
   await user.click(screen.getByRole('checkbox', { name: 'The client knows the topic' }))
   const lag = screen.getByRole('textbox', { name: 'Metadata delay' })
   await user.clear(lag)
-  await user.type(lag, '250')
-  expect(asked().world.workload).toEqual({
+  await user.type(lag, '250{Enter}')
+  expect(currentScenario().world.workload).toEqual({
     kind: 'produce',
     partitions: 1,
     recordsPerBatch: 5,

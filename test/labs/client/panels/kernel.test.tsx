@@ -5,14 +5,14 @@ import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import type { Kernel } from '../../../../src/kafka/kernel/types.ts'
 import World from '../../../../src/labs/client/panels/World.tsx'
-import { asked, openLab } from '../../../support/page.ts'
+import { currentScenario, openLab } from '../../../support/page.ts'
 
 beforeEach(() => {
   openLab()
   render(<World />)
 })
 
-const kernel = (): Kernel => asked().world.kernel
+const kernel = (): Kernel => currentScenario().world.kernel
 const field = (name: string) => screen.getByRole('textbox', { name })
 
 const choose = (kernel: string) =>
@@ -21,7 +21,7 @@ const choose = (kernel: string) =>
 async function retype(name: string, text: string): Promise<void> {
   const user = userEvent.setup()
   await user.clear(field(name))
-  await user.type(field(name), text)
+  await user.type(field(name), `${text}{Enter}`)
 }
 
 test.each<[string, string, Kernel]>([

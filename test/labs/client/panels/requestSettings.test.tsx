@@ -1,11 +1,12 @@
-import { fireEvent, render, screen, within } from '@testing-library/react'
+import { render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
 import { appState } from '../../../../src/app/state/state.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
-import { asked, openLab, shown } from '../../../support/page.ts'
+import { enter } from '../../../support/form.tsx'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
 
 const K39 = 'Kafka 3.9'
 
@@ -15,8 +16,8 @@ beforeEach(() => {
 })
 
 const field = (key: string) => screen.getByRole('textbox', { name: `${key}, ${K39}` })
-const set = (key: string, text: string) => fireEvent.change(field(key), { target: { value: text } })
-const producer = () => asked().variants[1]?.config.producer
+const set = (key: string, text: string) => enter(field(key), text)
+const producer = () => currentScenario().variants[1]?.config.producer
 
 test('record settings come before the advanced ones', () => {
   const [, first, advanced] = screen.getAllByRole('rowgroup', { hidden: true })

@@ -23,9 +23,8 @@ test('the results say whether send() blocks, fails immediately or fails after a 
   expect(result('Kafka 3.9')).toHaveTextContent('8 calls of send() fail with a BufferExhaustedException after 2 s')
 })
 
-test('the difference has a number and the setting that causes it', () => {
-  expect(result('Difference')).toHaveTextContent(/at least (8900 ms|8\.9 s) sooner/)
-  expect(result('Difference')).toHaveTextContent('block.on.buffer.full=true blocks without a timeout')
+test('the difference is a lower bound while a call blocks', () => {
+  expect(result('Difference')).toHaveTextContent('at least 8900 ms less')
 })
 
 test('the exception links to its event', async () => {
@@ -33,7 +32,7 @@ test('the exception links to its event', async () => {
   await userEvent.setup().click(link)
   const { selected } = appState()
   expect(selected?.variant).toBe(1)
-  expect(kindOf(shown().answers[1].trace, selected?.row ?? 0)).toBe(THREW)
+  expect(kindOf(shown().traces[1], selected?.row ?? 0)).toBe(THREW)
 })
 
 test('a changed setting updates the result', () => {

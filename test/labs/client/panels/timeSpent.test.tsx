@@ -33,7 +33,7 @@ const bar = (name: string, record = 'Record 1') =>
   within(of(name).getByRole('group', { name: `${record}: time spent` })).getAllByRole('button')
 const selectedRow = () => {
   const { selected } = appState()
-  const trace = shown().answers[selected?.variant ?? 0]?.trace
+  const trace = shown().traces[selected?.variant ?? 0]
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return { variant: selected.variant, kind: kindOf(trace, selected.row), at: timeOfRow(trace, selected.row) }
 }

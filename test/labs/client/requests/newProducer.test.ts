@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
-import { lab } from '../../../../src/labs/client/requests/lab.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
 import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { recordIntervalsOf, timeSharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
@@ -13,29 +12,20 @@ import { worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/wors
 import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/client/results/producerId.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import { APPENDED, BATCH } from '../../../../src/labs/client/trace/producerEvents.ts'
-import { detailsOf } from '../../../../src/labs/lab.ts'
-import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
-import { runInputOf } from '../../../../src/scenario/compile.ts'
 import { setSetting, setWorld, updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { answerOf, causesOf, lanesOfRun, sentence } from '../../../support/results.ts'
-import { presetScenario, rowTexts, traceOf, tracesOf } from '../../../support/run.ts'
-
-function answer(scenario: Scenario): string {
-  const traces = tracesOf(scenario)
-  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
-  return `${headlineText(headline)} | ${toPlainText(headline.reason)}`
-}
+import { causesOf, firstEventOf, headlineLine, lanesOfRun, sentence } from '../../../support/results.ts'
+import { modelOf, presetScenario, rowTexts, runInputOf, runOf, traceOf, tracesOf } from '../../../support/run.ts'
 
 const timeSpent = (trace: Trace): string[] =>
   timeSharesOf(recordIntervalsOf(trace, 0)).map(
     ({ what, rule, total }) => `${what}, ${rule.setting ?? rule.id}: ${total}`,
   )
 
-const why = (trace: Trace, row: number): string[] => causesOf(trace, row).map(({ says }) => toPlainText(says))
+const why = (trace: Trace, row: number): string[] =>
+  causesOf(trace, row).map(({ description }) => toPlainText(description))
 
 describe('a broker that does not respond to InitProducerId', () => {
   const scenario = presetScenario('no-producer-id')
@@ -72,7 +62,7 @@ describe('a broker that does not respond to InitProducerId', () => {
   })
 
   test('the first event leads from the waiting batch to the fault', () => {
-    const first = lab.results.firstEvent?.(scenario, [trace], [0])
+    const first = firstEventOf(runOf(scenario), [0])
     expect(why(trace, first?.row ?? 0)).toMatchInlineSnapshot(`
       [
         "Batch 0 waits for the producer ID.",
@@ -86,8 +76,8 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the request timeout and the overdue delivery timeout are listed as timers', () => {
     expect(
-      detailsOf(trace)
-        .timers(trace, 130_000, scenario, 0)
+      modelOf(trace)
+        .events.timers(trace, 130_000, scenario, 0)
         .map(({ name }) => name),
     ).toMatchInlineSnapshot(`
       [
@@ -100,15 +90,15 @@ describe('a broker that does not respond to InitProducerId', () => {
   })
 
   test('the record of a running producer expires', () => {
-    expect(answer(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"Kafka 3.9 and Kafka 2.8 fail the record after 120 s | In both, delivery.timeout.ms=120000 ends the wait. The variants differ only in their release."`,
+    expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
+      `"In both variants, the record fails after 120 s, and gets a TimeoutException | In both, delivery.timeout.ms=120000 ends the wait. The variants differ only in enable.idempotence."`,
     )
   })
 
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
-    expect(answer(healed)).toMatchInlineSnapshot(
-      `"Kafka 3.9 fails the record after 151 s, Kafka 2.8 after 120 s | In Kafka 3.9, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In Kafka 2.8, delivery.timeout.ms=120000 ends the wait."`,
+    expect(headlineLine(healed)).toMatchInlineSnapshot(
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | In variant A, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In variant B, delivery.timeout.ms=120000 ends the wait."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`
@@ -125,13 +115,6 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
   const preset = presetScenario('two-dead-of-three')
   const connections = { ...preset, until: 60_000, variants: presetScenario('no-producer-id').variants.slice(0, 2) }
 
-  test('Connections says that a running producer has its ID, if a variant is idempotent', () => {
-    const text = (scenario: Scenario) =>
-      answerOf('two-dead-of-three', scenario, tracesOf(scenario)).map(toPlainText).join()
-    expect(text(connections)).toContain('already has its producer ID')
-    expect(text(preset)).not.toContain('producer ID')
-  })
-
   test('the first record can wait for another node than the metadata', () => {
     const scenario = setWorld(convertToLab({ ...connections, seed: 4 }, 'requests'), {
       workload: {
@@ -147,7 +130,7 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
       'metadata, max.block.ms: 6',
       'producer ID, socket.connection.setup.timeout.ms: 9994',
     ])
-    expect(answer(scenario)).toContain(
+    expect(headlineLine(scenario)).toContain(
       'the longest wait is for the producer ID (socket.connection.setup.timeout.ms=10000)',
     )
   })
@@ -204,7 +187,7 @@ test('no batch of any new producer is sent or expires before the ID, and the who
       const early = rows.filter((row) => kindOf(trace, row) === BATCH && (received < 0 || row < received))
       for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 'to'))
       expect(rows.filter((row) => causeOf(trace, row) >= row)).toEqual([])
-      const texts = [answer(scenario), ...rows.map((row) => sentence(trace, row))]
+      const texts = [headlineLine(scenario), ...rows.map((row) => sentence(trace, row))]
       expect(texts.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
       recordIndexOf(trace).ended.forEach((end, record) => {
         const { from, to } = recordLifetimeOf(trace, record)

@@ -12,8 +12,8 @@ import { transcript } from '../../../../src/results/transcript.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../../support/results.ts'
-import { traceOf, tracesOf } from '../../../support/run.ts'
+import { causesOf, decidedBy, headlineTextsOf, sentence, variantResult } from '../../../support/results.ts'
+import { modelOf, runOf, traceOf } from '../../../support/run.ts'
 
 type Asking = Partial<Omit<ProduceWorkload, 'kind' | 'calls'>> & {
   readonly faults?: readonly Fault[]
@@ -75,28 +75,26 @@ describe('the result: when the last record completes, and the outcome of all rec
 })
 
 describe('the difference names what ends each record', () => {
-  const gap = (scenario: Scenario): string =>
-    toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence)
+  const gap = (scenario: Scenario): string => headlineTextsOf(scenario).reason
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }), 6_899,
-      '0.8.2: Record 1 waits 7.9 s for a response. No setting limits the wait. 0.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException).'],
+      'In 0.8.2, no setting limits the wait. In 0.9, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }), 6_999,
-      'kip-19-draft: The record waits 8 s for a connection (tcp_syn_retries=6). No setting limits the wait in the accumulator. 0.9: The record waits 1001 ms for a connection (tcp_syn_retries=6). request.timeout.ms=1000 expires the queued batch (TimeoutException).'],
+      'In variant A, no setting limits the wait in the accumulator. In variant B, request.timeout.ms=1000 expires the queued batch.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }), 1_102,
-      'kip-19-draft: Record 1 waits 2002 ms of 2103 ms for a response (request.timeout.ms=1000). retries=1 allows no further retry (TimeoutException). 0.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException).'],
+      'In variant A, request.timeout.ms=1000 expires and retries=1 allows no further retry. In variant B, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }), -2_500,
-      '2.0: The record waits 1001 ms for a connection (tcp_syn_retries=6). request.timeout.ms=1000 expires the queued batch (TimeoutException). 2.1: The record waits 3501 ms for a connection (tcp_syn_retries=6). delivery.timeout.ms=3500 ends the wait (TimeoutException).'],
+      'In 2.0, request.timeout.ms=1000 expires the queued batch. In 2.1, delivery.timeout.ms=3500 ends the wait.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }), 0,
-      '3.4: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException). 3.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (TimeoutException).'],
+      'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }), 0,
-      '3.4: 1 record fails (NetworkException) at 1101 ms, because retries=0 allows no retry. 3.9: 1 record fails (TimeoutException) at 1101 ms, because retries=0 allows no retry.'],
+      'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]), 0,
-      '3.4 and 3.9: The record waits 4 ms of 6 ms for a connection and 2 ms for a response. The record succeeds.'],
-  ])('%s', (_, scenario, ms, says) => {
-    expect(gap(scenario)).toBe(says)
-    expect(variantDifference(scenario, tracesOf(scenario), 0, 1).ms).toBe(ms)
+      'In both, the longest wait is for a connection. The variants differ only in their release.'],
+  ])('%s', (_, scenario, ms, description) => {
+    expect(gap(scenario)).toBe(description)
   })
 
   test('linger.ms delays the expiry of a batch in 0.9', () => {
@@ -117,8 +115,8 @@ describe('why', () => {
   const chain = (scenario: Scenario, record: number): string[] => {
     const trace = traceOf(scenario)
     return causesOf(trace, recordIndexOf(trace).ended[record] ?? -1).map(
-      ({ at, link, says, details }) =>
-        `${at} ${link}: ${toPlainText(says)}${details ? ` [${toPlainText(details)}]` : ''}`,
+      ({ at, link, description, details }) =>
+        `${at} ${link}: ${toPlainText(description)}${details ? ` [${toPlainText(details)}]` : ''}`,
     )
   }
 
@@ -135,14 +133,14 @@ describe('why', () => {
   })
 
   test('a record that is canceled by the timeout of another request', () => {
-    const says = chain(produce(sends(0, 100, 900, 1_150), [['3.9', NO_RETRY]], { faults: [mute] }), 2)
-    expect(says.slice(0, 4)).toEqual([
+    const description = chain(produce(sends(0, 100, 900, 1_150), [['3.9', NO_RETRY]], { faults: [mute] }), 2)
+    expect(description.slice(0, 4)).toEqual([
       '1150 happened: Record 2 fails with a TimeoutException after 250 ms.',
       '1150 happened: Batch 2 fails after 1 attempt, with no retry left. [Its record fails.]',
       '1150 happened: PRODUCE request 3 to broker 1 is canceled after 250 ms. [PRODUCE request 2 timed out on the same connection.]',
       '1150 happened: A request to broker 1 times out after 1050 ms. [The request timeout is 1 s. The client checks it when a poll returns.]',
     ])
-    expect(says.at(-1)).toMatch(/Fault: broker 1 stops responding/)
+    expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)
   })
 
   test('a record whose request timed out alone, in the draft of KIP-19', () => {
@@ -159,27 +157,27 @@ describe('why', () => {
 
   test('a record that expires in flight: its request and the unresponsive broker', () => {
     const stuck: Fault = { ...fault(1, 'mute'), answers: 'API versions' }
-    const says = chain(produce(sends(0), [['2.7', BUDGET]], { faults: [stuck] }), 0)
-    expect(says[1]).toBe(
+    const description = chain(produce(sends(0), [['2.7', BUDGET]], { faults: [stuck] }), 0)
+    expect(description[1]).toBe(
       '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [Its request stays in flight, and any response is ignored. Its record fails.]',
     )
-    expect(says[2]).toMatch(/happened: Broker 1 receives PRODUCE request \d+ and never responds\.$/)
-    expect(says.at(-1)).toMatch(/Fault: broker 1 stops responding/)
+    expect(description[2]).toMatch(/happened: Broker 1 receives PRODUCE request \d+ and never responds\.$/)
+    expect(description.at(-1)).toMatch(/Fault: broker 1 stops responding/)
   })
 
   test('a partition without a leader', () => {
-    const says = chain(produce(sends(0), [['3.9', BUDGET]], { faults: [fault(1, 'no leader')] }), 0)
-    expect(says).toContain('0 happened: Batch 0 waits because partition 0 has no known leader.')
-    expect(says.at(-1)).toMatch(/Fault: broker 1 stops leading its partitions/)
+    const description = chain(produce(sends(0), [['3.9', BUDGET]], { faults: [fault(1, 'no leader')] }), 0)
+    expect(description).toContain('0 happened: Batch 0 waits because partition 0 has no known leader.')
+    expect(description.at(-1)).toMatch(/Fault: broker 1 stops leading its partitions/)
   })
 
   test('the end of a record names its setting and where the time went', () => {
     const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
     const trace = traceOf(scenario)
-    const { rule, setting, says } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
+    const { rule, setting, description } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
     expect(rule.setting).toBe('delivery.timeout.ms')
     expect(setting?.value).toBe('3500')
-    expect(toPlainText(says ?? [])).toMatch(
+    expect(toPlainText(description ?? [])).toMatch(
       /^The record waited \d+ ms of 3501 ms for a connection \(request\.timeout\.ms=1000\), /,
     )
   })
@@ -233,8 +231,8 @@ test('an attempt that fails names the error of each batch, before any callback h
     ...scenario,
     world: { ...scenario.world, nodes: clientScenario(2, 1, [['3.9']]).world.nodes },
   })
-  const says = Array.from({ length: trace.rows }, (_, row) => sentence(trace, row))
-  expect(says.filter((each) => /gets a response with|is queued for/.test(each))).toEqual([
+  const description = Array.from({ length: trace.rows }, (_, row) => sentence(trace, row))
+  expect(description.filter((each) => /gets a response with|is queued for/.test(each))).toEqual([
     'PRODUCE request 2 to broker 1 gets a response with NOT_LEADER_OR_FOLLOWER for batch 2.',
     'Batch 2 is queued for its 1st retry after NOT_LEADER_OR_FOLLOWER. It returns to its place in partition 1.',
   ])
@@ -242,11 +240,13 @@ test('an attempt that fails names the error of each batch, before any callback h
 
 test('a range summary counts the outcomes of records', () => {
   const trace = traceOf(produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }))
-  expect(summarizeRange(trace, { from: 0, to: 60 })).toMatch(
+  expect(summarizeRange(modelOf(trace).events, trace, { from: 0, to: 60 })).toMatch(
     / · 1 fault started · 1 record succeeded · 1 connection ready$/,
   )
-  expect(summarizeRange(trace, { from: 1_000, to: 1_150 })).toMatch(/ · 1 attempt failed · 1 request timeout$/)
-  expect(summarizeRange(trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
+  expect(summarizeRange(modelOf(trace).events, trace, { from: 1_000, to: 1_150 })).toMatch(
+    / · 1 attempt failed · 1 request timeout$/,
+  )
+  expect(summarizeRange(modelOf(trace).events, trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
 })
 
 test('a transcript describes the calls of the application', () => {
@@ -257,10 +257,10 @@ test('a transcript describes the calls of the application', () => {
   ]
   const scenario = produce(calls, [['3.9']], { topicKnown: false, partitions: 3, until: 1_000 })
   expect(
-    transcript(scenario, tracesOf(scenario))
+    transcript(runOf(scenario))
       .split('\n')
       .find((line) => /producer sends/.test(line)),
   ).toBe(
-    'A producer sends 12 records to 3 partitions of a topic whose metadata it must fetch first. It also calls flush() and close(). The run lasts 1 s, with random seed 1 and jitter off.',
+    'A producer sends 12 records to 3 partitions of a topic whose metadata it must fetch first. It also calls flush() and close(). Jitter is off.',
   )
 })

@@ -3,14 +3,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
-import { requestAnswer } from '../../../../src/labs/client/requests/results/presetSummaries.ts'
 import { mayExhaustBufferMemory } from '../../../../src/labs/client/scenario/bufferMemory.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { variantDifference, variantResult } from '../../../support/results.ts'
+import { headlineTextsOf, variantResult } from '../../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../../support/run.ts'
 
 /** Batches of 1000 bytes and records of 900 bytes. A batch holds 1 record, and the buffer holds 2 batches. */
@@ -66,29 +65,29 @@ describe('the result of send()', () => {
 
 describe('the difference names the setting that limits send()', () => {
   const both = (a: VariantSpec, b: VariantSpec, faults = mute) => {
-    const scenario = sends(calls, [a, b], faults)
-    const { ms, atLeast, none, sentence } = variantDifference(scenario, tracesOf(scenario), 0, 1)
-    return [none ? 'none' : `${atLeast ? 'at least ' : ''}${ms}`, toPlainText(sentence)]
+    return Object.values(headlineTextsOf(sends(calls, [a, b], faults)))
   }
 
   // biome-ignore format: a case is one line.
   test.each<[string, string[], string, string]>([
-    ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'at least 4800',
-      '0.8.2 (A): block.on.buffer.full=true blocks without a timeout. 0.8.2 (B): block.on.buffer.full=false makes send() throw (BufferExhaustedException).'],
-    ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), '-500',
-      '3.9 (A): max.block.ms=400 ends the wait for buffer.memory=2000 (BufferExhaustedException). 3.9 (B): max.block.ms=900 ends the wait for buffer.memory=2000 (BufferExhaustedException).'],
-    ['the same', both(['3.9', short], ['4.4', short]), '0', '3.9 and 4.4: max.block.ms=400 ends the wait for buffer.memory=2000 (BufferExhaustedException).'],
-    ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), '2', '3.9 (A) fails send() after 400 ms, 3.9 (B) delivers all 5 records. 3.9 (A): Record 3 waits 400 ms for buffer memory. max.block.ms=400 ends the wait for buffer.memory=2000 (BufferExhaustedException). 3.9 (B): Record 3 waits 801 ms of 803 ms for buffer memory (max.block.ms=60000). The record succeeds.'],
-    ['neither fails', both(['0.8.2'], ['3.9']), 'none', '0.8.2: block.on.buffer.full=true blocks without a timeout. 3.9: max.block.ms=60000 would end the wait.'],
-  ])('%s', (_, texts, ms, sentence) => expect(texts).toEqual([ms, sentence]))
+    ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'The producer fails 2 records (BufferExhaustedException) with block.on.buffer.full=false, and fails no records with block.on.buffer.full=true, where it still waits for 4 records',
+      'In variant A, block.on.buffer.full=true blocks without a timeout. In variant B, block.on.buffer.full=false makes send() throw.'],
+    ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), 'The producer fails 2 records (BufferExhaustedException) in both variants, but send() fails after 400 ms with max block time 400 ms, and after 900 ms with max block time 900 ms',
+      'In variant A, max.block.ms=400 ends the wait for buffer.memory=2000. In variant B, max.block.ms=900 ends the wait for buffer.memory=2000.'],
+    ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails 2 records (BufferExhaustedException), and the slowest record is pending for at least 4900 ms', 'In both, max.block.ms=400 ends the wait for buffer.memory=2000. The variants differ only in their release.'],
+    ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), 'The producer fails 2 records (BufferExhaustedException) with max block time 400 ms, and fails no records with max block time 60 s', 'In variant A, max.block.ms=400 ends the wait for buffer.memory=2000. In variant B, max.block.ms=60000 allows a longer wait.'],
+    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records, and the slowest record is pending for at least 4900 ms', 'In 0.8.2, block.on.buffer.full=true blocks without a timeout. In 3.9, max.block.ms=60000 would end the wait.'],
+  ])('%s', (_, texts, headline, reason) => expect(texts).toEqual([headline, reason]))
 })
 
 test('the preset: when does send() itself begin to fail? Never, immediately, after 2 s', () => {
   const scenario = presetScenario('buffer-full')
-  const [answer] = requestAnswer('buffer-full', scenario, tracesOf(scenario))
-  expect(toPlainText(answer ?? [])).toBe(
-    'Each time is how long the first failed send() blocks. Kafka 0.8.2: never. Kafka 0.8.2, non-blocking: immediately. Kafka 2.5: 2 s. Kafka 3.9: 2 s.',
-  )
+  expect(tracesOf(scenario).map((trace, i) => variantResult(trace, scenario, i).headline)).toEqual([
+    undefined,
+    0,
+    2000,
+    2000,
+  ])
   const healed = updateFault(scenario, 0, { until: 3_000 })
   expect(tracesOf(healed).map((trace, i) => variantResult(trace, healed, i).word)).toEqual([
     'never',

@@ -219,7 +219,7 @@ describe('with any faults', () => {
         expect(sentence(trace, row)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
         expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity|-1/)
         const chain = causesOf(trace, row)
-        for (const { says } of chain) expect(toPlainText(says)).not.toMatch(/undefined|NaN|Infinity/)
+        for (const { description } of chain) expect(toPlainText(description)).not.toMatch(/undefined|NaN|Infinity/)
         expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.row ?? row))
       }
     }, 20)

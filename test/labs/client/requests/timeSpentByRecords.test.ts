@@ -11,10 +11,9 @@ import {
 } from '../../../../src/labs/client/requests/timeSpent/lifetimes.ts'
 import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import { HELD_BY_ORDER } from '../../../../src/labs/client/trace/producerRules.ts'
-import { runInputOf } from '../../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
-import { run } from '../../../support/run.ts'
+import { run, runInputOf } from '../../../support/run.ts'
 
 const traceOf = (scenario: Scenario) => run(runInputOf(scenario, 0)).trace
 

@@ -227,7 +227,7 @@ describe('each row is blamed on the fault that made it', () => {
     ['a request that waits, though handshakes stall', [{ at: 25, kind: 'stall' }, { at: 26, kind: 'pause', until: 200 }], REACHED, 'pause'],
     ['a host that forgot the connection', [{ at: 25, kind: 'forget connections', resets: true }], DROPPED, 'forget connections'],
     ['a firewall that did', [{ at: 25, kind: 'forget connections' }], DROPPED, 'forget connections'],
-    ['acknowledgements that are lost until the kernel gives up', [{ at: 25, kind: 'cut link', way: 'from broker' }], DROPPED, 'cut link'],
+    ['acknowledgements that are lost until the kernel stops retrying', [{ at: 25, kind: 'cut link', way: 'from broker' }], DROPPED, 'cut link'],
     ['an answer that came late, as the first was lost', [{ kind: 'lose message', message: 'answer' }], RECEIVE, 'lose message'],
     ['an answer that came late, as its request was lost', [{ kind: 'lose message', message: 'request' }], RECEIVE, 'lose message'],
   ])('%s', (_, faults, what, fault) =>

@@ -3,7 +3,8 @@
 import { runToEnd } from '../../../../src/core/engine/simulation.ts'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
 import { behaviorOf } from '../../../../src/labs/groups/behavior/releases.ts'
-import type { GroupConfig, GroupFault, GroupFaultKind, GroupWorld } from '../../../../src/labs/groups/scenario/world.ts'
+import type { GroupFaultKind } from '../../../../src/labs/groups/faults.ts'
+import type { GroupConfig, GroupFault, GroupWorld } from '../../../../src/labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
 import { limits } from '../../../../src/scenario/scenario.ts'
 

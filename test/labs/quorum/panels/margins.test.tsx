@@ -21,7 +21,7 @@ const of = (name: string) => within(screen.getByRole('region', { name: `Margins 
 
 const selectedRow = () => {
   const { selected } = appState()
-  const trace = shown().answers[selected?.variant ?? 0]?.trace
+  const trace = shown().traces[selected?.variant ?? 0]
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return {
     variant: selected.variant,
@@ -103,12 +103,12 @@ test('the detailed results have the figure and the consequences', async () => {
   render(<Results />)
 
   const card = await screen.findByRole('article', { name: PRE_VOTE })
-  expect(card.textContent).toContain('leader kept')
+  expect(card.textContent).toContain('no elections')
   expect(card.textContent).toContain('There is no election. 1 pre-vote round fails.')
   expect(
     within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /900.ms/ }),
   ).toBeInTheDocument()
-  expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election')
+  expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election fewer')
 })
 
 test('the timers section shows the timers and node states at the cursor', async () => {

@@ -2,16 +2,15 @@ import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { CompleteForm } from '../../../../src/app/scenario/form/AllSettings.tsx'
+import FaultFields from '../../../../src/app/scenario/form/FaultFields.tsx'
 import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
 import { edit } from '../../../../src/app/state/edits.ts'
 import { useAppState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import AdvicePanel from '../../../../src/labs/quorum/panels/Advice.tsx'
-import FaultFields from '../../../../src/labs/quorum/panels/FaultFields.tsx'
 import WorldPanel from '../../../../src/labs/quorum/panels/World.tsx'
-import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { loadForms } from '../../../support/form.tsx'
-import { asked, openLab, shown } from '../../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
 beforeAll(loadForms, 60_000)
@@ -21,7 +20,7 @@ beforeEach(() => {
 })
 
 const names = () =>
-  asked()
+  currentScenario()
     .world.nodes.map(({ name, observer }) => (observer ? `(${name})` : name))
     .join(' ')
 const field = (name: string) => screen.getByRole('textbox', { name })
@@ -29,20 +28,20 @@ const field = (name: string) => screen.getByRole('textbox', { name })
 async function type(name: string, text: string): Promise<void> {
   const user = userEvent.setup()
   await user.clear(field(name))
-  if (text !== '') await user.type(field(name), text)
+  if (text !== '') await user.type(field(name), `${text}{Enter}`)
 }
 
 test('the number of voters and their latency run at once, and can be undone', async () => {
   render(<WorldPanel />)
   await type('Voters', '5')
   expect(names()).toBe('n1 n2 n3 n4 n5')
-  expect(shown().scenario).toBe(asked())
+  expect(shown().scenario).toBe(currentScenario())
   await type('Voters', '10')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 9/)
   await type('Latency, one way', '249')
-  expect(asked().world.latency).toBe(249)
+  expect(currentScenario().world.latency).toBe(249)
   act(() => undo())
-  expect(asked().world.latency).toBe(10)
+  expect(currentScenario().world.latency).toBe(10)
 })
 
 test('adds and removes voters and observers', async () => {
@@ -63,13 +62,14 @@ test('adds and removes voters and observers', async () => {
 test('sets and resets the latency of one direction', async () => {
   const user = userEvent.setup()
   render(<WorldPanel />)
-  await user.click(screen.getByText('Latency by direction'))
+  await user.click(screen.getByText('Latency per link'))
+  await user.click(screen.getByLabelText('Same in both directions'))
   await type('Latency from n2 to n1', '300')
-  expect(asked().world.workload).toMatchObject({ links: [{ from: 1, to: 0, latency: 300 }] })
+  expect(currentScenario().world.workload).toMatchObject({ links: [{ from: 1, to: 0, latency: 300 }] })
   await type('Latency from n1 to n2', 'soon')
   expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
-  await user.click(screen.getByRole('button', { name: 'Reset all directions' }))
-  expect(asked().world.workload).toEqual({ kind: 'quorum', start: 'steady' })
+  await user.click(screen.getByRole('button', { name: 'Reset all links' }))
+  expect(currentScenario().world.workload).toEqual({ kind: 'quorum', start: 'steady' })
 })
 
 test('sets the initial state and the proposed minimum', async () => {
@@ -78,7 +78,7 @@ test('sets the initial state and the proposed minimum', async () => {
   await user.selectOptions(screen.getByRole('combobox', { name: 'Initial state' }), 'newly elected leader')
   expect(screen.getByText(/has just won the election for epoch 1/)).toBeVisible()
   await user.click(screen.getByRole('checkbox', { name: /proposed minimum of 1000 ms/ }))
-  expect(asked().world.workload).toEqual({ kind: 'quorum', start: 'elected', proposedBound: true })
+  expect(currentScenario().world.workload).toEqual({ kind: 'quorum', start: 'elected', proposedBound: true })
 })
 
 test('the form has no client fields', async () => {
@@ -102,8 +102,8 @@ test('a fault has two ends, a message and a number', async () => {
   await user.selectOptions(screen.getByRole('combobox', { name: 'Message' }), 'BeginQuorumEpoch')
   await user.selectOptions(screen.getByRole('combobox', { name: 'To' }), 'n3')
   await type('Message number', '2')
-  await type('n1 gets an error after', '20')
-  expect(asked().world.faults[0]).toEqual({
+  await type('The sender gets an error after', '20')
+  expect(currentScenario().world.faults[0]).toEqual({
     at: 0,
     kind: 'lose message',
     node: 0,
@@ -120,12 +120,7 @@ function Rows() {
   const [fault] = faults
   if (fault === undefined) return null
   return (
-    <FaultFields
-      fault={fault}
-      index={0}
-      nodes={nodes}
-      onChange={(part) => edit((scenario) => updateFault(scenario, 0, part))}
-    />
+    <FaultFields fault={fault} index={0} nodes={nodes} variants={currentScenario().variants} onCopy={() => undefined} />
   )
 }
 

@@ -4,10 +4,9 @@ import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantRuns.ts'
 import { unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import { wasFaultEncountered } from '../../../../src/results/faultEffect.ts'
-import { runInputOf } from '../../../../src/scenario/compile.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
-import { presetScenario, run } from '../../../support/run.ts'
+import { modelOf, presetScenario, run, runInputOf } from '../../../support/run.ts'
 
 const quiet = presetScenario('thousand-at-200')
 
@@ -18,7 +17,7 @@ const met = (fault: Omit<Fault, 'on'>) => {
     world: { ...quiet.world, faults: [{ ...fault, on: true }] },
     variants: quiet.variants.slice(0, 1),
   }
-  return wasFaultEncountered(run(runInputOf(scenario, 0)).trace, 0)
+  return wasFaultEncountered(modelOf({ lab: 'quorum' }).events, run(runInputOf(scenario, 0)).trace, 0)
 }
 
 test.each<[string, Omit<Fault, 'on'>, boolean | undefined]>([
@@ -45,7 +44,7 @@ test.each<[string, number, number, boolean]>([
   const world = quorumWorldOf(scenario, 0)
   if (!world) throw new Error('no quorum')
   const { trace } = run(runInputOf(scenario, 0))
-  expect(wasFaultEncountered(trace, 0)).toBe(isCost)
+  expect(wasFaultEncountered(modelOf({ lab: 'quorum' }).events, trace, 0)).toBe(isCost)
   expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
   const caller = toPlainText(quorumResult(trace, world).caller)
   if (!isCost) expect(caller).toBe('There is no election')

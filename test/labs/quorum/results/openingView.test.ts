@@ -8,16 +8,17 @@ import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.t
 import { initialRange } from '../../../../src/results/view.ts'
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
+import { runOf } from '../../../support/run.ts'
 
 /** The variant, range and event text, as `B 0-2000: ...`. No range means the whole run. */
 function opened(link: string): string {
   const question = runPreset(link)
   const { scenario, traces } = question
-  const answers = traces.map((trace, variant) => {
+  const variants = traces.map((trace, variant) => {
     const { world } = variantRun(question, 'ABCD'.charAt(variant) as 'A')
-    return { trace, group: { lanes: [] }, opens: openingViewOf(trace, world) }
+    return { group: { lanes: [] }, opens: openingViewOf(trace, world) }
   })
-  const run: Run = { scenario, answers, digest: 0, tookMs: 0, edits: 0 }
+  const run: Run = { ...runOf(scenario), variants, edits: 0 }
   const place = selectedEvent({ run, selected: undefined })
   const trace = place && traces[place.variant]
   if (!trace) throw new Error('nothing is selected')

@@ -3,8 +3,7 @@
 import { expect, it } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { describeElectionReason, electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
-import { quorumDifference, quorumResult } from '../../../../src/labs/quorum/results/result.ts'
-import { quorumVariantRuns } from '../../../../src/labs/quorum/results/variantRuns.ts'
+import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
@@ -102,12 +101,6 @@ it('keeps the lost response in the sentence where the Fetch after it is too late
   expect(toPlainText(quorumResult(trace, world).sentence)).toMatch(
     /The Fetch response was lost\. The follower retried only after controller\.quorum\.request\.timeout\.ms=2000\. The Fetch/,
   )
-})
-
-it('compares margins if both runs keep their leader', () => {
-  const { scenario, traces } = runPreset('kip1236p')
-  const [answer] = quorumVariantRuns(scenario, traces).map((a, i, all) => quorumDifference(a, all[i + 1] ?? a))
-  expect(answer).toMatchObject({ ms: -300, atLeast: true, none: false, words: ['more margin', 'less margin'] })
 })
 
 it('names the event that ends the leadership, not earlier failed elections', () => {

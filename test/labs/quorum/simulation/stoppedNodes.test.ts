@@ -6,7 +6,6 @@ import { ms } from '../../../../src/core/time.ts'
 import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../../src/labs/quorum/behavior/behavior.ts'
-import { summarizeQuorumPreset } from '../../../../src/labs/quorum/results/presetSummaries.ts'
 import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
@@ -47,9 +46,6 @@ test('one that was stopped before anything was seen has no figure', () => {
   )
   const link = quorumResult(trace, world).caller.find((part) => typeof part === 'object')
   expect(typeof link === 'object' && 'row' in link && kindOf(trace, link.row as number)).toBe(LIMIT)
-  expect(ordinary(toPlainText(summarizeQuorumPreset('', [{ name: 'it', trace, world }])[0] ?? []))).not.toContain(
-    '0 ms without',
-  )
 })
 
 test('one that elects at once tells of its elections until then', () => {
@@ -58,20 +54,6 @@ test('one that elects at once tells of its elections until then', () => {
   expect(told({ trace, world }).caller).toMatch(
     /^The run stops at its event limit .*100 events.* until then.*elections/,
   )
-})
-
-test('the answer claims nothing for what was not seen', () => {
-  const fault = { at: 0, until: 0, node: 1, what: 'lose message', index: 0 } as unknown as QuorumWorld['faults'][number]
-  const answer = (name: string, faults: QuorumWorld['faults'], rowLimit: number) => ({
-    name,
-    ...ran({}, { faults, rowLimit }),
-  })
-  const words = (rowLimit: number): string =>
-    summarizeQuorumPreset('thousand-at-200', [answer('quiet', [], rowLimit), answer('lost', [fault], 1_000_000)])
-      .map(toPlainText)
-      .join(' ')
-  expect(words(1_000_000)).toContain('margin of 1480 ms without faults')
-  expect(words(200)).not.toContain('margin of 1480 ms without faults')
 })
 
 test('one that came to its end is not said to have been stopped', () => {

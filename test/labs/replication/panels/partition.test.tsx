@@ -14,7 +14,7 @@ import World from '../../../../src/labs/replication/panels/World.tsx'
 import { stepAt as stepOf } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
-import { asked, openLab, shown } from '../../../support/page.ts'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
 import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
 beforeEach(stubWorker)
@@ -47,7 +47,7 @@ async function open(schedule: string, ...variants: readonly (readonly [kafka: st
 }
 
 const steps = () => {
-  const { workload } = asked().world
+  const { workload } = currentScenario().world
   return workload.kind === 'replication' ? workload.schedule : ''
 }
 const where = () => document.querySelector('.where')?.textContent
@@ -238,9 +238,11 @@ test('an invalid schedule stays as typed, with the position of the error', async
   const field = screen.getByRole('textbox', { name: 'Schedule' })
   await userEvent.clear(field)
   await userEvent.type(field, 'p; f B; x C')
+  await userEvent.tab()
   expect(field).toHaveAccessibleDescription(/^Step 3, column 9: /)
-  expect(steps()).toBe('p; f B')
+  expect(steps()).toBe('p')
   await userEvent.type(field, '{Backspace}{Backspace}{Backspace}c A')
+  await userEvent.tab()
   expect(steps()).toBe('p; f B; c A')
 })
 
@@ -252,7 +254,7 @@ test('after an undo, the selected event is at the cursor', async () => {
   act(undo)
   await waitForWorker(() => expect(where()).toBe('After step 3 of 9: let B fetch'))
   const place = selectedEvent(appState())
-  const trace = place && shown().answers[place.variant]?.trace
+  const trace = place && shown().traces[place.variant]
   expect(place && trace && stepOf(trace, place.row)).toBe(3)
 })
 
@@ -261,6 +263,7 @@ test('adding a step replaces invalid text', async () => {
   render(<World />)
   const schedule = screen.getByRole('textbox', { name: 'Schedule' })
   await userEvent.type(schedule, '; oops')
+  await userEvent.tab()
   expect(schedule).toHaveValue('produce a record; let B fetch; oops')
   expect(schedule).toBeInvalid()
   await on(2)

@@ -15,7 +15,7 @@ import {
   usePromises,
 } from '../../../../src/labs/replication/panels/promises/searchQueue.ts'
 import { defaultOverrides } from '../../../../src/labs/replication/promises/table.ts'
-import { asked, openLab } from '../../../support/page.ts'
+import { currentScenario, openLab } from '../../../support/page.ts'
 import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
 beforeEach(() => {
@@ -62,8 +62,8 @@ test('a violation opens its counterexample', async () => {
   act(pauseSearches)
   expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/Reproduced on real Kafka 0\.8\.1\.1 \(G2\)\./)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await waitForWorker(() => expect(asked().lab).toBe('replication'))
-  const { variants, world } = asked()
+  await waitForWorker(() => expect(currentScenario().lab).toBe('replication'))
+  const { variants, world } = currentScenario()
   expect(variants).toMatchObject([{ kafka: '0.8.1', config: { topic: { 'request.required.acks': 1 } } }])
   expect(world.workload).toMatchObject({ kind: 'replication', schedule: 'p; c A; d A' })
 })
@@ -130,7 +130,7 @@ test('the details update when the result arrives', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=0', '0.8.1', 'H1'))
   await waitForWorker(() =>
-    expect(document.querySelector('.cell-told')).toHaveTextContent(
+    expect(document.querySelector('.cell-details')).toHaveTextContent(
       /is violated in 3 steps .* A record that was sent is lost/,
     ),
   )
@@ -144,9 +144,9 @@ test('on a phone, a separate button opens the counterexample', async () => {
   await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is violated/))
   act(pauseSearches)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  expect(asked().lab).toBe('client')
+  expect(currentScenario().lab).toBe('client')
   await userEvent.click(screen.getByText('Open the counterexample'))
-  await waitForWorker(() => expect(asked().lab).toBe('replication'))
+  await waitForWorker(() => expect(currentScenario().lab).toBe('replication'))
   vi.unstubAllGlobals()
 })
 

@@ -10,14 +10,13 @@ import { usePanels } from '../../../../src/app/state/panels.ts'
 import { appState } from '../../../../src/app/state/state.ts'
 import { selectEvent } from '../../../../src/app/state/view/view.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
-import { detailsOf } from '../../../../src/labs/lab.ts'
 import { Schedule } from '../../../../src/labs/replication/panels/Schedule.tsx'
 import { ScheduleField } from '../../../../src/labs/replication/panels/ScheduleField.tsx'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { ACKED_LOST } from '../../../../src/labs/replication/trace/events.ts'
 import { loadForms } from '../../../support/form.tsx'
-import { asked, openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/run.ts'
+import { currentScenario, openLab, shown } from '../../../support/page.ts'
+import { modelOf, presetScenario } from '../../../support/run.ts'
 
 beforeAll(loadForms, 30_000)
 
@@ -28,11 +27,11 @@ beforeEach(() => {
 test('the form has the assignment and settings, but no faults or network', async () => {
   const user = userEvent.setup()
   render(<CompleteForm />)
-  const order = await screen.findByRole('combobox', { name: 'Replicas in assignment order' })
+  const order = await screen.findByRole('combobox', { name: /^Replicas/ })
   expect(order).toHaveValue('BCA')
   await user.selectOptions(order, 'A, B, C')
-  expect(asked().world.workload).toMatchObject({ order: 'ABC', schedule: expect.stringMatching(/^p; f B/) })
-  expect(shown().scenario).toBe(asked())
+  expect(currentScenario().world.workload).toMatchObject({ order: 'ABC', schedule: expect.stringMatching(/^p; f B/) })
+  expect(shown().scenario).toBe(currentScenario())
   expect(screen.queryByRole('heading', { name: /^Faults/ })).toBeNull()
   expect(screen.queryByRole('button', { name: /^Different cluster/ })).toBeNull()
   expect(screen.queryByRole('button', { name: /^Show this in/ })).toBeNull()
@@ -47,28 +46,14 @@ test('a release that takes a number of replicas shows the one that is set', asyn
   const acks = await screen.findByRole('combobox', { name: 'acks, Kafka 0.8.2, acks=2' })
   expect(acks).toHaveValue('2')
   await userEvent.selectOptions(acks, '3')
-  expect(asked().variants[1]?.config.topic).toEqual({ acks: '3' })
-})
-
-test('the difference can be that writes continue', () => {
-  openLab(presetScenario('eligible-leader-replicas'))
-  render(<Results />)
-  expect(screen.getByRole('heading', { name: 'D compared with C: writes continue' })).toBeVisible()
-})
-
-test('kept records and failed writes have separate tones', () => {
-  openLab(presetScenario('unclean-election'))
-  render(<Results />)
-  const result = screen.getByRole('article', { name: 'Kafka 0.8.2, clean election' })
-  expect(result.querySelector('p.good')).toHaveTextContent('m0 is acknowledged at step 3. m0 is not lost.')
-  expect(result.querySelector('p.bad')).toHaveTextContent(/^A write finds no leader at step 6\. Writes are blocked/)
+  expect(currentScenario().variants[1]?.config.topic).toEqual({ acks: '3' })
 })
 
 test('the results count lost records', () => {
   render(<Results />)
   const counts = screen
     .getAllByRole('heading')
-    .flatMap(({ textContent }) => /(\w+) acknowledged record lost$/.exec(textContent)?.[1] ?? [])
+    .flatMap(({ textContent }) => /(\w+) acknowledged records? lost$/.exec(textContent)?.[1] ?? [])
   expect(counts).toEqual(['no', '1', '1', 'no'])
 })
 
@@ -81,7 +66,7 @@ test('"Add a step" opens the Partition section after the last step', async () =>
 
 test('causes link to their steps', async () => {
   render(<Why />)
-  const trace = shown().answers[1]?.trace
+  const trace = shown().traces[1]
   if (!trace) throw new Error('no run')
   const lost = Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === ACKED_LOST) ?? 0
   selectEvent(1, lost)
@@ -91,7 +76,7 @@ test('causes link to their steps', async () => {
   expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
 })
 
-const topicsOf = (lab: string): readonly string[] => detailsOf({ lab }).topics
+const topicsOf = (lab: string): readonly string[] => modelOf({ lab }).events.topics
 
 test('the list of a partition has topics of its own, and each has its rows', () => {
   const run = shown()
@@ -99,7 +84,7 @@ test('the list of a partition has topics of its own, and each has its rows', () 
   const topics = topicsOf('replication').filter((topic) => topic !== 'events')
   for (const topic of topics) expect([topic, count(topic) > 0]).toEqual([topic, true])
   // The first event of each run has no category.
-  expect(topics.reduce((sum, topic) => sum + count(topic), 0)).toBe(count('events') - run.answers.length)
+  expect(topics.reduce((sum, topic) => sum + count(topic), 0)).toBe(count('events') - run.variants.length)
   expect(topicsOf('client')).not.toContain('ISR')
   expect(topicsOf('quorum')).not.toContain('crashes')
 })
@@ -116,14 +101,14 @@ test('skipped steps are listed below the schedule', async () => {
   render(<Schedule />)
   const schedule = await screen.findByRole('textbox', { name: 'Schedule' })
   await user.clear(schedule)
-  await user.type(schedule, 'p; f B; r A; p; p; p; p; p; p')
+  await user.type(schedule, 'p; f B; r A; p; p; p; p; p; p{Enter}')
   await user.tab()
   const notes = screen.getByRole('status')
   await waitFor(() => expect(notes).toHaveTextContent('Step 3, "restart A", is skipped. A is up.'))
   expect(notes).toHaveTextContent('Step 9, "produce a record", is skipped. The limit of 6 records is reached.')
   expect(notes).not.toHaveTextContent('more')
   // Reaching the lab's record limit does not count as a rejected write.
-  for (const { trace } of shown().answers) expect(partitionOutcomes(trace).refused).toEqual([])
+  for (const trace of shown().traces) expect(partitionOutcomes(trace).refused).toEqual([])
 })
 
 test('nothing is listed if no step is skipped', async () => {
@@ -131,7 +116,7 @@ test('nothing is listed if no step is skipped', async () => {
   const schedule = await screen.findByRole('textbox', { name: 'Schedule' })
   const user = userEvent.setup()
   await user.clear(schedule)
-  await user.type(schedule, 'p; f B')
+  await user.type(schedule, 'p; f B{Enter}')
   await waitFor(() => expect(shown().scenario.until).toBe(3000))
   expect(screen.getByRole('status')).toBeEmptyDOMElement()
 })
@@ -148,7 +133,7 @@ test('sharing warns about an invalid schedule', async () => {
   await act(() => vi.dynamicImportSettled())
   await screen.findByText('Copy link')
   expect(screen.queryByText(/For invalid fields/)).toBeNull()
-  await user.type(screen.getByRole('textbox', { name: 'Schedule' }), '; oops')
+  await user.type(screen.getByRole('textbox', { name: 'Schedule' }), '; oops{Enter}')
   await user.click(screen.getByRole('button', { name: /^Share/ }))
   expect(await screen.findByText(/For invalid fields/)).toBeVisible()
 })

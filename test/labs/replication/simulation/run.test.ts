@@ -84,7 +84,7 @@ describe('for any schedule', () => {
       for (const row of rowsOf(trace)) {
         expect(sentence(trace, row)).toMatch(/^[A-Z m].*\.$/)
         expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity/)
-        if (row > 0) expect(partitionRuleText(ruleOf(trace, row)).says).not.toBe('')
+        if (row > 0) expect(partitionRuleText(ruleOf(trace, row)).description).not.toBe('')
         expect(causeOf(trace, row)).toBeLessThan(row)
         expect(armedByOf(trace, row)).toBeLessThan(row)
         const isStep = [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row))

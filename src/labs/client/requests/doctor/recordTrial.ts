@@ -59,12 +59,12 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, fau
 
 /** What becomes of the last record of a run. */
 export function fateOf(trace: Trace): RecordFate {
-  const { count, asked, ended, batch, copies } = recordIndexOf(trace)
+  const { count, called, ended, batch, copies } = recordIndexOf(trace)
   const record = count - 1
   const row = ended[record]
   return {
     outcome: recordOutcomeOf(trace, record),
-    took: (row < 0 ? trace.until : timeOfRow(trace, row)) - timeOfRow(trace, asked[record]),
+    took: (row < 0 ? trace.until : timeOfRow(trace, row)) - timeOfRow(trace, called[record]),
     attempts: attemptCountOf(trace, record),
     copies: copies[batch[record]] ?? 0,
     endedBy: row < 0 ? undefined : endRule(trace, row).setting,

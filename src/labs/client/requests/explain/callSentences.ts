@@ -59,7 +59,7 @@ export const callDescribers: readonly (readonly [kind: number, describe: RowDesc
 ]
 
 /** The reason for a select's timeout, by rule. Each is a sentence without its period. */
-export const callWaitTexts: readonly (readonly [rule: number, says: string])[] = [
+export const callWaitTexts: readonly (readonly [rule: number, description: string])[] = [
   [callRule.WAIT_API, 'A call times out then'],
   [callRule.WAIT_HEARTBEAT, 'heartbeat.interval.ms limits each poll of a consumer'],
   [callRule.WAIT_ATTEMPT, 'A call is waiting to be sent (retry.backoff.ms)'],

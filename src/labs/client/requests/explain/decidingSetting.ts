@@ -18,7 +18,7 @@ const argumentLeads: { readonly [rule: string]: string } = {
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) => {
   const found = decidingSettingOf(trace, row, scenario, variant, {
     ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
-    says: describeRecordLifetime(trace, row, scenario, variant),
+    description: describeRecordLifetime(trace, row, scenario, variant),
   })
   const lead = argumentLeads[found.rule.id]
   return lead ? { ...found, lead } : found

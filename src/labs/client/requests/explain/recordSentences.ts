@@ -86,7 +86,7 @@ function describeThrow(trace: Trace, row: number): string {
 
 /** The time since send() was called: ` after 14 ms` or ` immediately`. */
 function timeSinceSendText(trace: Trace, row: number, record: number): string {
-  const begun = recordIndexOf(trace).asked[record] ?? row
+  const begun = recordIndexOf(trace).called[record] ?? row
   const age = timeOfRow(trace, row) - timeOfRow(trace, begun)
   return age > 0 ? ` after ${formatDuration(age)}` : ' immediately'
 }
@@ -149,8 +149,8 @@ function batchRecordsText(trace: Trace, row: number, one: string, many: string):
 
 /** With acks=0 there is no response. A batch succeeds once it is written to the socket. */
 function successText(trace: Trace, row: number): string {
-  const told = causeOf(trace, causeOf(trace, row))
-  const hasResponse = told >= 0 && kindOf(trace, told) === kind.RECEIVE
+  const received = causeOf(trace, causeOf(trace, row))
+  const hasResponse = received >= 0 && kindOf(trace, received) === kind.RECEIVE
   return hasResponse ? 'is acknowledged by the leader' : 'is written to the socket, which completes it with acks=0'
 }
 
@@ -295,14 +295,14 @@ export const recordDescribers: readonly (readonly [kind: number, describe: RowDe
 ]
 
 /** The reason for the Sender's poll timeout, by rule. Each is a sentence without its period. */
-export const senderWaitTexts: readonly (readonly [rule: number, says: string])[] = [
+export const senderWaitTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.WAIT_LINGER, 'A batch waits for more records (linger.ms)'],
   [producerRule.WAIT_BATCH_BACKOFF, 'A batch waits for its retry backoff (retry.backoff.ms)'],
   [producerRule.WAIT_DELIVERY, 'The oldest batch expires then (delivery.timeout.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */
-export const producerUpdateTexts: readonly (readonly [rule: number, says: string])[] = [
+export const producerUpdateTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.LEADER_UNKNOWN, 'A batch has no known leader, so the producer requests metadata.'],
   [producerRule.ERROR_ASKS_FOR_UPDATE, 'The error may mean stale metadata, so the producer requests an update.'],
   [

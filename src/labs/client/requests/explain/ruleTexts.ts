@@ -9,218 +9,235 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   // The producer.
   'wait-linger': {
     source: 'RecordAccumulator.ready',
-    says: 'A batch is waiting for more records. The Sender polls again when linger.ms expires.',
+    description: 'A batch is waiting for more records. The Sender polls again when linger.ms expires.',
   },
   'wait-batch-backoff': {
     source: 'RecordAccumulator.ready',
-    says: 'A batch waits for its retry backoff before it is sent again.',
+    description: 'A batch waits for its retry backoff before it is sent again.',
   },
   'wait-delivery-timeout': {
     source: 'Sender.sendProducerData; KIP-91',
-    says: 'The Sender polls again no later than the delivery timeout of its oldest batch.',
+    description: 'The Sender polls again no later than the delivery timeout of its oldest batch.',
   },
   'held-by-linger': {
     source: 'RecordAccumulator.ready',
-    says: 'A batch that is not full waits up to linger.ms for more records.',
+    description: 'A batch that is not full waits up to linger.ms for more records.',
   },
   'held-by-backoff': {
     source: 'RecordAccumulator.ready',
-    says: 'After a failed attempt, a batch waits for its retry backoff.',
+    description: 'After a failed attempt, a batch waits for its retry backoff.',
   },
   'held-by-order': {
     source: 'RecordAccumulator.isMuted',
-    says: 'With max.in.flight.requests.per.connection=1, a partition sends its next batch only after the previous one completes.',
+    description:
+      'With max.in.flight.requests.per.connection=1, a partition sends its next batch only after the previous one completes.',
   },
   'held-without-leader': {
     source: 'RecordAccumulator.ready',
-    says: 'The partition has no known leader, so the client requests metadata.',
+    description: 'The partition has no known leader, so the client requests metadata.',
   },
   'held-by-connection': {
     source: 'NetworkClient.ready',
-    says: 'A batch waits until the connection to its leader is ready.',
+    description: 'A batch waits until the connection to its leader is ready.',
   },
   'held-by-requests': {
     source: 'InFlightRequests.canSendMore',
-    says: 'The connection to the leader has the maximum number of requests in flight.',
+    description: 'The connection to the leader has the maximum number of requests in flight.',
   },
   'held-by-update': {
     source: 'NetworkClient.isReady',
-    says: 'A metadata update that is due has priority over all other requests.',
+    description: 'A metadata update that is due has priority over all other requests.',
   },
   'batch-opened': {
     source: 'RecordAccumulator.append',
-    says: 'The producer creates a new batch for the record. linger.ms counts from this moment.',
+    description: 'The producer creates a new batch for the record. linger.ms counts from this moment.',
   },
   'batch-drained': {
     source: 'RecordAccumulator.drain',
-    says: 'A batch leaves the accumulator when its leader is ready.',
+    description: 'A batch leaves the accumulator when its leader is ready.',
   },
   'produce-sent': {
     source: 'Sender.sendProduceRequest',
-    says: 'Each iteration sends at most 1 PRODUCE request per broker, with 1 batch per partition. The client waits up to request.timeout.ms for the response.',
+    description:
+      'Each iteration sends at most 1 PRODUCE request per broker, with 1 batch per partition. The client waits up to request.timeout.ms for the response.',
   },
   'batch-retried': {
     source: 'Sender.reenqueueBatch',
-    says: 'After a retriable failure, the batch returns to the front of the queue of its partition.',
+    description: 'After a retriable failure, the batch returns to the front of the queue of its partition.',
   },
   'batch-retried-in-order': {
     source: 'RecordAccumulator.insertInSequenceOrder; KIP-98',
-    says: 'After a retriable failure, the batch returns to its queue in sequence number order.',
+    description: 'After a retriable failure, the batch returns to its queue in sequence number order.',
   },
   'batch-known-again': {
     source: 'ProducerStateManager; UnifiedLog.analyzeAndValidateProducerState; KIP-98',
-    says: 'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
+    description:
+      'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
   },
   'held-without-producer-id': {
     source: 'Sender.runOnce',
-    says: 'Without a producer ID, the Sender neither sends nor expires batches. So delivery.timeout.ms does not limit this wait.',
+    description:
+      'Without a producer ID, the Sender neither sends nor expires batches. So delivery.timeout.ms does not limit this wait.',
   },
   'held-by-earlier-batch': {
     source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
-    says: 'An idempotent producer retries a batch only when all earlier batches of its partition are complete.',
+    description: 'An idempotent producer retries a batch only when all earlier batches of its partition are complete.',
   },
   'wait-busy': {
     source: 'Sender.sendProducerData',
-    says: 'A node is ready, so the poll timeout is 0 ms. The Sender spins until the sequence numbers allow it to send the batch.',
+    description:
+      'A node is ready, so the poll timeout is 0 ms. The Sender spins until the sequence numbers allow it to send the batch.',
   },
   'held-by-sequence': {
     source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
-    says: 'After a sent batch fails, its partition sends no new batch until all batches in flight are complete.',
+    description: 'After a sent batch fails, its partition sends no new batch until all batches in flight are complete.',
   },
   'batch-expired': {
     source: 'ProducerBatch.hasReachedDeliveryTimeout; KIP-91',
-    says: 'A batch expires delivery.timeout.ms after its creation, whether it is queued or in flight. The future and the callback of each record get the exception.',
+    description:
+      'A batch expires delivery.timeout.ms after its creation, whether it is queued or in flight. The future and the callback of each record get the exception.',
   },
   'batch-expired-unsent': {
     source: 'ProducerBatch.maybeExpire',
-    says: 'A batch expires when it has waited in the accumulator for longer than request.timeout.ms. The future and the callback of each record get the exception.',
+    description:
+      'A batch expires when it has waited in the accumulator for longer than request.timeout.ms. The future and the callback of each record get the exception.',
   },
   'retries-exhausted': {
     source: 'Sender.canRetry',
-    says: 'The attempt failed, and no retry is left. The future and the callback of each record get the exception.',
+    description:
+      'The attempt failed, and no retry is left. The future and the callback of each record get the exception.',
   },
   'not-retriable': {
     source: 'Sender.canRetry',
-    says: 'The broker returned an error that is not retriable. The future and the callback of each record get the exception.',
+    description:
+      'The broker returned an error that is not retriable. The future and the callback of each record get the exception.',
   },
   'close-forced': {
     source: 'KafkaProducer.close',
-    says: 'When the timeout of close() expires, the producer is closed forcefully.',
+    description: 'When the timeout of close() expires, the producer is closed forcefully.',
   },
   'close-done': {
     source: 'Sender.run',
-    says: 'close() returns when nothing is queued or in flight, or after a forced close.',
+    description: 'close() returns when nothing is queued or in flight, or after a forced close.',
   },
-  'send-after-close': { source: 'KafkaProducer.send', says: 'A closed producer accepts no more records.' },
+  'send-after-close': { source: 'KafkaProducer.send', description: 'A closed producer accepts no more records.' },
   'partitions-after-close': {
     source: 'Metadata.awaitUpdate; KIP-276',
-    says: 'A closed producer fetches no metadata, so partitionsFor() throws.',
+    description: 'A closed producer fetches no metadata, so partitionsFor() throws.',
   },
   'append-to-retried-bug': {
     source: 'KAFKA-3594',
-    says: 'The newest batch of the partition is queued for a retry and is closed for appends, so send() throws.',
+    description: 'The newest batch of the partition is queued for a retry and is closed for appends, so send() throws.',
   },
   'leader-unknown': {
     source: 'Sender.sendProducerData',
-    says: 'The Sender requests metadata in each iteration while a batch has no known leader.',
+    description: 'The Sender requests metadata in each iteration while a batch has no known leader.',
   },
   'error-asks-for-update': {
     source: 'Sender.completeBatch',
-    says: 'The error indicates that the metadata may be stale, so the Sender requests an update.',
+    description: 'The error indicates that the metadata may be stale, so the Sender requests an update.',
   },
   'memory-blocks': {
     source: 'BufferPool.allocate; KIP-19',
-    says: 'Incomplete batches hold buffer.memory. send() waits for free memory for the rest of max.block.ms.',
+    description: 'Incomplete batches hold buffer.memory. send() waits for free memory for the rest of max.block.ms.',
   },
   'memory-blocks-for-ever': {
     source: 'BufferPool.allocate, 0.8.2',
-    says: 'Incomplete batches hold buffer.memory. With block.on.buffer.full=true, send() waits for free memory without a timeout.',
+    description:
+      'Incomplete batches hold buffer.memory. With block.on.buffer.full=true, send() waits for free memory without a timeout.',
   },
   'memory-timed-out': {
     source: 'BufferPool.allocate; KAFKA-3720',
-    says: 'Not enough of buffer.memory became free within max.block.ms. The future and the callback get the exception.',
+    description:
+      'Not enough of buffer.memory became free within max.block.ms. The future and the callback get the exception.',
   },
   'memory-exhausted': {
     source: 'BufferPool.allocate, 0.8.2',
-    says: 'Not enough of buffer.memory is free. With block.on.buffer.full=false, send() throws immediately.',
+    description: 'Not enough of buffer.memory is free. With block.on.buffer.full=false, send() throws immediately.',
   },
   'memory-closed': {
     source: 'BufferPool.close; KAFKA-9449',
-    says: 'A closed producer allocates no more memory.',
+    description: 'A closed producer allocates no more memory.',
   },
   'memory-freed': {
     source: 'RecordAccumulator.deallocate; BufferPool.deallocate',
-    says: 'A completed batch frees its memory. The send() that has waited longest gets it first.',
+    description: 'A completed batch frees its memory. The send() that has waited longest gets it first.',
   },
   'batch-too-large': {
     source: 'BufferPool.allocate',
-    says: 'A new batch needs batch.size bytes. That is more than buffer.memory, so send() throws.',
+    description: 'A new batch needs batch.size bytes. That is more than buffer.memory, so send() throws.',
   },
   'record-too-large': {
     source: 'KafkaProducer.ensureValidRecordSize',
-    says: 'The record is larger than buffer.memory. The future and the callback get a RecordTooLargeException.',
+    description: 'The record is larger than buffer.memory. The future and the callback get a RecordTooLargeException.',
   },
   // Calls of consumers and admin clients.
   'api-blocks': {
     source: 'KafkaConsumer, KIP-266; KafkaAdminClient, KIP-533',
-    says: 'default.api.timeout.ms limits the whole call, including all attempts.',
+    description: 'default.api.timeout.ms limits the whole call, including all attempts.',
   },
   'api-blocks-request': {
     source: 'Fetcher.getTopicMetadata; KafkaAdminClient, before default.api.timeout.ms',
-    says: 'This release has no default.api.timeout.ms, so request.timeout.ms limits the whole call.',
+    description: 'This release has no default.api.timeout.ms, so request.timeout.ms limits the whole call.',
   },
   'api-blocks-given': {
     source: 'KafkaConsumer, KIP-266; AbstractOptions.timeoutMs',
-    says: 'The timeout argument of the call overrides the setting.',
+    description: 'The timeout argument of the call overrides the setting.',
   },
   'api-timed-out': {
     source: 'KafkaConsumer, KIP-266; KafkaAdminClient, KIP-533',
-    says: 'The call fails when default.api.timeout.ms expires, even if an attempt is in flight.',
+    description: 'The call fails when default.api.timeout.ms expires, even if an attempt is in flight.',
   },
   'api-timed-out-request': {
     source: 'Fetcher.getTopicMetadata; KafkaAdminClient, before default.api.timeout.ms',
-    says: 'In this release, the whole call fails when request.timeout.ms expires.',
+    description: 'In this release, the whole call fails when request.timeout.ms expires.',
   },
   'api-timed-out-given': {
     source: 'KafkaConsumer, KIP-266; AbstractOptions.timeoutMs',
-    says: 'The call fails when its timeout argument expires.',
+    description: 'The call fails when its timeout argument expires.',
   },
   'api-retries-exhausted': {
     source: 'KafkaAdminClient.Call.fail',
-    says: 'The attempt failed, and no retry is left.',
+    description: 'The attempt failed, and no retry is left.',
   },
-  'api-returns': { source: 'KafkaConsumer; KafkaAdminClient', says: 'The call returns when the response arrives.' },
+  'api-returns': {
+    source: 'KafkaConsumer; KafkaAdminClient',
+    description: 'The call returns when the response arrives.',
+  },
   'attempt-begins': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'Any node can handle the call. leastLoadedNode prefers an idle ready node, then a connecting node, then a disconnected node.',
+    description:
+      'Any node can handle the call. leastLoadedNode prefers an idle ready node, then a connecting node, then a disconnected node.',
   },
-  'attempt-answered': { source: 'KafkaAdminClient.handleResponses; RequestFuture', says: 'A broker responded.' },
+  'attempt-answered': { source: 'KafkaAdminClient.handleResponses; RequestFuture', description: 'A broker responded.' },
   'attempt-failed': {
     source: 'TopicMetadataFetcher.getTopicMetadata; KafkaAdminClient.Call.fail',
-    says: 'The request or its connection failed. The client can retry after retry.backoff.ms.',
+    description: 'The request or its connection failed. The client can retry after retry.backoff.ms.',
   },
   'attempt-unsent': {
     source: 'ConsumerNetworkClient.failExpiredRequests; 0.9: failUnsentRequests',
-    says: 'The request was never sent, because its node was not ready in time.',
+    description: 'The request was never sent, because its node was not ready in time.',
   },
   'attempt-overtaken': {
     source: 'KafkaAdminClient.unassignUnsentCalls',
-    says: 'An unsent call is reassigned when its node disconnects or new metadata arrives. This does not count as a retry.',
+    description:
+      'An unsent call is reassigned when its node disconnects or new metadata arrives. This does not count as a retry.',
   },
   'node-never-ready': {
     source: 'KafkaAdminClient.sendEligibleCalls (KAFKA-12432)',
-    says: 'The node was not ready within request.timeout.ms. The admin client disconnects it and reassigns its calls.',
+    description:
+      'The node was not ready within request.timeout.ms. The admin client disconnects it and reassigns its calls.',
   },
   'wait-api': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient',
-    says: 'The client polls again when its next call times out.',
+    description: 'The client polls again when its next call times out.',
   },
   'wait-heartbeat': {
     source: 'ConsumerNetworkClient.poll',
-    says: 'A poll of a consumer lasts at most heartbeat.interval.ms, and never more than 5 s.',
+    description: 'A poll of a consumer lasts at most heartbeat.interval.ms, and never more than 5 s.',
   },
   'wait-attempt': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient.processRequests',
-    says: 'While a call is unsent, the client polls every retry.backoff.ms.',
+    description: 'While a call is unsent, the client polls every retry.backoff.ms.',
   },
 }

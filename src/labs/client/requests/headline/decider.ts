@@ -159,6 +159,6 @@ function describeBlockingCall(scenario: Scenario, side: Side, call: BlockingCall
 }
 
 function wasPendingAt({ trace, explained }: Side, row: number): boolean {
-  const { asked, ended } = recordIndexOf(trace)
-  return asked[explained] < row && (ended[explained] < 0 || ended[explained] > row)
+  const { called, ended } = recordIndexOf(trace)
+  return called[explained] < row && (ended[explained] < 0 || ended[explained] > row)
 }

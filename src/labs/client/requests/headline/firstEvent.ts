@@ -20,10 +20,10 @@ function rowOf(side: Side): number {
   const { trace, status, call, apiCall, records, explained } = side
   if (status === 'stopped') return trace.rows - 1
   if (call) return Math.max(call.end, call.row)
-  const { written, batch, ended, asked, opened, fronts } = recordIndexOf(trace)
+  const { written, batch, ended, called, opened, fronts } = recordIndexOf(trace)
   if (records[explained] === 'duplicated') return written[batch[explained]]
   const end = apiCall?.end ?? ended[explained] ?? -1
   if (end < 0 && lacksProducerId(trace) && batch[explained] >= 0)
-    return fronts.get(subjectOf(trace, opened[batch[explained]]))?.why.at(-1) ?? asked[explained]
-  return end >= 0 ? end : (intervalsOf(side).at(-1)?.row ?? asked[explained] ?? 0)
+    return fronts.get(subjectOf(trace, opened[batch[explained]]))?.why.at(-1) ?? called[explained]
+  return end >= 0 ? end : (intervalsOf(side).at(-1)?.row ?? called[explained] ?? 0)
 }

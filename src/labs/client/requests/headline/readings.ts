@@ -6,7 +6,7 @@ import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import type { Trace } from '../../../../core/trace/trace.ts'
 import { timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { ClientWorld } from '../../compile/world.ts'
-import { requestMeasures } from '../../measures.ts'
+import type { requestMeasures } from '../../measures.ts'
 import { connectionTimeOf, finiteTimeout } from '../../results/readings.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
@@ -32,11 +32,11 @@ const endings: { readonly [status in Status]: readonly [predicate: string, figur
 }
 
 function recordReadings(trace: Trace): RequestReadings {
-  const { count, asked, ended } = recordIndexOf(trace)
+  const { count, called, ended } = recordIndexOf(trace)
   const records = Array.from({ length: count }, (_, record) => ({
     status: statusOf(trace, record),
     ms: durationOf(trace, record),
-    row: ended[record] < 0 ? asked[record] : ended[record],
+    row: ended[record] < 0 ? called[record] : ended[record],
   }))
   const slowest = records.reduce((most, each) => (each.ms > most.ms ? each : most), records[0])
   const counted = (which: readonly Status[], severity: Severity, predicate: string, figure: string): Reading => {
@@ -59,7 +59,13 @@ function recordReadings(trace: Trace): RequestReadings {
     exception ? `fails # (${exception})` : 'fails #',
     '# failed',
   )
-  const [predicate, figure, severity] = endings[slowest?.status ?? 'ok']
+  if (count === 0)
+    return {
+      failed: { ...failed, predicate: 'sends no records', figure: 'no records sent' },
+      blocked: blockedReading(trace),
+    }
+  const [predicate, figure, severity] =
+    endings[!slowest || (slowest.status === 'duplicated' && count > 1) ? 'ok' : slowest.status]
   return {
     failed:
       exception && count === 1
@@ -87,18 +93,23 @@ function recordReadings(trace: Trace): RequestReadings {
   }
 }
 
+/** The first send() always waits a few round trips for metadata. */
+const NOTABLE_BLOCK_MS = 1000
+
 /** The longest call. send() blocks until its record is in a batch, or has failed. */
 function blockedReading(trace: Trace): Reading | undefined {
-  const { count, asked, appended, ended } = recordIndexOf(trace)
+  const { count, called, appended, ended } = recordIndexOf(trace)
   const sends = Array.from({ length: count }, (_, record) => {
     const end = appended[record] >= 0 ? appended[record] : ended[record]
-    const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, asked[record])
+    const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, called[record])
     const outcome: BlockingCall['outcome'] = end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : 'throws'
-    return { name: 'send()', row: asked[record], end, ms, outcome }
+    return { name: 'send()', row: called[record], end, ms, outcome }
   })
   const rank = ({ outcome }: { readonly outcome: string }): number => Number(outcome !== 'returns')
   const [longest] = [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))
-  return longest && callReading(longest)
+  if (!longest) return undefined
+  const isBrief = longest.outcome === 'returns' && longest.ms < NOTABLE_BLOCK_MS
+  return { ...callReading(longest), ...(isBrief && { severity: 'none' }) }
 }
 
 function callReading({

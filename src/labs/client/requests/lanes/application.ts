@@ -108,10 +108,14 @@ export class ApplicationLane {
     const others = assignToTracks(this.calls.filter(({ what }) => what !== 'send'))
     const beside = others.slice(0, MAX_CALL_TRACKS)
     const stacked = [...sends, ...others.slice(MAX_CALL_TRACKS).flat()]
-    return [this.track('density', stacked, { says: toneLabels }), ...beside.map((row) => this.track('span', row))]
+    return [this.track('density', stacked, { toneLabels }), ...beside.map((row) => this.track('span', row))]
   }
 
-  private track(mark: 'span' | 'density', calls: readonly CallGroup[], traits: Pick<Track, 'says'> = {}): TrackColumns {
+  private track(
+    mark: 'span' | 'density',
+    calls: readonly CallGroup[],
+    traits: Pick<Track, 'toneLabels'> = {},
+  ): TrackColumns {
     const track = new TrackColumns(mark, this.labels, undefined, traits)
     for (const each of calls) pushCalls(track, each)
     return track

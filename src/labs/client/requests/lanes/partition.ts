@@ -50,7 +50,7 @@ export function partitionLane(
     track('dot', ({ collaterals }) => collaterals, { refers: true }),
   ]
   const { owner: _, ...columns } = spans
-  const density: Track = { ...columns, mark: 'density', tone: stackedTones(lives, spans), says: toneLabels }
+  const density: Track = { ...columns, mark: 'density', tone: stackedTones(lives, spans), toneLabels }
   const dots = [inside[4], inside[5]].flatMap((owned) => (owned ? [withoutOwner(owned)] : []))
   return {
     id: `partition ${partition}`,

@@ -132,7 +132,8 @@ export function Calls({ produce, client, children }: CallsProps) {
 /** Joins the remarks on each call into one text. */
 function remarksByCall(remarks: ReturnType<typeof callRemarksOn>): ReadonlyMap<number, string> {
   const texts = new Map<number, string>()
-  for (const { call, says } of remarks) texts.set(call, texts.has(call) ? `${texts.get(call)} ${says}` : says)
+  for (const { call, description } of remarks)
+    texts.set(call, texts.has(call) ? `${texts.get(call)} ${description}` : description)
   return texts
 }
 

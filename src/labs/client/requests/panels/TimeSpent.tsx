@@ -154,7 +154,7 @@ function firstRowEndedBy(trace: Trace | undefined, { groups }: RunLifetimes, key
 function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed: HoveredSegment | undefined }) {
   if (pointed === undefined)
     return (
-      <p className="life-told quiet" aria-hidden="true">
+      <p className="life-details quiet" aria-hidden="true">
         Point at an interval to see its details. Click it to select its event.
       </p>
     )
@@ -163,7 +163,7 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
   const { rule, from, to, behind, collateralOf } = stretch
   const setting = rule.setting === undefined ? undefined : settingInForce(run.scenario, variant, rule.setting)
   return (
-    <p className="life-told" aria-hidden="true">
+    <p className="life-details" aria-hidden="true">
       <Badge index={variant} /> {lifetimeGroupName(lives)}: {parts > 1 && `${parts} short intervals, the longest is `}
       <strong>{describeInterval(stretch)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
       <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}

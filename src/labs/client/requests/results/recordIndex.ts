@@ -34,7 +34,7 @@ export type QueueHeadHistory = {
 export type RecordIndex = {
   readonly count: number
   // Indexed by record.
-  readonly asked: Int32Array
+  readonly called: Int32Array
   readonly awaits: Int32Array
   /** The row at which it starts to wait for memory. */
   readonly memory: Int32Array
@@ -114,7 +114,7 @@ for (const what of [
   isRecordKind[what] = 1
 
 class RecordIndexBuilder {
-  private readonly asked: number[] = []
+  private readonly called: number[] = []
   private readonly awaits: number[] = []
   private readonly memory: number[] = []
   private readonly appended: number[] = []
@@ -141,10 +141,10 @@ class RecordIndexBuilder {
       for (const what of column)
         if (isRecordKind[what]) this.row(row++, what)
         else row++
-    const { rows, asked, opened } = this
+    const { rows, called, opened } = this
     return {
-      count: asked.length,
-      asked: Int32Array.from(asked),
+      count: called.length,
+      called: Int32Array.from(called),
       awaits: Int32Array.from(this.awaits),
       memory: Int32Array.from(this.memory),
       appended: Int32Array.from(this.appended),
@@ -201,7 +201,7 @@ class RecordIndexBuilder {
   }
 
   private addRecord(row: number): void {
-    this.asked.push(row)
+    this.called.push(row)
     for (const column of [this.awaits, this.memory, this.appended, this.ended, this.batch]) column.push(-1)
   }
 
@@ -255,9 +255,9 @@ class RecordIndexBuilder {
 
 /** A record's lifetime: from its send() to its completion or the end of the run. */
 export function recordLifetimeOf(trace: Trace, record: number): { readonly from: number; readonly to: number } {
-  const { asked, ended } = recordIndexOf(trace)
+  const { called, ended } = recordIndexOf(trace)
   const end = ended[record] ?? -1
-  return { from: timeOfRow(trace, asked[record] ?? 0), to: end < 0 ? trace.until : timeOfRow(trace, end) }
+  return { from: timeOfRow(trace, called[record] ?? 0), to: end < 0 ? trace.until : timeOfRow(trace, end) }
 }
 
 /**

@@ -38,12 +38,12 @@ function describeSends(trace: Trace): RichTextPart[] {
   const open = blocked.filter((record) => isStillBlocked(trace, record))
   const { appended } = recordIndexOf(trace)
   const served = blocked.filter((record) => (appended[record] ?? -1) >= 0)
-  const says = [
+  const description = [
     ...describeFailures(trace),
     ...describeMemoryWaits(trace, open, 'until the end of the run'),
     ...describeMemoryWaits(trace, served, 'until it is free'),
   ]
-  return says.length === 0 ? ['No ', code('send()'), ' waits for memory'] : joinSentences(says)
+  return description.length === 0 ? ['No ', code('send()'), ' waits for memory'] : joinSentences(description)
 }
 
 /** Describes the failures, grouped by exception and by whether the call waited first. */

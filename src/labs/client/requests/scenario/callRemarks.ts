@@ -15,7 +15,7 @@ export type CallRemark = {
   /** Index in the calls of the workload. */
   readonly call: number
 
-  readonly says: string
+  readonly description: string
 }
 
 /** The remarks on all calls of a scenario. */
@@ -27,12 +27,13 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
   const full = firstCallOverLimit(produce, endOf(scenario))
   return calls.flatMap((call, index) => {
     const never = skippedCallRemark(call, produce, scenario)
-    const says =
+    const description =
       never === undefined
         ? [...afterCloseRemarks(index, close, produce, scenario), ...unsupportedCallRemarks(call, scenario)]
         : [never]
-    if (index === full) says.push(`Only the first ${formatNumber(limits.records)} records of the scenario are sent.`)
-    return says.map((each) => ({ path: `world.workload.calls.${index}`, call: index, says: each }))
+    if (index === full)
+      description.push(`Only the first ${formatNumber(limits.records)} records of the scenario are sent.`)
+    return description.map((each) => ({ path: `world.workload.calls.${index}`, call: index, description: each }))
   })
 }
 

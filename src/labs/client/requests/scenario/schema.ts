@@ -12,8 +12,7 @@ import {
   tagged,
 } from '../../../../scenario/schema/parts.ts'
 import { schema as client, newProducer } from '../../scenario/schema.ts'
-import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
-import { requestWorkloads } from '../../scenario/types.ts'
+import type { ApiWorkload, ProduceCall, ProduceWorkload, requestWorkloads } from '../../scenario/types.ts'
 
 const at = { ...integer(fieldBounds.callAt), default: 0 }
 

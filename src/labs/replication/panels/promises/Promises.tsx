@@ -149,7 +149,7 @@ const MEMORY_WARNING_BYTES = 1_000_000_000
 
 function Progress() {
   const { extras, known, phase, searching, rate, statesMax, notice } = usePromises()
-  const done = promiseQueries.filter((asked) => known.has(resultKey(asked, extras))).length
+  const done = promiseQueries.filter((query) => known.has(resultKey(query, extras))).length
   const isRunning = phase === 'running'
   const { bytes, searches } = memoryEstimate(statesMax)
   const isDone = done === promiseQueries.length

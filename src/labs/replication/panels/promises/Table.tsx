@@ -142,10 +142,10 @@ const describeContradictingRuns = (cell: PromiseCell, story: Counterexample): st
 
 function showCounterexample({ cell, history }: PromiseQuery, story: Counterexample): void {
   const { extras } = usePromises.getState()
-  const told = { row: cell.row, release: cell.column.release, history, extras }
+  const subject = { row: cell.row, release: cell.column.release, history, extras }
   // The counterexample appears in the timeline, far above the tables.
   goToElement('result')
-  void openCounterexample({ ...cell, ...story, title: counterexampleTitle(told, story.breaks, story.steps.length) })
+  void openCounterexample({ ...cell, ...story, title: counterexampleTitle(subject, story.breaks, story.steps.length) })
 }
 
 /**
@@ -180,7 +180,7 @@ function CellDetails({ promised, byTouch }: CellDetailsProps) {
   const { verdict, whole } = useCellResult(promised)
   const story = verdict?.story
   return (
-    <div className="cell-told">
+    <div className="cell-details">
       <p aria-hidden="true">{whole}</p>
       {byTouch && story && (
         <button type="button" className="primary" onClick={() => showCounterexample(promised, story)}>

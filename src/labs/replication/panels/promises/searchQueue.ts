@@ -84,9 +84,9 @@ let queue: PromiseQuery[] = []
 let lastId = 0
 
 /** Whether a query already has a result for the current bounds. */
-const isKnown = (asked: PromiseQuery): boolean => {
+const isKnown = (query: PromiseQuery): boolean => {
   const { known, extras } = promises()
-  return known.has(resultKey(asked, extras))
+  return known.has(resultKey(query, extras))
 }
 
 /**
@@ -97,8 +97,8 @@ export function startSearches(first?: PromiseQuery): void {
   const { phase } = promises()
   if (phase === 'idle' || first) {
     const rest = phase !== 'idle' ? queue : first ? [] : promiseQueries
-    queue = (first ? [first, ...rest.filter((asked) => !isSame(asked, first))] : [...rest]).filter(
-      (asked) => !isKnown(asked) && !isSearched(asked),
+    queue = (first ? [first, ...rest.filter((query) => !isSame(query, first))] : [...rest]).filter(
+      (query) => !isKnown(query) && !isSearched(query),
     )
   }
   setPromises({ phase: 'running', notice: undefined })
@@ -113,7 +113,7 @@ export function startSearches(first?: PromiseQuery): void {
 const isSame = (a: PromiseQuery, b: PromiseQuery): boolean =>
   a.history === b.history && a.cell.row === b.cell.row && a.cell.column.variant === b.cell.column.variant
 
-const isSearched = (asked: PromiseQuery): boolean => workers.some(({ job }) => job && isSame(job.promised, asked))
+const isSearched = (query: PromiseQuery): boolean => workers.some(({ job }) => job && isSame(job.promised, query))
 
 /** Pauses all searches. `startSearches` resumes them. */
 export function pauseSearches(): void {
@@ -149,12 +149,12 @@ function createWorker(): Worker {
 
 function startNextJob(worker: Worker): void {
   const { extras, statesMax } = promises()
-  let asked = queue.shift()
-  while (asked && isKnown(asked)) asked = queue.shift()
-  worker.job = asked && { id: ++lastId, key: resultKey(asked, extras), promised: asked, progress: noProgress }
+  let query = queue.shift()
+  while (query && isKnown(query)) query = queue.shift()
+  worker.job = query && { id: ++lastId, key: resultKey(query, extras), promised: query, progress: noProgress }
   publishProgress()
-  if (asked === undefined) return finishIfIdle()
-  const { cell, history } = asked
+  if (query === undefined) return finishIfIdle()
+  const { cell, history } = query
   const order: PromiseInput = {
     question: cellSpec(cell.row, cell.column, history, extras),
     requirement: history.requirement,
