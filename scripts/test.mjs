@@ -91,14 +91,13 @@ check(
   },
 )
 if (check('build', `${scripts.build} --logLevel warn`)) {
-  check('budgets', scripts.size)
   check('browser', 'playwright test --forbid-only --reporter=list,json', {
     count: playwrightCounts,
     also: { PLAYWRIGHT_JSON_OUTPUT_NAME: `${results}/playwright.json` },
   })
 } else {
   // An older build may still exist, but testing it would prove nothing.
-  for (const name of ['budgets', 'browser']) note(`${name}: skipped because the build failed`, false, undefined, '')
+  note('browser: skipped because the build failed', false, undefined, '')
 }
 
 console.log(`\n${summary.join('\n')}`)

@@ -17,15 +17,16 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
 
   const [variant, row] = view.selected ?? [0, Infinity]
   const chosen = row < traces[variant].rows ? { variant, row } : undefined
+  const indexes = compared.filter((each) => each !== undefined)
   const atStep =
     view.playhead === undefined
       ? undefined
       : run.model.events.eventAt?.(
-          compared.map((each) => traces[each]),
+          indexes.map((each) => traces[each]),
           view.playhead,
         )
   const event =
-    chosen ?? (atStep && { variant: compared[atStep.variant], row: atStep.row }) ?? initialEvent(run, compared)
+    chosen ?? (atStep && { variant: indexes[atStep.variant], row: atStep.row }) ?? initialEvent(run, compared)
   const selected = event.row < traces[event.variant].rows ? event : undefined
 
   const opened = view.opened && { lane: view.opened[0], first: view.opened[1] }

@@ -91,6 +91,6 @@ test('on a phone, the headline stays visible above the scenario sheet', async ({
   expect((await boxOf(headline(page))).bottom).toBeLessThan((await boxOf(sheet)).top)
   await page.getByRole('button', { name: 'Done' }).tap()
   await expect(sheet).toBeHidden()
-  await expect(figure(page, NEW)).toHaveText(/^6\d{3}\sms$/)
+  await expect(figure(page, NEW)).toHaveText(/^6\.\d\ss$/)
   await page.context().close()
 })

@@ -3,7 +3,7 @@ import { figure, NEW, OLD, openLab, pictured } from './lab.ts'
 
 /** Serves a worker with an injected bug that is triggered at this latency. */
 async function trap(page: Page, latency: number, error: string): Promise<void> {
-  const sprung = `JSON.stringify(event.data.orders).includes('"latencyOut":${latency}')`
+  const sprung = `JSON.stringify(event.data.plan).includes('"latencyOut":${latency}')`
   const code = `
     const real = self.onmessage
     self.onmessage = (event) => {
@@ -19,7 +19,11 @@ async function trap(page: Page, latency: number, error: string): Promise<void> {
 const latency = (page: Page) => page.getByRole('textbox', { name: 'Latency' })
 
 test('a failed simulation shows a message, a link and the last run, and the next edit works', async ({ page }) => {
-  await trap(page, 666, "Object.defineProperty(event, 'data', { value: { ...event.data, orders: [{}] } })")
+  await trap(
+    page,
+    666,
+    "Object.defineProperty(event, 'data', { value: { ...event.data, plan: { ...event.data.plan, inputs: [{}] } } })",
+  )
   await openLab(page)
   await latency(page).fill('666')
   const notice = page.getByRole('alert')
@@ -31,7 +35,7 @@ test('a failed simulation shows a message, a link and the last run, and the next
   await expect(notice).toHaveCount(0)
   await page.getByRole('textbox', { name: 'Setup timeout' }).fill('3000')
   await pictured(page)
-  await expect(figure(page, NEW)).toHaveText(/^6\d{3}\sms$/)
+  await expect(figure(page, NEW)).toHaveText(/^6\.\d\ss$/)
 })
 
 test('a worker that crashes is replaced', async ({ page }) => {

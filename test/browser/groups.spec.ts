@@ -4,13 +4,13 @@ import { expectAccessible, headline, openLab, openViewMenu } from './lab.ts'
 test('a slow batch shows its consumer, and a longer poll interval keeps it in the group', async ({ page }) => {
   await openLab(page, 'c1.slow-batch.1')
   const names = page.locator('.timeline-group').first().locator('.timeline-name')
-  await expect(headline(page)).toContainText('processed twice')
+  await expect(headline(page)).toContainText('removes 1 consumer')
   await expect(names.last()).toHaveText(/^Consumer 2\s*poll timer$/)
   await expectAccessible(page, '.timeline')
 
   await page.getByRole('textbox', { name: /Max poll interval/ }).fill('6000')
   await page.keyboard.press('Enter')
-  await expect(headline(page)).not.toContainText('processed twice')
+  await expect(headline(page)).not.toContainText('removes 1 consumer')
 
   await (await openViewMenu(page)).getByRole('checkbox', { name: 'All lanes' }).check()
   await expect(names.filter({ hasText: 'Consumer' })).toHaveCount(3)

@@ -74,7 +74,7 @@ test('Space plays and pauses, and the playhead describes its position', async ({
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /\d\ss\. Kafka 2\.7/)
+  await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /\d\sm?s\. Kafka 2\.7/)
 })
 
 test('the search key opens the Events tab, and arrow keys switch tabs', async ({ page }) => {

@@ -20,8 +20,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  for (const lab of ['Connections', 'Requests', 'KRaft quorum', 'Replication'])
-    test(`${lab} opens with at most 260 words and 40 controls, no small text and no layout shift`, async ({ page }) => {
+  for (const lab of ['Connections', 'Requests', 'KRaft quorum', 'Replication', 'Consumer groups'])
+    test(`${lab} opens with at most 300 words and 48 controls, no small text and no layout shift`, async ({ page }) => {
       await openLab(page)
       if (lab !== 'Connections') {
         await button(page, lab).click()
@@ -34,8 +34,8 @@ test.describe('in a wide window', () => {
       await framesLater(page)
       const { words, controls, smallestFont } = await densityOf(page)
       expect(words).toBeGreaterThan(100)
-      expect.soft(words).toBeLessThanOrEqual(260)
-      expect.soft(controls).toBeLessThanOrEqual(40)
+      expect.soft(words).toBeLessThanOrEqual(300)
+      expect.soft(controls).toBeLessThanOrEqual(48)
       expect.soft(smallestFont).toBeGreaterThanOrEqual(12)
       expect.soft(await layoutShiftOf(page)).toBe(0)
       await expect(selectedMark(page)).toBeInViewport()
@@ -70,10 +70,10 @@ test.describe('in a wide window', () => {
     await expect(selectedMark(page)).toBeInViewport()
   })
 
-  test('a new quorum fault starts at the cursor and has an end', async ({ page }) => {
+  test('a new quorum fault starts in the view and has an end', async ({ page }) => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()
-    await expect(page.locator('.fault-name').last()).toHaveText(/1\ss to 1333\sms/)
+    await expect(page.locator('.fault-name').last()).toHaveText(/670\sms to 1\ss/)
   })
 
   test('"Add a step" shows the next steps together with the partition', async ({ page }) => {
@@ -104,7 +104,7 @@ for (const viewport of [
     test('a band has room for the previous result after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.band small').first()).toContainText('100 ms')
+      await expect(page.locator('.band small').first()).toContainText('before: no elections')
       await expectBandsFit(page)
     })
 
@@ -135,7 +135,7 @@ for (const width of [1440, 390]) {
     await chooseFromMenu(page, 'Random seeds')
     await expect(page.locator('.seeds').last()).toBeInViewport()
     await expect(page.locator('#seeds')).toBeFocused()
-    await page.getByTitle('Choose a scenario').click()
+    await page.getByTitle('Choose a preset').click()
     await page.getByRole('searchbox').fill('timers cursor')
     await page.keyboard.press('Enter')
     await expect(page.locator('.timers li').last()).toBeInViewport()

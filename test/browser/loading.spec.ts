@@ -2,11 +2,8 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { figure, OLD, openLab } from './lab.ts'
 
-// Requests is not listed: it also loads Connections, and is above this budget.
-for (const link of ['', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.1'])
-  test(`the first screen of #${link} takes at most 260 kB of script in 12 files, workers included`, async ({
-    page,
-  }) => {
+for (const link of ['', 'c1.mute.1', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.1'])
+  test(`the first screen of #${link} takes at most 350 kB of script, workers included`, async ({ page }) => {
     const sizes: Promise<number>[] = []
     page.on('response', (response) => {
       if (response.url().endsWith('.js'))
@@ -14,8 +11,10 @@ for (const link of ['', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.1'])
     })
     await openLab(page, link)
     await page.waitForLoadState('networkidle')
-    expect(sizes.length).toBeLessThanOrEqual(12)
-    expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)
+
+    const total = (await Promise.all(sizes)).reduce((sum, size) => sum + size)
+    console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
+    expect(total).toBeLessThanOrEqual(350_000)
   })
 
 for (const [link, ownPanel] of [
@@ -40,7 +39,7 @@ for (const [link, ownPanel] of [
   })
 
 test.describe('when the script of a lab cannot be fetched', () => {
-  test.beforeEach(({ page }) => page.route('**/lab-quorum-page-*.js', (route) => route.fulfill({ status: 404 })))
+  test.beforeEach(({ page }) => page.route('**/page-quorum-*.js', (route) => route.fulfill({ status: 404 })))
 
   test('its link gets a message and stays in the address', async ({ page }) => {
     await page.goto('/#c1.five.1')

@@ -93,7 +93,7 @@ test('a new version waits for consent in each tab', async ({ page, context }) =>
   const other = await context.newPage()
   await visit(other)
   const assets = join(folder, 'assets')
-  rmSync(join(assets, readdirSync(assets).find((file) => /^dialog-ViewOptions.*js$/.test(file))!))
+  rmSync(join(assets, readdirSync(assets).find((file) => /^ViewOptions.*js$/.test(file))!))
   await publish(page, 'second')
   await page.reload()
   await expect(updateButton(page)).toBeVisible()

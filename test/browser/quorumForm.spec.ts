@@ -7,7 +7,8 @@ test.use({ viewport: { width: 1280, height: 1100 } })
 /** Expands every section of the quorum form and opens a fault. */
 async function expandAll(form: Locator): Promise<void> {
   await form.getByText(/^Per node/).click()
-  await form.getByText(/^Latency by direction/).click()
+  await form.getByText(/^Latency per link/).click()
+  await form.getByRole('checkbox', { name: 'Same in both directions' }).uncheck()
   await form
     .getByRole('button', { name: /^A Fetch response/ })
     .first()
@@ -46,7 +47,7 @@ test('edits of nodes, latencies and the initial state are stored in the link and
   await form.getByRole('textbox', { name: 'Latency from n2 to n1' }).fill('300')
   await form.getByRole('combobox', { name: 'Initial state' }).selectOption('elected')
   await pictured(page)
-  await expect(page).toHaveURL(/#c1\.e\.answer\.1&nodes=4&n4\.observer=yes&start=elected&links=2-1-300\.\w+$/)
+  await expect(page).toHaveURL(/#c1\.e\.answer\.1&nodes=4&n4\.observer=yes&start=elected&links=2-1-300\b/)
   await page.reload()
   await openAllSettings(page)
   await expect(form.getByRole('combobox', { name: 'Initial state' })).toHaveValue('elected')
@@ -69,7 +70,7 @@ test('a request timeout of 1479 ms prevents the election, and 1480 ms does not',
   await page.keyboard.type('1479')
   await pictured(page)
   // The edit removes the timeout from the variant's name.
-  const outcome = band(page, 'Kafka 3.9.0').locator('.band-outcome')
+  const outcome = band(page, 'Kafka 3.9.0').locator('.band-result > strong')
   await expect(outcome).toContainText('no election')
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('1480')

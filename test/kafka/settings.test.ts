@@ -125,7 +125,7 @@ describe('settings by release', () => {
   })
 
   test('a lab lists the settings that affect its runs', () => {
-    expect(settingKeysIn({ lab: 'client' })).not.toContain('socket.connection.setup.timeout.ms')
+    expect(settingKeysIn({ lab: 'client' })).not.toContain('delivery.timeout.ms')
     expect(settingKeysIn({ lab: 'client' })[0]).toBe('socket.connection.setup.timeout.ms')
     const clients = ['producer', 'consumer', 'admin'] as const
     const ofClients = settingKeys.filter((key) => clients.some((client) => settingInAnyRelease(key, client)))

@@ -24,7 +24,7 @@ export function SkipLinks() {
 
 export function PhoneBar() {
   const openScenario = (): void => {
-    document.getElementById('result')?.scrollIntoView?.()
+    document.querySelector('h1')?.scrollIntoView?.()
     openDialog('scenario')
   }
   return (

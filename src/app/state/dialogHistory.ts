@@ -20,6 +20,8 @@ let writeUrl: (() => boolean) | undefined
 /** `write` returns false if the current entry must stay the last one. Returns a function that stops. */
 export function startDialogHistory(write: () => boolean): () => void {
   writeUrl = write
+  // Otherwise the step back would undo a scroll that a dialog's button has caused.
+  history.scrollRestoration = 'manual'
   return () => {
     ;[writeUrl, entry, leaving] = [undefined, undefined, undefined]
   }

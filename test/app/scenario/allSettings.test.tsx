@@ -57,7 +57,7 @@ test('the settings table is one tab stop with arrow keys inside', async () => {
   const before = currentScenario()
   await userEvent.tab()
   expect(field('socket.connection.setup.timeout.ms, Kafka 2.7')).toHaveFocus()
-  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowDown}{ArrowLeft}')
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowLeft}')
   expect(field('reconnect.backoff.ms, Kafka 2.6')).toHaveFocus()
   expect(currentScenario()).toBe(before)
   await userEvent.tab()

@@ -31,7 +31,9 @@ export function Settings() {
   const component = componentOf(scenario.world.workload)
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
   const simulated = settingKeysIn(scenario).filter(has)
-  const keys = [...new Set([...labOf(scenario).mainInputs.filter((id) => simulated.includes(id)), ...simulated])]
+  // The table starts with the settings that the lab is about.
+  const first = simulated.indexOf(labOf(scenario).mainInputs.find((id) => simulated.includes(id)) ?? simulated[0])
+  const keys = [...simulated.slice(first), ...simulated.slice(0, first)]
   // A row must not move to the other group while it is edited.
   const [opened] = useState(scenario)
   const [common, rare] = splitAdvanced(keys, opened)

@@ -1,0 +1,48 @@
+// Scenario files as an operator would write them.
+
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { command } from '../support/command.ts'
+
+const runFile = (name: string, ...options: string[]) =>
+  command(['run', fileURLToPath(new URL(`field/${name}.json`, import.meta.url)), ...options])
+
+async function reportOf(name: string) {
+  const { code, stdout, stderr } = await runFile(name, '--format', 'json')
+  expect(code, stderr).toBe(0)
+  return { ...JSON.parse(stdout), stderr }
+}
+
+test('a quorum without a majority has no leader and no margin, in every format', async () => {
+  const { variants, reason, measure } = await reportOf('majority-lost')
+  expect(measure).toBe('leaderless')
+  expect(reason).toMatch(/1 of 3 voters.*no timeout helps/i)
+  for (const { result, measures } of variants) {
+    expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
+    expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
+  }
+  for (const format of ['text', 'csv'])
+    expect((await runFile('majority-lost', '--format', format)).stdout).not.toMatch(/1498|ms margin/)
+})
+
+test('a group that is too slow falls behind', async () => {
+  const { headline, reason, note, variants } = await reportOf('never-catches-up')
+  expect(headline).toMatch(/^The group falls behind by 570 records per minute/)
+  // The 300th record is being processed when the run ends.
+  expect(reason).toContain('processes 299 of 6000 records')
+  expect(note).toContain('the lag keeps growing')
+  expect(variants[0].settled).toBe(false)
+})
+
+test('send() waits out an outage if max.block.ms is the largest long', async () => {
+  const [{ measures }] = (await reportOf('block-forever')).variants
+  expect(measures.failed.value).toBe(0)
+  expect(measures.slowest.value).toBeGreaterThan(180_000)
+  expect(measures.slowest.value).toBeLessThan(182_000)
+})
+
+test('a consumer ignores a setting of the broker, with a warning', async () => {
+  const { variants, stderr } = await reportOf('broker-setting-in-consumer')
+  expect(Math.round(variants[0].measures.unread.value / 1000)).toBe(3)
+  expect(stderr).toMatch(/group.initial.rebalance.delay.ms.*broker/s)
+})

@@ -1,0 +1,118 @@
+// The measure that variants are compared on, their names, and the grammar of headlines.
+
+import { assert, beforeAll, describe, expect, test } from 'vitest'
+import { formatResultDuration } from '../../src/core/text/duration.ts'
+import { reportOf } from '../../src/export/report.ts'
+import { labOf } from '../../src/labs/index.ts'
+import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
+import { chooseCompared, shortResultsOf } from '../../src/results/measures.ts'
+import { transcript } from '../../src/results/transcript.ts'
+import { variantNamesOf } from '../../src/results/variantNames.ts'
+import { removeFault, setTitle, setWorld } from '../../src/scenario/edit/edit.ts'
+import { fromFile } from '../../src/scenario/file.ts'
+import { allPresets, keepsPremise } from '../../src/scenario/findPreset.ts'
+import { decode, encode } from '../../src/scenario/link/link.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { bandsLine, headlineTextsOf } from '../support/results.ts'
+import { runOf } from '../support/run.ts'
+
+const fromJson = (input: object): Scenario => {
+  const read = fromFile(JSON.stringify(input))
+  assert('scenario' in read, JSON.stringify(read))
+  return read.scenario
+}
+
+const FETCH = 'controller.quorum.fetch.timeout.ms'
+
+/** Only the second variant has an election. */
+const pause = fromJson({
+  lab: 'quorum',
+  until: 6000,
+  world: { latency: 40, faults: [{ kind: 'pause', node: 0, at: 2000, until: 2800 }] },
+  variants: [{}, { [FETCH]: 700 }, { [FETCH]: 1500 }].map((config) => ({ kafka: '3.9', config })),
+})
+
+describe.each(allPresets)('$id', ({ scenario, compare }) => {
+  let run
+  beforeAll(() => {
+    run = runOf(scenario)
+  })
+
+  test('reads only declared measures, and compares its own pair', () => {
+    const declared = Object.keys(labOf(scenario).measures)
+    for (const readings of run.readings) expect(declared).toEqual(expect.arrayContaining(Object.keys(readings)))
+    if (compare) expect(chooseCompared(run)).toEqual(compare)
+  })
+
+  test('has no number next to a version', () =>
+    expect(headlineText(headlineOf(run, chooseCompared(run)))).not.toMatch(/Kafka [\d.]+ \d/))
+
+  test('keeps its results under another title', () => {
+    const renamed = runOf(setTitle(scenario, 'For the review'))
+    expect(renamed.readings).toEqual(run.readings)
+    expect(bandsLine(renamed)).toBe(bandsLine(run))
+  })
+})
+
+test('the title of a preset does not give its measure to another scenario', () => {
+  for (const { title } of labOf(pause).presets)
+    expect(bandsLine(runOf(setTitle(pause, title)))).toBe(bandsLine(runOf(pause)))
+})
+
+test('all variants are compared on the most serious measure, unless the user chooses another', () => {
+  const figures = (scenario: Scenario) => shortResultsOf(runOf(scenario)).map(({ figure }) => figure)
+  expect(figures(pause)).toEqual(['no elections', '1 election', 'no elections'])
+  for (const figure of figures({ ...pause, measure: 'leaderless' })) expect(figure).toMatch(/\d ms/)
+})
+
+test('the headline names the variant whose outcome differs, even if 2 others are open', () => {
+  expect(chooseCompared(runOf(pause))).toEqual([0, 1])
+  expect(headlineTextsOf(pause, [0, 2]).sentence).toBe(
+    'The quorum holds 1 election with fetch timeout 700 ms, and none with fetch timeout 2000 ms',
+  )
+})
+
+test('default names state what differs, and the scenario keeps its stored names', () => {
+  expect(variantNamesOf(pause)).toEqual(['fetch timeout 2000 ms', 'fetch timeout 700 ms', 'fetch timeout 1500 ms'])
+  expect(decode(encode(pause)).scenario.variants.map(({ name }) => name)).toEqual(Array(3).fill('Kafka 3.9'))
+})
+
+test('a report has each measure with its unit', () =>
+  expect(reportOf(runOf(pause)).variants[1].measures).toMatchObject({
+    elections: { value: 1, unit: 'count' },
+    leaderless: { unit: 'ms' },
+  }))
+
+test.each([
+  [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all'], ': acks=1 | acks=all'],
+  [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all', 'Kafka 2.7'], 'Kafka 3.9: acks=1 | acks=all'],
+  [['Kafka 2.7, acks=1', 'Kafka 3.9, acks=all'], ': Kafka 2.7 (acks=1) | Kafka 3.9 (acks=all)'],
+  [['Kafka 3.9', 'Kafka 3.9, tuned'], ': Kafka 3.9 | Kafka 3.9 (tuned)'],
+  [[' ', 'Mine'], ': Variant A | Mine'],
+])('a headline names %j as "%s"', (names, expected) => {
+  const { context, variants } = nameCompared(
+    { ...pause, variants: names.map((name) => ({ ...pause.variants[0], name })) },
+    [0, 1],
+  )
+  expect(`${context}: ${variants.map(({ name }) => name).join(' | ')}`).toBe(expected)
+})
+
+test.each([
+  [[3000, 9000], '3 s, 9 s'],
+  [[1005, 3000], '1005 ms, 3000 ms'],
+  [[1005, 10_000], '1 s, 10 s'],
+  [[20_302, 20_302, undefined], '20 s, 20 s'],
+  [[20_000, 20_302], '20 s, 20.3 s'],
+  [[20_302, 20_306], '20.302 s, 20.306 s'],
+  [[6, 131_112], '0.006 s, 131 s'],
+])('the durations %j have one unit: %s', (times, expected) =>
+  expect(times.flatMap((ms) => (ms === undefined ? [] : formatResultDuration(ms, times))).join(', ')).toBe(expected),
+)
+
+test('a preset’s text is hidden when an edit removes its premise, and exports mark the edit', () => {
+  const [preset] = allPresets
+  const healthy = removeFault(removeFault(preset.scenario, 0), 0)
+  expect(keepsPremise(preset, setWorld(preset.scenario, { latency: 5 }))).toBe(true)
+  expect(keepsPremise(preset, healthy)).toBe(false)
+  expect(transcript(runOf(healthy))).toContain(`${preset.title} (edited)`)
+})
