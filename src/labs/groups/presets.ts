@@ -254,7 +254,7 @@ export const groupPresets: readonly Preset[] = [
     title: 'Records are processed twice after a crash',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
     background:
-      'The next owner of a partition starts at the last committed offset. With auto-commit, a crash repeats the work of up to about auto.commit.interval.ms. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
+      'The next owner of a partition starts at the last committed offset. With auto-commit, a crash repeats the work of up to auto.commit.interval.ms plus 1 batch. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
     measure: 'duplicates',
     next: 'Change the fault so that the consumer closes. It commits before it leaves, and no record is processed twice.',
     problem: CONSUMER_FAILS,

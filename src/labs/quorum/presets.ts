@@ -30,7 +30,7 @@ export const quorumPresets: readonly Preset[] = [
     title: 'One lost response',
     question: 'Is a 1000 ms fetch timeout enough?',
     background:
-      'Only a Fetch response resets a follower’s fetch timer. An idle Fetch waits 500 ms at the leader, so each one takes that long plus a round trip. The margin is what is left of the timeout.',
+      'A Fetch response resets a follower’s fetch timer. An idle Fetch waits 500 ms at the leader, so each one takes that long plus a round trip. The margin is what is left of the timeout.',
     next: 'Set controller.quorum.fetch.timeout.ms=2000. The election still happens, because the request timeout is just as long. This response is lost permanently, as when a connection fails without a reset. A lost packet only delays the response, because TCP retransmits it. Use a slow link to simulate that.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996', 'KIP-1236'],
@@ -103,7 +103,7 @@ export const quorumPresets: readonly Preset[] = [
     title: 'A shorter request timeout prevents an election',
     question: 'One Fetch response is lost without an error. Does that cause an election, and what prevents it?',
     background:
-      'A follower has 1 Fetch in flight. If the response is lost, it sends the next one only after controller.quorum.request.timeout.ms. That helps only if the retry completes before the fetch timeout.',
+      'A follower has 1 Fetch in flight. Since Kafka 3.8, it retries a lost one after controller.quorum.request.timeout.ms. That helps only if the retry completes before the fetch timeout.',
     next: 'Set controller.quorum.request.timeout.ms=1480 in variant C. The retry is then 1 ms too late.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
@@ -153,7 +153,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'The first BeginQuorumEpoch request of a new leader is lost. How does the voter find the leader in each release?',
     background:
-      'A voter learns of a new leader through BeginQuorumEpoch. In newer releases, a voter without a leader also sends Fetch requests, whose responses name the leader.',
+      'A voter learns of a new leader through BeginQuorumEpoch. Since Kafka 3.9.1, a voter without a leader also sends Fetch requests, whose responses name the leader.',
     next: 'Set controller.quorum.request.timeout.ms=600. The older releases then retry the request in time.',
     problem: FOLLOWER_PROBLEM,
     keywords: ['Completed transition to Unattached', 'KAFKA-17030'],
@@ -236,7 +236,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that separate stable quorums from unstable ones?',
     background:
-      'An idle Fetch takes a round trip plus 500 ms at the leader. So the smallest stable fetch timeout depends on the latency, which a fixed minimum does not know.',
+      'An idle Fetch takes a round trip plus 500 ms at the leader. So the smallest stable fetch timeout depends on the latency, which a fixed minimum ignores.',
     next: 'In variant A, set controller.quorum.fetch.timeout.ms=501 and a latency of 0 ms. This is the smallest timeout that works.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, CHECK_QUORUM_LOG, 'lower bound'],
@@ -280,7 +280,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
     background:
-      'A follower’s fetch timer is already running when a pause starts. The pause that it tolerates is the fetch timeout minus the time since its last Fetch response.',
+      'A follower’s fetch timer is already running when a pause starts. The pause must end in time for a Fetch response to arrive before that timer expires.',
     next: 'Let the pause last from 540 ms to 2500 ms. The fetch timers were just reset, so the followers tolerate a longer pause.',
     problem: LEADER_UNAVAILABLE,
     keywords: [...fetchTimeoutLogs, 'GC pause'],
@@ -392,7 +392,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'One of 3 voters has a latency of 100 ms, and the fetch timeout is 700 ms. How does that affect the others?',
     background:
-      'Without pre-vote, a single follower that times out raises the epoch and makes the leader step down. With pre-vote, the other voters refuse it (KIP-996).',
+      'Without pre-vote, a single follower that times out raises the epoch and makes the leader step down. With pre-vote, the leader and followers that still fetch refuse it (KIP-996).',
     next: 'Set controller.quorum.fetch.timeout.ms=701. The distant follower then gets its responses in time.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],

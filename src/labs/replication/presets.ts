@@ -95,7 +95,7 @@ export const partitionPresets: readonly Preset[] = [
     title: 'acks=2 loses a record that 2 replicas have',
     question: 'A and C have the record, and A crashes. Which replica becomes the leader?',
     background:
-      'With acks=2, any 2 replicas are enough. The controller elects a member of the ISR without comparing their logs. Kafka 0.9 removed values above 1 (KAFKA-1697).',
+      'With acks=2, the leader waits for 1 in-sync follower. The controller elects a member of the ISR without comparing their logs. Kafka 0.9 removed values above 1 (KAFKA-1697).',
     next: 'Set the replicas to A, C, B. Then C is elected, and it has the record.',
     problem: LOST,
     keywords: ['KAFKA-1555 case 2', 'KAFKA-1697', 'data loss'],
@@ -204,7 +204,7 @@ export const partitionPresets: readonly Preset[] = [
     title: 'A record on all 3 replicas is lost',
     question: 'With acks=3 in Kafka 0.8, the producer waits for every replica. Can 2 crashes still lose the record?',
     background:
-      'A follower learns the high watermark 1 fetch later than the leader. Before Kafka 0.11, a replica truncates its log to its own high watermark, which can remove acknowledged records.',
+      'A follower’s high watermark can lag behind the leader’s. Before Kafka 0.11, a replica truncates its log to its own high watermark, which can remove acknowledged records.',
     next: 'Mark B as failed before A. Then C is elected with its complete log.',
     problem: TRUNCATED,
     keywords: ['KIP-101', 'Truncating log'],
@@ -249,7 +249,7 @@ export const partitionPresets: readonly Preset[] = [
     title: 'Unclean election loses a record despite min.insync.replicas=2',
     question: 'The record is on 2 replicas when it is acknowledged. Can a single crash still lose it?',
     background:
-      'min.insync.replicas applies only to writes with acks=all. It also does not decide which replica may become the leader.',
+      'min.insync.replicas rejects only writes with acks=all. It does not prevent the unclean election of an out-of-sync replica.',
     next: 'Set unclean.leader.election.enable=false in variant A. No record is lost, but writes are blocked.',
     problem: LOST,
     keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
@@ -270,7 +270,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'The ISR shrinks after m0 is appended. What response does the producer get, and what does the retry m1 leave in the log?',
     background:
-      'The leader checks min.insync.replicas before it appends a record, and again before it responds. If the ISR shrinks in between, the producer gets an error although the record is in the log.',
+      'The leader checks min.insync.replicas before and after it appends a record. If the second check fails, the producer gets an error, but the record is in the log. Since Kafka 3.7, the write waits instead.',
     next: 'Remove step 6, the retry. Kafka 3.7 acknowledges m0 without it. Since 3.0.1, producers are idempotent by default, so a retry creates no duplicate.',
     problem: FAILING,
     keywords: ['NotEnoughReplicasAfterAppendException', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'KAFKA-15583'],
@@ -332,7 +332,7 @@ export const partitionPresets: readonly Preset[] = [
     title: 'A crash after preferred leader election loses a record',
     question: 'Leadership moves to the preferred leader, which then crashes. Why does this single crash lose a record?',
     background:
-      'When the leader changes, the followers truncate their logs. Before Kafka 0.11, they truncate to their own high watermark (KIP-101), even if nothing has failed.',
+      'Before Kafka 0.11 (KIP-101), followers truncate to their own high watermark at each leader change, even if nothing has failed.',
     next: 'Let C fetch once more before leadership moves. It then knows the high watermark and truncates nothing.',
     problem: TRUNCATED,
     keywords: ['KIP-101', 'Truncating log', 'auto.leader.rebalance.enable'],
@@ -377,7 +377,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
     background:
-      'KIP-101 asks the leader once where an epoch ended. After several quick leader changes, the logs can diverge earlier than that. KIP-279 asks again until it finds an epoch that both have.',
+      'With KIP-101, a follower truncates to its high watermark if its last epoch is newer than the leader’s log. With KIP-279, it finds the last epoch that both logs have.',
     next: 'Open Behavior for variant A and set “Log truncation” to “common prefix”. This alone prevents the loss.',
     problem: TRUNCATED,
     keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],
@@ -442,7 +442,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Both followers are slow and leave the ISR. Then the leader crashes. Can a follower be elected and accept writes?',
     background:
-      'The high watermark does not move while the ISR is smaller than min.insync.replicas. A replica that leaves the ISR then has all committed records, so it can be elected safely (KIP-966).',
+      'Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas. A replica that leaves the ISR at that point has all committed records, so it is safe to elect (KIP-966).',
     next: 'Set eligible.leader.replicas.version=0 in variant D. Writes are blocked until A restarts.',
     problem: FAILING,
     keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount'],
@@ -464,7 +464,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Only 1 broker is down at a time. Each restarts before the next one crashes. Why can no leader be elected?',
     background:
-      'Without unclean elections, only a member of the ISR can become the leader. A replica that restarts has to fetch from a leader before it is a member again.',
+      'A clean election needs a member of the ISR or an eligible leader replica. A replica that has crashed must fetch from a leader to rejoin the ISR.',
     next: 'Let each restarted broker fetch twice before the next crash.',
     problem: FAILING,
     keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount', 'rolling restart'],

@@ -82,7 +82,7 @@ export const connectionPresets: readonly Preset[] = [
     title: 'The leader is unreachable while metadata is fresh',
     question: 'The connection to the leader never opens. When does the producer detect that?',
     background:
-      'A client checks its timeouts only when a poll returns. With fresh metadata, nothing else wakes it up, so a poll can last until request.timeout.ms even if the setup timeout is shorter.',
+      'A client checks its timeouts only when a poll returns. With fresh metadata, a poll can last request.timeout.ms. Since Kafka 3.0.1, the setup timeout also limits it (KAFKA-12762).',
     next: 'Set request.timeout.ms=5000. No poll of Kafka 2.7 waits longer than that, so it detects the setup timeout sooner.',
     problem: problems.broker,
     keywords: [messages.setupTimeout, messages.kernelTimeout, messages.notEstablished, 'KIP-601', 'KAFKA-12762'],

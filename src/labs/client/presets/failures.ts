@@ -110,7 +110,7 @@ export const failurePresets: readonly Preset[] = [
     question:
       'Kafka 2.6 has no setup timeout. How much sooner does it try another server if the kernel sends fewer SYNs?',
     background:
-      'The kernel doubles the wait after each lost SYN. Each retry less therefore about halves the time until the attempt fails. tcp_syn_retries applies to all connections of the host.',
+      'Before Linux 6.5, the wait doubles after each lost SYN, so 1 retry fewer about halves the attempt. tcp_syn_retries applies to a whole network namespace.',
     next: 'Choose Linux 6.5 in each variant. It sends 4 more SYNs, 1 s apart, before the interval doubles.',
     problem: problems.timeout,
     keywords: [...kernelTimeoutMessages, 'net.ipv4.tcp_syn_retries', 'sysctl'],
@@ -161,7 +161,7 @@ export const failurePresets: readonly Preset[] = [
     question:
       'The host name of the only broker has 3 addresses, and the first is unreachable. Does the client try the others?',
     background:
-      'With client.dns.lookup=use_all_dns_ips, each failed attempt moves on to the next address of the host (KIP-302). That is the default since Kafka 2.6 (KIP-602). Otherwise the client uses only the first address.',
+      'With client.dns.lookup=use_all_dns_ips, each failed attempt moves on to the next address of the host (KIP-302). That is the default since Kafka 2.6 (KIP-602). The old default uses only the first address.',
     next: 'Set client.dns.lookup=use_all_dns_ips in variant A.',
     problem: problems.broker,
     keywords: [...kernelTimeoutMessages, 'KIP-302', 'KIP-602', 'use_all_dns_ips', 'load balancer'],
@@ -183,7 +183,7 @@ export const failurePresets: readonly Preset[] = [
     question:
       'A bootstrap server accepts the connection and never completes the TLS handshake. Does the client try another server?',
     background:
-      'The kernel’s timers end when TCP has connected. A handshake that stalls after that needs a timeout in the client. The setup timeout covers TLS and SASL only since Kafka 3.1 (KAFKA-13388).',
+      'The kernel’s SYN retries end when TCP connects. Only the client can time out a stalled handshake. The setup timeout covers TLS and SASL since Kafka 3.0.1 and 3.1.1 (KAFKA-13388).',
     next: 'Choose Kafka 3.1 in variant A. Since that release, the setup timeout also covers TLS and SASL (KAFKA-13388).',
     problem: problems.timeout,
     keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
@@ -224,7 +224,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'The reconnect backoff grows while the leader is down',
     question: 'The leader is down for 11 s. How long does the producer wait between connection attempts?',
     background:
-      'After a failed attempt, a client waits reconnect.backoff.ms. Since Kafka 0.11, the wait doubles with each failure, up to reconnect.backoff.max.ms (KIP-144). A longer backoff means fewer attempts, but a later reconnect.',
+      'After a failed attempt, a client waits reconnect.backoff.ms. Since Kafka 1.0, the wait doubles with each failure, up to reconnect.backoff.max.ms (KIP-144, KAFKA-6101). A longer backoff can delay the reconnect.',
     next: 'Set reconnect.backoff.max.ms=10000 in every variant. The producer then makes fewer attempts and reconnects later.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'KIP-144', 'KIP-580', 'exponential backoff', 'jitter'],
@@ -249,7 +249,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'A rolling restart takes each broker down for 10 s',
     question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
     background:
-      'A process that stops resets its connections, so the client notices at once. A cut link sends nothing. An idle client notices that only through TCP keepalive or its next request.',
+      'A process that stops closes its connections, which the client detects at once. An idle client detects a cut link only through TCP keepalive or its next request.',
     next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff. Variant D detects the cut link because its keepalive probes start after 2 s.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],

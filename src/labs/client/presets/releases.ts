@@ -64,7 +64,7 @@ export const releasePresets: readonly Preset[] = [
     title: 'An old client retries the same unreachable server forever',
     question: '4 of 5 bootstrap servers are healthy. Can the unreachable one keep a producer from using them?',
     background:
-      'The oldest clients choose their next node in a way that can return the same unreachable one again and again. The healthy servers are then never asked.',
+      'Kafka 0.8.2 always starts its node scan at the same node. If that one is unreachable, the client can retry it forever.',
     next: 'Change the fault to “refuses connections”. Kafka 0.8.2 then tries the same closed port every retry.backoff.ms.',
     problem: problems.bootstrap,
     keywords: [messages.noUpdate, messages.kernelTimeout, 'KAFKA-2459', 'starvation'],
@@ -84,7 +84,7 @@ export const releasePresets: readonly Preset[] = [
     question:
       '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
     background:
-      'Kafka 0.9 starts an attempt on another bootstrap server without waiting for the previous one. Later clients wait for the attempt in progress, so each unreachable server costs a timeout.',
+      'Kafka 0.9 connects to another bootstrap server without waiting for the previous attempt. Since 0.10.2, a client waits until that attempt ends (KAFKA-4024).',
     next: 'Let broker 5 drop all packets too, and count the attempts of Kafka 0.9 that the kernel times out.',
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KAFKA-4024', 'parallel connections'],

@@ -12,7 +12,7 @@ export const followerPresets: readonly Preset[] = [
     title: 'An observer searches for the new leader',
     question: 'The leader is cut off, and the new leader does not notify observers. How does an observer find it?',
     background:
-      'A leader announces itself only to voters. After its fetch timeout, an observer sends Fetch requests to random nodes until a response names the leader.',
+      'A leader announces itself only to voters. An observer that gets no response asks random nodes until one names the new leader.',
     measure: 'observer',
     next: 'Try other random seeds. The observer picks bootstrap nodes at random. Each Fetch to the unreachable node costs a request timeout.',
     problem: FOLLOWER_PROBLEM,

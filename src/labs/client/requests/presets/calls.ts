@@ -25,7 +25,7 @@ export const callPresets: readonly Preset[] = [
     title: 'A consumer call gets no response',
     question: 'The broker accepts connections but does not respond. How long does a consumer block in partitionsFor()?',
     background:
-      'Since Kafka 2.0, default.api.timeout.ms limits the blocking calls of a consumer (KIP-266). Before that, request.timeout.ms did.',
+      'Since Kafka 2.0, default.api.timeout.ms limits the blocking calls of a consumer (KIP-266). Before that, request.timeout.ms limited only some of them.',
     next: 'Give the call its own timeout of 5000 ms, in All settings. From Kafka 2.0 on (KIP-266), it overrides the settings.',
     problem: CALL_TIMES_OUT,
     keywords: ['TimeoutException: Timeout expired while fetching topic metadata', 'KIP-266'],

@@ -51,7 +51,7 @@ export const idempotencePresets: readonly Preset[] = [
     title: 'An idempotent producer has one retry in flight at a time',
     question: 'A broker restarts while 4 batches of a partition are in flight. How long do their retries take?',
     background:
-      'To keep the order, an idempotent producer retries only 1 batch of a partition at a time. Without idempotence, all retries are in flight together and can be reordered.',
+      'To keep the order, an idempotent producer retries only 1 batch of a partition at a time. Without idempotence, several retries can be in flight and change order.',
     next: 'Set max.in.flight.requests.per.connection=1 in Kafka 2.8. It then also keeps the order, and needs 1 round trip per batch.',
     problem: RECORDS_FAIL,
     keywords: [RETRYING, 'records out of order', 'slow retries', 'KIP-98'],

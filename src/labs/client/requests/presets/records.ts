@@ -172,7 +172,7 @@ export const requestPresets: readonly Preset[] = [
     title: 'A record waits for an unreachable leader',
     question: 'The leader drops all packets, and all settings have their defaults. How long does a record wait?',
     background:
-      'A record waits in the producer while there is no connection to its leader. No request is in flight, so only the expiry of its batch ends the wait.',
+      'A record waits in the producer while there is no connection to its leader. It fails only when its batch expires. Kafka 0.8.2 has no expiry.',
     next: 'Add a fault in which another broker takes over partition 0 at 20 s. Compare how soon each release finds the new leader.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'Disconnecting from node due to socket connection setup timeout', 'KIP-91', 'KIP-601'],
@@ -223,7 +223,7 @@ export const requestPresets: readonly Preset[] = [
     question:
       'Another broker becomes the leader before a record arrives. Does the record reach the new leader, and when?',
     background:
-      'The old leader responds with NOT_LEADER_OR_FOLLOWER. The producer then requests metadata and retries, if a retry is left. Recent producers skip retry.backoff.ms when the leader has changed.',
+      'The old leader responds with NOT_LEADER_OR_FOLLOWER. The producer then requests metadata and retries, if a retry is left. Since Kafka 3.6.1, it skips retry.backoff.ms for a new leader.',
     next: 'Compare variants B and C: Kafka 3.9 skips the backoff of 2 s for a new leader. Then set retry.backoff.ms=100, the default, in both.',
     problem: RECORDS_FAIL,
     keywords: [
@@ -255,7 +255,7 @@ export const requestPresets: readonly Preset[] = [
     question:
       'The application closes its producer while a record is in flight. The broker does not respond. When does close() return?',
     background:
-      'close() waits until all records have completed. With a timeout argument, it fails the remaining records when that time is over.',
+      'close() waits until all records have completed. Since Kafka 0.9, it can take a timeout, after which the remaining records fail.',
     measure: 'blocked',
     next: 'Remove the timeout of close(), in All settings. It then waits until delivery.timeout.ms expires or no retry is left.',
     problem: PRODUCER_BLOCKS,
@@ -314,7 +314,7 @@ export const requestPresets: readonly Preset[] = [
     title: 'A record fails with NetworkException or TimeoutException',
     question: 'A request gets no response, and no retry is left. Which exception does the application get?',
     background:
-      'A request timeout closes the connection. Older producers report that like any other disconnect, with a NetworkException. Newer ones report a TimeoutException.',
+      'A request timeout closes the connection. Before Kafka 3.5, the producer reports a NetworkException. Since then, it reports a TimeoutException (KAFKA-14317).',
     next: 'Set retries=5 and delivery.timeout.ms=2500. A record that reaches its delivery timeout always gets a TimeoutException.',
     problem: RECORDS_FAIL,
     keywords: [DISCONNECTED, TIMED_OUT, 'NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'KAFKA-14317'],
