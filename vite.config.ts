@@ -133,7 +133,6 @@ export default defineConfig({
   },
   test: {
     testTimeout: 30_000,
-    chaiConfig: { truncateThreshold: 400 },
     // Test files share loaded modules. Reloading them for each file would take most of the time.
     isolate: false,
     pool: 'threads',

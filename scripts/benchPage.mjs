@@ -35,6 +35,7 @@ const gestures = {
       await field.selectText()
       await sleep(50)
       await page.keyboard.insertText(String(partitions - (n % 2)))
+      await page.keyboard.press('Enter')
       await sleep(150)
     }
   },

@@ -1,4 +1,4 @@
-// The part of a lab that prepares runs and puts them into words. `load.ts` returns it, and each run carries it.
+// The part of a lab that prepares runs and puts them into words. It is loaded with the lab's page, and each run carries it.
 
 import type { LaneGroup, Tone } from '../core/lanes/lane.ts'
 import type { RichTextParts } from '../core/text/richText.ts'

@@ -137,8 +137,9 @@ function clauseOf(results: Results, id: string, variant: number, { after, isRoun
   const text = isRounded
     ? `about ${noun ? formatCount(rounded, noun) : formatDuration(rounded)}`
     : amountOf(results, id, variant)
-  if (start !== '' || predicate !== after?.predicate) return [start + verb, { text, tone }, object]
-  if (noun && (value === 0 || noun === after.noun)) return [{ text: value === 0 ? 'none' : formatNumber(value), tone }]
+  if (start !== '' || predicate !== after?.predicate || (value > 0 && noun !== after.noun))
+    return [start + verb, { text, tone }, object]
+  if (noun) return [{ text: value === 0 ? 'none' : formatNumber(value), tone }]
   return [/\b(?:for|after|at|by) $/.exec(verb)?.[0] ?? '', { text, tone }]
 }
 

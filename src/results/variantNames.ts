@@ -65,7 +65,7 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
     const comparable = peers.flatMap((index) => input.get(scenario, index) ?? [])
     if (value === undefined || new Set(comparable).size < 2) return []
     if (settingKeys.includes(input.id) && (!differs(given) || (!needsAll && given(variant) === undefined))) return []
-    return describeValue(input, value)
+    return describeValue(input, value, comparable)
   })
   const switches = [...new Set(peers.flatMap((index) => changedSwitches(variants[index])))]
     .filter(
@@ -83,13 +83,15 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
   return [...inputs, ...switches, ...(faults.length > 0 && enabled.length === 0 ? [without] : enabled)]
 }
 
-/** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. */
-function describeValue(input: Input, value: Value): string {
+/** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */
+function describeValue(input: Input, value: Value, all: readonly Value[]): string {
   const { id, label, bounds } = input
   if (id === 'kernel')
     return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
   if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
   const amount =
-    bounds?.unit === 'ms' && Number(value) < 10_000 ? formatMillis(Number(value)) : formatInputValue(input, value)
+    bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)
+      ? formatMillis(Number(value))
+      : formatInputValue(input, value)
   return `${label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())} ${amount}`
 }

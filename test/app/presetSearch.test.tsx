@@ -93,3 +93,19 @@ test('a section of another lab opens in that lab', async () => {
   await vi.waitFor(() => expect(usePanels.getState().sections).toEqual(['margins']))
   expect(currentScenario().lab).toBe('quorum')
 })
+
+test.each([
+  ['my consumers rebalance all the time', /rebalanc/i],
+  ['request.timeout.ms delivery.timeout.ms max.block.ms', /record|send\(\)|timeout/i],
+  ['outage', /unreachable|crash|down|drop/i],
+  ['region', /latency|fetch|WAN/i],
+  ['WAN', /WAN/],
+  ['state machine', /Timers at the cursor/],
+])('"%s" finds the nearest scenarios or examples', (query, title) =>
+  expect(
+    search(query)
+      .slice(0, 3)
+      .map((entry) => entry.title)
+      .join(),
+  ).toMatch(title),
+)

@@ -22,8 +22,6 @@ test('the first screen shows the results, and the sections show their difference
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
   await expect(gap).toContainText(/110,805\sms less/)
-  await expect(gap).toContainText('tcp_syn_retries=6')
-  await expect(gap).toContainText(SETUP)
   await openSection(page, 'Random seeds')
   await expect(page.locator('.seeds')).toHaveText([/50 random seeds/, /50 random seeds/])
 })

@@ -33,7 +33,7 @@ const pause = fromJson({
 })
 
 describe.each(allPresets)('$id', ({ scenario, compare }) => {
-  let run
+  let run: ReturnType<typeof runOf>
   beforeAll(() => {
     run = runOf(scenario)
   })

@@ -5,6 +5,6 @@ import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach } from 'vitest'
 
-configure({ asyncUtilTimeout: process.env.FAST ? 1500 : 15_000 })
+configure({ asyncUtilTimeout: 15_000 })
 
 afterEach(cleanup)

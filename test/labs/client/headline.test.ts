@@ -96,8 +96,8 @@ describe('edited scenarios', () => {
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'The client waits 7006 ms for metadata in both variants, but send() succeeds after 7006 ms with Kafka 2.6, and fails after 1000 ms with Kafka 3.9 (max block time 1000 ms)',
-      'max.block.ms=1000 limits the wait for metadata in Kafka 3.9 (max block time 1000 ms).',
+      'The client waits 7006 ms for metadata in both variants, but send() succeeds after 7006 ms with Kafka 2.6, and fails after 1000 ms with Kafka 3.9 (max block time 1 s)',
+      'max.block.ms=1000 limits the wait for metadata in Kafka 3.9 (max block time 1 s).',
     ],
     [
       'a broker that does not respond',
@@ -106,8 +106,8 @@ describe('edited scenarios', () => {
         ['0.9', { 'request.timeout.ms': 2000 }],
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
-      'The client waits 2407 ms for metadata with Kafka 0.9 (request timeout 2000 ms), and 5110 ms with Kafka 3.9 (request timeout 5000 ms)',
-      'In Kafka 0.9 (request timeout 2000 ms), request.timeout.ms ends the wait. In Kafka 3.9 (request timeout 5000 ms), request.timeout.ms ends a connection attempt.',
+      'The client waits 2407 ms for metadata with Kafka 0.9 (request timeout 2 s), and 5110 ms with Kafka 3.9 (request timeout 5 s)',
+      'In Kafka 0.9 (request timeout 2 s), request.timeout.ms ends the wait. In Kafka 3.9 (request timeout 5 s), request.timeout.ms ends a connection attempt.',
     ],
     [
       'a failure that only 1 variant detects',

@@ -57,7 +57,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In both variants, the group has 1 rebalance/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /9 rebalances with max.poll.records=429/],
   ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
-  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?![^]*processed twice)[^]*next heartbeat/],
+  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*next heartbeat/s],
   ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /with auto-commit every 2 s/],
   ['slow-batch', 'no fault', changeFault({ on: false }), /the group keeps up\n/],
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch and leaves/],

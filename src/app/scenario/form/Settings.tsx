@@ -32,7 +32,10 @@ export function Settings() {
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
   const simulated = settingKeysIn(scenario).filter(has)
   // The table starts with the settings that the lab is about.
-  const first = simulated.indexOf(labOf(scenario).mainInputs.find((id) => simulated.includes(id)) ?? simulated[0])
+  const first = Math.max(
+    simulated.findIndex((key) => labOf(scenario).mainInputs.includes(key)),
+    0,
+  )
   const keys = [...simulated.slice(first), ...simulated.slice(0, first)]
   // A row must not move to the other group while it is edited.
   const [opened] = useState(scenario)

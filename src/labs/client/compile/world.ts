@@ -221,6 +221,8 @@ export type ProducerWorld = {
   readonly alwaysReportsTopic?: boolean
   /** Sorted by `at`. The k-th send is record k. */
   readonly calls: readonly ProducerCall[]
+  /** When the scenario's last call is due, in ms. `calls` leaves out those after the end of the run. */
+  readonly lastCallAt?: number
 }
 
 /** One consumer call (partitionsFor) or admin client call (listTopics) made at time 0, with its timeouts. */

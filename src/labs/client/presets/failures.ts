@@ -184,7 +184,7 @@ export const failurePresets: readonly Preset[] = [
       'A bootstrap server accepts the connection and never completes the TLS handshake. Does the client try another server?',
     background:
       'The kernel’s SYN retries end when TCP connects. Only the client can time out a stalled handshake. The setup timeout covers TLS and SASL since Kafka 3.0.1 and 3.1.1 (KAFKA-13388).',
-    next: 'Choose Kafka 3.1 in variant A. Since that release, the setup timeout also covers TLS and SASL (KAFKA-13388).',
+    next: 'Choose Kafka 3.1 in variant A. Since 3.0.1 and 3.1.1, the setup timeout also covers TLS and SASL (KAFKA-13388).',
     problem: problems.timeout,
     keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
     inputs: [SETUP, 'max.block.ms'],

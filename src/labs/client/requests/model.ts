@@ -14,7 +14,7 @@ import { requestRuleTexts } from './explain/ruleTexts.ts'
 import { requestSentence } from './explain/sentences.ts'
 import { compare } from './headline/comparison.ts'
 import { firstEvent } from './headline/firstEvent.ts'
-import { reasonOf } from './headline/reason.ts'
+import { describeWrittenFailures, reasonOf } from './headline/reason.ts'
 import { resultOf } from './results/result.ts'
 
 export const model: LabModel = {
@@ -22,7 +22,10 @@ export const model: LabModel = {
   compile: clientInputOf,
   settingMarks,
   resultOf,
-  reason: ({ scenario, traces }, _, variants) => reasonOf(scenario, compare(scenario, traces, variants)),
+  reason: ({ scenario, traces }, _, variants) => [
+    ...reasonOf(scenario, compare(scenario, traces, variants)),
+    ...describeWrittenFailures(traces, variants),
+  ],
   firstEvent,
   events: {
     ...client.events,

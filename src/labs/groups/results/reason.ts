@@ -18,7 +18,9 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { settingValue } from '../../../results/settingValue.ts'
+import { sourcePresetOf } from '../../../scenario/findPreset.ts'
 import type { LabModel } from '../../model.ts'
+import { settingMarks } from '../advice/marks.ts'
 import { hasRule, lowerFirst, nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'
 import type { GroupMeasure } from '../measures.ts'
@@ -257,10 +259,44 @@ export function describeReasons(measure: GroupMeasure, a: VariantRun, b = a): Ri
   return [`${letterA}: `, ...sentence(ofA.text, inA), ` ${letterB}: `, ...sentence(ofB.text, inB)]
 }
 
+/** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
+function describeIdleConsumer({ world, gaps }: VariantRun): RichTextParts {
+  const { consumers, partitions, faults } = world
+  const fault = faults.find(
+    ({ kind, consumer, at }) =>
+      kind !== 'start' &&
+      kind !== 'move coordinator' &&
+      !gaps.some((gap) => gap.consumer === consumer && gap.from <= at && gap.to > at),
+  )
+  return fault && consumers.length > partitions
+    ? [
+        ` The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
+      ]
+    : []
+}
+
+/** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
+function describeDoubtfulSetting(...runs: VariantRun[]): RichTextParts {
+  const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
+    const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
+    return settingMarks(scenario, variant).flatMap(({ key, text }) => {
+      const value = scenario.variants[variant].config.group?.[key]
+      const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
+      return isOwn && !world.rejectsSession ? [[' ', code(`${key}=${value}`), `: ${text}`]] : []
+    })
+  })
+  return remark
+}
+
 export const reason: LabModel['reason'] = ({ scenario, traces }, measure, variants) => {
   const [a, b = a] = variants.map(({ index }) => variantRun(traces[index], scenario, index))
   const stopped = [a, b].find(({ trace }) => trace.ended !== 'until')
-  if (!stopped) return describeReasons(measure as GroupMeasure, a, b)
+  if (!stopped)
+    return [
+      ...describeReasons(measure as GroupMeasure, a, b),
+      ...describeIdleConsumer(a),
+      ...describeDoubtfulSetting(a, b),
+    ]
   const { trace, world } = stopped
   const hasSmallBatches =
     trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length

@@ -54,6 +54,8 @@ class Group implements GroupContext {
   private settledUntil = 0
   private routineRows = 0
   /** When the last fault started or ended, and the lag then. */
+  /** The records that would have arrived in skipped time, and those of them that nobody would have read. */
+  private readonly skipped = { received: 0, lag: 0 }
   private lastFault = { at: 0, lag: 0 }
   private ended: 'until' | 'rows' | 'steps' | 'events an instant' | undefined
 
@@ -179,6 +181,13 @@ class Group implements GroupContext {
     this.clock.stop()
   }
 
+  countSkipped(length: number): void {
+    const records = this.world.partitions * Math.floor(length / this.world.recordEvery)
+    this.skipped.received += records
+    // Time is skipped only if the group keeps up, or if nobody reads.
+    if (this.coordinator.isIdle()) this.skipped.lag += records
+  }
+
   private received(): number {
     return this.world.partitions * Math.floor(this.now / this.world.recordEvery)
   }
@@ -195,8 +204,8 @@ class Group implements GroupContext {
   finish(): GroupRun {
     const { at, lag } = this.lastFault
     const totals: GroupTotals = {
-      received: this.received(),
-      lag: this.lag(),
+      received: this.received() + this.skipped.received,
+      lag: this.lag() + this.skipped.lag,
       lagGained: this.lag() - lag,
       gainedIn: this.now - at,
     }

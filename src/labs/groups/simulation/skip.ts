@@ -16,6 +16,8 @@ type SkippableGroup = GroupContext & {
   readonly changedAt: number
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
+  /** Counts the records that would have arrived in `length` skipped ms. */
+  countSkipped(length: number): void
 }
 
 const timeToNextChange = ({ clock, consumers }: SkippableGroup): number =>
@@ -46,6 +48,7 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
     const length = Math.floor((timeToNextChange(group) - margin) / heartbeatInterval) * heartbeatInterval
     if (length < SHORTEST_SKIP) return
     group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])
+    group.countSkipped(length)
     clock.skip(length)
     for (const consumer of group.consumers) consumer.skip(length)
   })

@@ -2,10 +2,12 @@
 
 import { lowerBound } from '../../../core/binarySearch.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
-import { fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { rules } from '../../../core/trace/rules.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { ROLE_AT_START } from '../trace/rules.ts'
 import {
   leadershipsOf,
   outageAt,
@@ -126,6 +128,10 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
   return { by: isCheck ? 'check-quorum' : 'resignation', node, row: endRow, at: to }
 }
 
+/** What makes a leader resign at this row, unless it is check-quorum. A leader that restarts always resigns. */
+export const describeResignation = (trace: Trace, row: number): string =>
+  ruleOf(trace, row) === rules[ROLE_AT_START] ? 'after its restart' : 'on request'
+
 const isResignation = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 'to') === 'Resigned'
 
@@ -201,7 +207,7 @@ export function describeElectionReason(trace: Trace, { need, old, isHeard, trigg
     return `The election is unnecessary. At ${expired}, the leader ${leader} was running${isBack ? ' again' : ''} and connected to a majority.${isHeard ? '' : ' No other node learns of the election.'}`
   }
   const reasons = {
-    resigned: `resigned on request at ${ended}`,
+    resigned: `resigned ${describeResignation(trace, trigger.row)} at ${ended}`,
     'check-quorum': `resigned at ${ended} (check-quorum)`,
     'stepped down': `stepped down at ${ended}`,
     paused: 'was paused when the timer expired',

@@ -24,7 +24,7 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
         ? 'failed election'
         : 'election'
   // If the leader is gone, an election is the remedy, and only its duration matters.
-  const isAvoidable = all.some(({ need, isHeard }) => isHeard && (need === 'unnecessary' || need === 'paused'))
+  const isAvoidable = all.some(({ need, isHeard }) => need === 'unnecessary' || (need === 'paused' && isHeard))
   const timeouts = fetchTimeouts(trace).map(({ row }) => row)
   const busyLoop = busyLoopDuration(trace)
   const observer = observerRecovery(trace, world.observers)

@@ -12,7 +12,7 @@ import { resetBlockerOf } from '../explain/missingReset.ts'
 import type { SettingName } from '../scenario/settingKeys.ts'
 import { REQUEST, settingCode, settingKeys } from '../scenario/settingKeys.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
-import { electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
+import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
 import { observerRecovery, outageAt, quorumHistory, stateBefore } from './history.ts'
 import { outcomeKinds, outcomeOf } from './outcome.ts'
@@ -97,7 +97,7 @@ function describeCause(run: ComparedRun, other: ComparedRun): readonly [string, 
     case 'check-quorum':
       return [`no majority fetches from ${name} within 1.5 × `, fetchTimeout]
     case 'resignation':
-      return [`${name} resigns on request, which starts an election`]
+      return [`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`]
     case 'start':
       return [`${name} starts an election when it restarts`]
   }

@@ -22,6 +22,7 @@ import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
 import {
+  describeResignation,
   type Election,
   electionsOf,
   failedPreVotes,
@@ -183,7 +184,7 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
         settingCode(config, 'fetchTimeout'),
       ]
     case 'resignation':
-      return [`${name} resigns on request at `, when]
+      return [`${name} resigns ${describeResignation(trace, row)} at `, when]
     case 'start':
       return [`${name} becomes a candidate when it starts at `, when]
   }

@@ -48,7 +48,13 @@ export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
     failed: counted('failed', 'problem', 'fails # after the append', 'write', '# failed'),
     // Next to writes that stay blocked, an earlier pause would seem to contradict them.
     paused: blocking('paused', rows.blocked.length > 0 ? 'none' : 'problem', ' temporarily'),
-    leaderless: counted('leaderless', 'problem', 'has no leader for #', 'write', 'no leader for #'),
+    leaderless: counted(
+      'leaderless',
+      'problem',
+      rows.leaderless.length > 0 ? 'has no leader for #' : 'has a leader for every write',
+      'write',
+      '# without a leader',
+    ),
     acked: {
       ...counted('acked', 'ordinary', isSafe ? 'keeps #' : 'has #', `${success} record`, isSafe ? '# kept' : '#'),
       severity: 'ordinary',

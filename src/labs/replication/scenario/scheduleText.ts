@@ -17,12 +17,12 @@ import { stepInWords, stepTexts } from './stepWords.ts'
 /** A parsed schedule: its steps and their positions in the text. */
 export type Schedule = { readonly steps: readonly Step[]; readonly places: readonly number[] }
 
-/** Parses steps separated by `;` or newlines. Stops at the first error. */
+/** Parses steps separated by `;`, newlines or a `,` outside brackets. Stops at the first error. */
 export function readSchedule(text: string): Schedule | ScheduleError {
   const steps: Step[] = []
   const places: number[] = []
   let at = 0
-  for (const part of text.split(/[;\n]/)) {
+  for (const part of text.split(/[;\n]|,(?![^[;\n]*\])/)) {
     const words = part.trim()
     const place = at + part.indexOf(words)
     at += part.length + 1

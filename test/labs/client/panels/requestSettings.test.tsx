@@ -24,7 +24,8 @@ test('record settings come before the advanced ones', () => {
   const keys = within(first as HTMLElement)
     .getAllByRole('rowheader', { hidden: true })
     .map(({ textContent }) => textContent)
-  expect(keys.slice(0, 2)).toEqual(['delivery.timeout.ms', 'request.timeout.ms'])
+  expect(keys[0]).toBe('request.timeout.ms')
+  expect(keys).toContain('delivery.timeout.ms')
   expect(keys).not.toContain('reconnect.backoff.ms')
   expect(
     within(advanced as HTMLElement).getByRole('rowheader', { name: 'reconnect.backoff.ms', hidden: true }),

@@ -98,7 +98,7 @@ describe('a broker that does not respond to InitProducerId', () => {
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
     expect(headlineLine(healed)).toMatchInlineSnapshot(
-      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | In variant A, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In variant B, delivery.timeout.ms=120000 ends the wait."`,
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | In variant A, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In variant B, delivery.timeout.ms=120000 ends the wait. 1 failed record of variant A is in the log."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`

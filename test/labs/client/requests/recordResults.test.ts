@@ -74,27 +74,27 @@ describe('the result: when the last record completes, and the outcome of all rec
   })
 })
 
-describe('the difference names what ends each record', () => {
+describe('the reason names what ends each record', () => {
   const gap = (scenario: Scenario): string => headlineTextsOf(scenario).reason
 
   // biome-ignore format: a case is one line.
-  test.each<[string, Scenario, number, string]>([
-    ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }), 6_899,
+  test.each<[string, Scenario, string]>([
+    ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
       'In 0.8.2, no setting limits the wait. In 0.9, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
-    ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }), 6_999,
+    ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
       'In variant A, no setting limits the wait in the accumulator. In variant B, request.timeout.ms=1000 expires the queued batch.'],
-    ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }), 1_102,
+    ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
       'In variant A, request.timeout.ms=1000 expires and retries=1 allows no further retry. In variant B, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
-    ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }), -2_500,
+    ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
       'In 2.0, request.timeout.ms=1000 expires the queued batch. In 2.1, delivery.timeout.ms=3500 ends the wait.'],
-    ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }), 0,
+    ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
       'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
-    ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }), 0,
+    ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
       'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
-    ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]), 0,
+    ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
       'In both, the longest wait is for a connection. The variants differ only in their release.'],
-  ])('%s', (_, scenario, ms, description) => {
-    expect(gap(scenario)).toBe(description)
+  ])('%s', (_, scenario, description) => {
+expect(gap(scenario)).toBe(description)
   })
 
   test('linger.ms delays the expiry of a batch in 0.9', () => {

@@ -39,6 +39,7 @@ export function compileProducer(
     topicKnown,
     ...(produce.newProducer && { isNew: true }),
     calls: expandCalls(produce, until).filter(isSupportedBy(behavior)).map(withSupportedTimeout(behavior)),
+    lastCallAt: Math.max(0, ...produce.calls.map((call) => nextAt({ call, come: repeatCount(call) - 1 }))),
   }
 }
 

@@ -39,9 +39,15 @@ function recordReadings(trace: Trace): RequestReadings {
     row: ended[record] < 0 ? called[record] : ended[record],
   }))
   const slowest = records.reduce((most, each) => (each.ms > most.ms ? each : most), records[0])
-  const counted = (which: readonly Status[], severity: Severity, predicate: string, figure: string): Reading => {
+  const counted = (
+    which: readonly Status[],
+    severity: Severity,
+    predicate: string,
+    figure: string,
+    ifNone = predicate,
+  ): Reading => {
     const rows = records.filter(({ status }) => which.includes(status)).map(({ row }) => row)
-    const words = { subject: 'the producer', predicate, noun: 'record', figure }
+    const words = { subject: 'the producer', predicate: rows.length > 0 ? predicate : ifNone, noun: 'record', figure }
     // The clause of the slowest record says more about a single record, so that one must be the more serious measure.
     return count === 1
       ? countReading(rows, 'none', { ...words, figure: rows.length > 0 ? figure : '' })
@@ -77,8 +83,14 @@ function recordReadings(trace: Trace): RequestReadings {
             figure: exception,
           }
         : failed,
-    unwritten: counted(['unwritten'], 'failure', 'reports success for # missing from the log', '# unwritten'),
-    pending: counted(['pending', 'blocked'], 'failure', 'still waits for #', '# pending'),
+    unwritten: counted(
+      ['unwritten'],
+      'failure',
+      'reports success for # missing from the log',
+      '# unwritten',
+      'reports no false success',
+    ),
+    pending: counted(['pending', 'blocked'], 'failure', 'still waits for #', '# pending', 'has no pending records'),
     duplicated: counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
     slowest: slowest && {
       value: slowest.ms,
@@ -165,7 +177,7 @@ const KERNEL_DATA_MS = 1_000_000
 export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number): Progress {
   const { producer, apiCall } = world
   const { pending, blocked } = readingsOf(trace, world)
-  const calledAt = (producer?.calls ?? []).reduce((latest, { at }) => Math.max(latest, at), 0)
+  const calledAt = producer?.lastCallAt ?? 0
   const ends = [
     ...recordIndexOf(trace).ended,
     ...recordIndexOf(trace).written,

@@ -1,15 +1,19 @@
 // The line below the headline: what decides in each variant and, if that is the same, what differs.
 
 import { formatResultDuration } from '../../../../core/text/duration.ts'
-import { formatList } from '../../../../core/text/grammar.ts'
+import { formatCount, formatList } from '../../../../core/text/grammar.ts'
 import { letterOf } from '../../../../core/text/letter.ts'
 import { code, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
+import type { Trace } from '../../../../core/trace/trace.ts'
+import type { ComparedVariant } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { seedOf, worldOf } from '../../../../scenario/variantWorld.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { asSentence, hasSameText, joinWithAnd } from '../results/phrases.ts'
+import { recordIndexOf } from '../results/recordIndex.ts'
 import { type Comparison, type Side, worseSide } from './comparison.ts'
 import { deciderOf, intervalsOf } from './decider.ts'
+import { statusOf } from './records.ts'
 
 export function reasonOf(scenario: Scenario, comparison: Comparison): RichTextParts {
   const [a, b] = comparison.sides
@@ -76,4 +80,18 @@ function clusterDifferences(scenario: Scenario, a: Side, b: Side): string[] {
   return (['faults', 'latency', 'kernel', 'jitter', 'random seed'] as const).filter((key) =>
     differ(first[key], second[key]),
   )
+}
+
+/** Sending such a record again would duplicate it. */
+export function describeWrittenFailures(traces: readonly Trace[], variants: readonly ComparedVariant[]): RichTextParts {
+  const counts = variants.map(({ index }) => {
+    const { batch, written } = recordIndexOf(traces[index])
+    return batch.filter((each, record) => statusOf(traces[index], record) === 'failed' && written[each] >= 0).length
+  })
+  const most = Math.max(...counts)
+  if (most === 0) return []
+  const where = counts.every((count) => count === most)
+    ? ''
+    : ` of variant ${letterOf(variants[counts.indexOf(most)].index)}`
+  return [` ${formatCount(most, 'failed record')}${where} ${most === 1 ? 'is' : 'are'} in the log.`]
 }
