@@ -11,6 +11,7 @@ import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
 import { releasePresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
+import { firstBrokerInput } from './scenario/firstBroker.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload, withNodesMoved } from './scenario/read.ts'
 import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
@@ -28,7 +29,7 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
-  inputs: () => [],
+  inputs: () => [firstBrokerInput],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
   presets: [...connectionPresets, ...failurePresets, ...releasePresets],
   blank: {

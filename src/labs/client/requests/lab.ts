@@ -28,7 +28,7 @@ export const lab: Lab = {
   workloads: { produce: 'producer', consumer: 'consumer', admin: 'admin' },
   switches: requestSwitches,
   measures: requestMeasures,
-  inputs: requestInputs,
+  inputs: (scenario) => [...requestInputs(scenario), ...client.inputs(scenario)],
   mainInputs: [
     'nodes',
     'call.1.count',
