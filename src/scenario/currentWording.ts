@@ -32,11 +32,11 @@ export function withCurrentWording(scenario: Scenario, base?: LinkBase): Scenari
   return isSame ? scenario : { ...scenario, title, variants }
 }
 
-/** The revisions of a preset share a title, so the world decides between them. */
+/** The revisions of a preset share a title, so the world decides between them. Former names belong to the oldest. */
 function presetByTitle(scenario: Scenario): Preset | undefined {
   const former = presetFormerlyTitled(scenario.title)
   const revisions = relatedPresets(scenario).filter(({ link, title }) => link === former || title === scenario.title)
-  return revisions.find((preset) => sameWorld(preset.scenario, scenario)) ?? revisions[0]
+  return revisions.findLast((preset) => sameWorld(preset.scenario, scenario)) ?? revisions.at(-1)
 }
 
 /** One matching name can be a coincidence, so it takes a second one or the preset's world. */

@@ -10,7 +10,7 @@ import { test as base, expect, type Page } from '@playwright/test'
 import { headline } from './lab.ts'
 
 const root = join(import.meta.dirname, '../..')
-const RESULT = /waits\s131\ss for metadata/
+const RESULT = /waits\s262\ss for metadata/
 
 /** A user's environment: without what npm and git export to their scripts, but with the registry and the cache. */
 const env = {

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { figure, OLD, openLab } from './lab.ts'
 
-for (const link of ['', 'c1.mute.1', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.1'])
+for (const link of ['', 'c1.mute.2', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.2'])
   test(`the first screen of #${link} takes at most 350 kB of script, workers included`, async ({ page }) => {
     const sizes: Promise<number>[] = []
     page.on('response', (response) => {
