@@ -76,7 +76,7 @@ test.each([
 describe('run', () => {
   test('prints events only on request', async () => {
     const result = await output('run two-dead')
-    expect(result).toContain('metadata=131,107 ms')
+    expect(result).toContain('metadata=262,208 ms')
     expect(result).not.toContain('The run starts.')
     expect(await output('run two-dead --events')).toContain('The run starts.')
   })
@@ -133,7 +133,7 @@ describe('scenario', () => {
   })
 
   test.each(['nothing', '{"lab": "cli', 'c1.z.abc'])('reports the line %s and continues', async (bad) => {
-    const { code, stdout, stderr } = await command('scenario -', `two-dead\n\n${bad}\nc1.two-dead.1\n`)
+    const { code, stdout, stderr } = await command('scenario -', `two-dead\n\n${bad}\nc1.two-dead.2\n`)
     expect([code, objectsIn(stdout), stderr.slice(0, 7)]).toEqual([2, [twoDead, twoDead], 'Line 3:'])
   })
 

@@ -20,7 +20,7 @@ test('the first preset has both outcomes of send() in its bands, and opens at th
   const { scenario } = lab.presets[0]
   const run = runOf(scenario)
   expect(shortResultsOf(run)).toMatchObject([
-    { outcome: 'send() failed after 60 s', figure: '131 s', tone: 'kernel' },
+    { outcome: 'send() failed after 60 s', figure: '262 s', tone: 'kernel' },
     { outcome: 'send() succeeded', figure: '20 s', tone: 'setting' },
   ])
   const { variant = 0, row = 0 } = firstEventOf(run) ?? {}
