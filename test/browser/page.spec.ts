@@ -22,8 +22,7 @@ test('the first screen shows the results, and the sections show their difference
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
   await expect(gap).toContainText(/241,906\sms less/)
-  await openSection(page, 'Random seeds')
-  await expect(page.locator('.seeds')).toHaveText([/50 random seeds/, /50 random seeds/])
+  await expect(page.getByText('With other seeds')).toHaveText([/131\ss to/, /10\ss to 20\ss/])
 })
 
 test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {
@@ -194,7 +193,8 @@ test.describe(() => {
     await page.getByRole('button', { name: 'Done' }).click()
     await chooseFromMenu(page, 'Help and keys')
     await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()
-    expect(page.workers()).toHaveLength(1)
+    // The worker for edits, and those of the pool.
+    expect(page.workers().length).toBeGreaterThan(1)
     expect(others).toEqual([])
     expect(noise).toEqual([])
   })

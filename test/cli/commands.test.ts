@@ -15,6 +15,7 @@ import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
 import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
+import { analyzed } from '../support/results.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -94,7 +95,8 @@ describe('run', () => {
   test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {
     const [{ id, scenario }] = labOf({ lab: name }).presets
     const report = reportOf(runScenario(scenario), { events: true })
-    expect(JSON.parse(await output(`run ${id} --events --format json`))).toEqual(report)
+    expect(JSON.parse(await output(`run ${id} --events --quick --format json`))).toEqual(report)
+    expect(JSON.parse(await output(`run ${id} --format json`))).toEqual(reportOf(analyzed(runScenario(scenario))))
     const rows = csvParse(await output(`run ${id} --events --format csv`))
     expect(rows.map((row) => [Number(row.time_ms ?? row.step), row.text])).toEqual(
       report.variants.flatMap(({ events }) => events!.map(({ at, text }) => [at, text])),
