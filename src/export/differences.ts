@@ -123,7 +123,6 @@ const describedInputs = [
   'jitter',
   'kernel',
   'service',
-  'firstBroker',
   'partitions',
   'recordEvery',
   'timePerRecord',

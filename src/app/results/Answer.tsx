@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react'
 import { runLengthNote } from '../../results/runLength.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
-import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
-import { Reason } from './Reason.tsx'
 import { ScenarioBar } from './ScenarioBar.tsx'
 import { useHeadline } from './useHeadline.ts'
 import './answer.css'
@@ -27,7 +26,7 @@ export function Answer({ top }: { readonly top?: ReactNode }) {
           ),
         ) ?? 'No result'}
       </h1>
-      <Reason isEditable={top === undefined} />
+      <p>{headline && <RichTextView richText={headline.reason} />}</p>
       <RunLengthNote isEditable={top === undefined} />
     </div>
   )

@@ -1,6 +1,5 @@
 import { type Ref, useId, useState } from 'react'
 import { errorMessage } from '../../core/errorMessage.ts'
-import { useAnalysis } from '../state/analysis.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { type Copy, copies, type NotCopied } from './copies.ts'
 import { type Download, downloads, type Entry } from './downloads.ts'
@@ -59,12 +58,10 @@ type ItemProps = { readonly entry: Entry; readonly onClick: () => void; readonly
 function Item({ entry: { label, purpose, source }, onClick, ref }: ItemProps) {
   const id = useId()
   const lab = useAppState((state) => state[source]?.scenario.lab)
-  // An export of the run includes its tested cause and its spread.
-  const isWaiting = useAnalysis(({ isTesting }) => isTesting && source === 'run')
-  const disabled = lab === undefined || isWaiting
+  const disabled = lab === undefined
   return (
     <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>
-      {label} <small id={id}>{isWaiting ? 'Available when the result is tested' : purpose}</small>
+      {label} <small id={id}>{purpose}</small>
     </button>
   )
 }

@@ -16,7 +16,8 @@ async function runInWorker(scenario: Scenario, id: number): Promise<number> {
     resolveReply = resolve
     workerClient.send({ kind: 'run', id, plan: planOf(model, scenario) })
   })
-  if (reply.kind === 'crashed') throw new Error(reply.message)
+  if (reply.kind !== 'ran')
+    throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker sent an unexpected response.')
   return digestOf(reply.outcome.traces)
 }
 

@@ -15,7 +15,6 @@ import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { enter } from '../../support/form.tsx'
 import { openLab, shown } from '../../support/page.ts'
 import { runInputOf } from '../../support/run.ts'
-import { stubWorker } from '../../support/workerStub.ts'
 
 function type(label: string, value: string): void {
   openLab(lab.blank)
@@ -23,11 +22,10 @@ function type(label: string, value: string): void {
   enter(screen.getByLabelText(label), value)
 }
 
-test('a click applies the advice, and the focus moves to the new verdict', async () => {
-  stubWorker()
+test('a click applies the advice, and the focus moves to the new verdict', () => {
   type('Time per record', '1 s')
   render(<Advice />)
-  fireEvent.click(await screen.findByLabelText('Apply max.poll.records=148 to A', {}, { timeout: 20_000 }))
+  fireEvent.click(screen.getByLabelText('Apply max.poll.records=148 to A'))
   expect(appState().draft.scenario.variants[0].config).toEqual({ group: { 'max.poll.records': 148 } })
   expect(document.activeElement).toHaveTextContent(/^The settings are enough\. A full batch takes 148 records/)
 })

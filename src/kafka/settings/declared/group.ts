@@ -55,7 +55,6 @@ export const groupSettings: Settings = {
       'A static member keeps its partitions when it closes. It gets them back if it returns before its session expires.',
   },
   'enable.auto.commit': {
-    weakens: (_, to) => to === 'true',
     label: 'Auto-commit',
     labs: { groups: 'main' },
     unit: 'word',

@@ -12,8 +12,9 @@ import { decidedForRecords } from './explain/decidingSetting.ts'
 import { recordCause } from './explain/recordCause.ts'
 import { requestRuleTexts } from './explain/ruleTexts.ts'
 import { requestSentence } from './explain/sentences.ts'
+import { compare } from './headline/comparison.ts'
 import { firstEvent } from './headline/firstEvent.ts'
-import { remarks, statements } from './headline/statements.ts'
+import { describeWrittenFailures, reasonOf } from './headline/reason.ts'
 import { resultOf } from './results/result.ts'
 
 export const model: LabModel = {
@@ -21,8 +22,10 @@ export const model: LabModel = {
   compile: clientInputOf,
   settingMarks,
   resultOf,
-  statements,
-  remarks,
+  reason: ({ scenario, traces }, _, variants) => [
+    ...reasonOf(scenario, compare(scenario, traces, variants)),
+    ...describeWrittenFailures(traces, variants),
+  ],
   firstEvent,
   events: {
     ...client.events,

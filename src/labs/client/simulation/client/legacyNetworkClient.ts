@@ -305,7 +305,7 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   leastLoaded(): number | undefined {
-    return this.updater.leastLoadedNode()
+    return this.updater.leastLoadedNode(this.engine.now)
   }
 
   /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */
