@@ -5,14 +5,19 @@ import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
 import { labInUrl, openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
+import { analyzeRuns } from './app/state/analysis.ts'
 import { firstResult, runCurrentScenario, startWorker } from './app/state/run.ts'
 import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
 import { errorMessage } from './core/errorMessage.ts'
 import { createWorker, createWorkerClient } from './worker/client.ts'
+import { preparePool } from './worker/pagePool.ts'
 
 restoreEscapedHash()
 const firstLab = labInUrl()
 startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
+
+preparePool(firstLab)
+analyzeRuns()
 
 /** Startup runs in short tasks, so that a slow phone stays responsive. */
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))

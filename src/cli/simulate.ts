@@ -1,11 +1,17 @@
 // Runs a scenario for a command, and reports progress and limits on stderr.
 
+import { analysisOf } from '../analysis/analyze.ts'
+import { formatCount } from '../core/text/grammar.ts'
+import type { Analysis } from '../results/analysis.ts'
 import { formatInstantIn } from '../results/instants.ts'
+import { comparedOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
+import { performWith } from '../results/trial.ts'
 import { variantName } from '../results/variantNames.ts'
 import { stepsOf } from '../runs/runScenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
+import { createTrialRunner } from './threads.ts'
 
 const STEPS_PER_REPORT = 20
 
@@ -25,4 +31,19 @@ export function simulate(scenario: Scenario, rowLimit: number, terminal: Termina
     if (trace.ended === 'steps') terminal.warn(`${name}: The run has too many polls and requests, and stops at ${end}.`)
   }
   return step.value
+}
+
+/** Tests the result of a run. */
+export async function analyze(run: Run, terminal: Terminal): Promise<Analysis> {
+  const trials = createTrialRunner()
+  let runs = 0
+  try {
+    return await performWith(analysisOf(run, comparedOf(run)), (batch) => {
+      terminal.progress(`Testing the cause: ${formatCount(runs, 'run')}`)
+      runs += batch.length
+      return trials.run(batch)
+    })
+  } finally {
+    trials.close()
+  }
 }

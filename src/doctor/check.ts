@@ -4,6 +4,7 @@ import type { RichTextParts } from '../core/text/richText.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../kafka/verdicts/types.ts'
 import type { Run } from '../results/run.ts'
+import type { Trial, TrialResult } from '../results/trial.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
 
 /** What a file does not tell. A sentence that depends on one of these names it. */
@@ -30,8 +31,11 @@ export type Configuration = GivenConfig & {
   readonly others: readonly GivenConfig[]
 }
 
-/** Returns a trace per variant. Rejects if the simulation fails. */
-export type Runner = (scenario: Scenario) => Promise<Run>
+/** Both functions reject if a simulation fails. */
+export type Runner = {
+  (scenario: Scenario): Promise<Run>
+  trials(trials: readonly Trial[]): Promise<readonly TrialResult[]>
+}
 
 export const severities = ['broken', 'risky', 'notable', 'fine'] as const
 export type Severity = (typeof severities)[number]
@@ -43,6 +47,7 @@ export type Fix = {
   readonly changes: readonly Change[]
   /** A step outside the file, as a sentence: `Upgrade to Kafka 4.0.` */
   readonly action?: string
+
   /** `verdict`: Kafka accepts it, and no run shows its effect. */
   readonly verifiedBy: 'run' | 'verdict'
 }

@@ -4,6 +4,8 @@ import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { doctors } from '../labs/doctors.ts'
+import type { Run } from '../results/run.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { barsOf } from './bars.ts'
 import type { Fix } from './check.ts'
 import { type Configuration, defaultAssumptions, type Finding, type Runner } from './check.ts'
@@ -115,15 +117,16 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
 }
 
 /** A run that stops early could look harmless, so it counts as failed. */
-const completeRuns =
-  (run: Runner): Runner =>
-  async (scenario) => {
+function completeRuns(run: Runner): Runner {
+  const complete = async (scenario: Scenario): Promise<Run> => {
     const result = await run(scenario)
     const { traces } = result
     if (traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
       throw new Error('the run reached an event limit')
     return result
   }
+  return Object.assign(complete, { trials: run.trials })
+}
 
 /**
  * The report with all runs, one after another. All labs must be loaded. A check that throws is listed in `failures`.

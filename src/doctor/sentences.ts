@@ -1,21 +1,24 @@
 // The parts that the outcomes of many checks have in common.
 
+import { describeTradeOffs } from '../analysis/verify.ts'
 import { code, type RichTextPart } from '../core/text/richText.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { valueIn } from '../kafka/verdicts/verdict.ts'
 import type { Outcome } from './check.ts'
-import type { TrialResult } from './trial.ts'
+import type { FixResult } from './trial.ts'
 
 /** A setting with the value in force: `session.timeout.ms=45000`. */
 export const settingIn = (config: GivenConfig, key: string): RichTextPart => code(`${key}=${valueIn(config, key)}`)
 
 /** The run and the fix of a trial, or `noRun` if the lab could not run it. */
 export function evidenceOf<Measure>(
-  result: TrialResult<Measure> | undefined,
+  result: FixResult<Measure> | undefined,
   noRun: string,
   describeFixed: (after: Measure) => string,
 ): Pick<Outcome, 'scenario' | 'noRun' | 'fix' | 'withFix'> {
   if (!result) return { noRun }
   const { scenario, fix, after } = result
-  return after === undefined ? { scenario } : { scenario, fix, withFix: [describeFixed(after)] }
+  return after === undefined
+    ? { scenario }
+    : { scenario, fix, withFix: [[describeFixed(after), describeTradeOffs(result.tradeOffs)].join(' ').trim()] }
 }

@@ -1,11 +1,13 @@
-// Runs a configuration under a fault, and finds the first change that helps.
+// Runs a configuration under a fault, and finds the first change that helps and makes no other case worse.
 
+import { verifyAdvice } from '../analysis/verify.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { settingKeysIn } from '../kafka/settings/form.ts'
 import { settingOf } from '../kafka/settings/settings.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import { componentOf } from '../labs/index.ts'
+import { performWith } from '../results/trial.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
@@ -25,11 +27,13 @@ export type Trial<Measure> = Setup & {
 }
 
 /** `after` and `fix` are absent if `before` is good or no candidate helps. */
-export type TrialResult<Measure> = {
+export type FixResult<Measure> = {
   readonly scenario: Scenario
   readonly before: Measure
   readonly after?: Measure
   readonly fix?: Fix
+  /** Sentences with the numbers that the fix makes worse. */
+  readonly tradeOffs?: readonly string[]
 }
 
 /** The names of the variants. They are lowercase, because headlines use them inside a sentence. */
@@ -94,19 +98,28 @@ export async function runTrial<Measure>(
   config: Configuration,
   run: Runner,
   trial: Trial<Measure>,
-): Promise<TrialResult<Measure> | undefined> {
-  const measure = async (scenario: Scenario): Promise<Measure> =>
-    trial.measure((await run(scenario)).traces[0], scenario)
+): Promise<FixResult<Measure> | undefined> {
   const alone = scenarioOf(trial, { [GIVEN]: config })
   if (!alone) return undefined
-  const before = await measure(alone)
-  const attempt = async (changes: readonly Change[], kafka?: string): Promise<TrialResult<Measure> | undefined> => {
+  const given = await run(alone)
+  const before = trial.measure(given.traces[0], alone)
+  const attempt = async (changes: readonly Change[], kafka?: string): Promise<FixResult<Measure> | undefined> => {
     const fixed = { ...withChanges(config, changes), ...(kafka && { kafka }) }
     const scenario = scenarioOf(trial, { [GIVEN]: config, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: fixed })
     if (!scenario || verdictOf(fixed).verdict === 'rejected') return undefined
-    const after = await measure({ ...scenario, variants: scenario.variants.slice(1) })
-    const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-    return trial.isGood(after, fixed) ? { scenario, before, after, fix } : undefined
+    const changed = { ...scenario, variants: scenario.variants.slice(1) }
+    const after = trial.measure((await run(changed)).traces[0], changed)
+    if (!trial.isGood(after, fixed)) return undefined
+    const [verdict] = await performWith(verifyAdvice(given, 0, [changed], { isIntended: true }), run.trials)
+    if (verdict?.worse) return undefined
+
+    const fix: Fix = {
+      changes,
+      ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }),
+
+      verifiedBy: 'run',
+    }
+    return { scenario, before, after, fix, tradeOffs: verdict?.tradeOffs ?? [] }
   }
   const unfixed = { scenario: alone, before }
   if (trial.isGood(before, config)) return unfixed

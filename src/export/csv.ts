@@ -25,7 +25,7 @@ export function* toCsv(run: Run, { events }: ReportOptions): Iterable<string> {
 }
 
 /** A measure has a column such as `leaderless_ms` or `elections_count`. */
-function resultTable({ scenario, variants }: RunReport<Scenario>): Table {
+function resultTable({ scenario, variants, chanceDecides }: RunReport<Scenario>): Table {
   const measures = Object.entries(labOf(scenario).measures)
   return {
     header: [
@@ -39,8 +39,15 @@ function resultTable({ scenario, variants }: RunReport<Scenario>): Table {
       'digest',
       ...measures.map(([id, { unit }]) => `${id}_${unit}`),
       'settled',
+      'cause',
+      'cause_inputs',
+      'runs',
+      'min',
+      'median',
+      'max',
+      'chance_decides',
     ],
-    rows: variants.map(({ name, kafka, result, digest, settled, ...variant }) => {
+    rows: variants.map(({ name, kafka, result, digest, settled, cause, spread, ...variant }) => {
       const { value = '', unit, figure, outcome, details } = result
       const values = measures.map(([id]) => variant.measures[id]?.value ?? '')
       return [
@@ -53,6 +60,10 @@ function resultTable({ scenario, variants }: RunReport<Scenario>): Table {
         digest,
         ...values,
         String(settled),
+        cause?.kind ?? '',
+        cause?.inputs.join(' ') ?? '',
+        ...(['runs', 'min', 'median', 'max'] as const).map((key) => spread?.[key] ?? ''),
+        String(chanceDecides ?? ''),
       ]
     }),
   }

@@ -123,6 +123,7 @@ const describedInputs = [
   'jitter',
   'kernel',
   'service',
+  'firstBroker',
   'partitions',
   'recordEvery',
   'timePerRecord',

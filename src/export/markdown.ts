@@ -2,7 +2,7 @@
 
 import { markdownLine, markdownLink, markdownTable } from '../core/text/markdown.ts'
 import { code, type RichTextPart, type RichTextParts, strong, toPlainText } from '../core/text/richText.ts'
-import { headlineOf } from '../results/headline.ts'
+import { reasonOf } from '../results/reason.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type Summary, summaryOf } from './summary.ts'
 import { version } from './version.ts'
@@ -14,7 +14,8 @@ export function toMarkdownCard(snapshot: Snapshot): string {
   const link = url === undefined ? 'The scenario is too long for a link' : markdownLink('Open this run', url)
   const blocks = [
     `### ${line([summary.headline])}`,
-    line(headlineOf(snapshot, compared).reason),
+    line(reasonOf(snapshot, compared)),
+    line([summary.chance]),
     line([summary.note]),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
     line([summary.setup.join(' ')]),
@@ -30,6 +31,7 @@ function rowsOf({ variants, differences }: Summary): RichTextPart[][] {
     ['Variant', ...variants.map(({ letter, name }) => `${letter}: ${name}`)],
     ['Result', ...variants.map(({ figure }) => figure && strong(figure))],
     ...(outcomes.some(Boolean) ? [['Outcome', ...outcomes]] : []),
+    ...(variants.some(({ range }) => range) ? [['Other seeds', ...variants.map(({ range }) => range)]] : []),
     ...differences.map(({ label, isKey, values }) => [isKey ? code(label) : label, ...values]),
   ]
 }

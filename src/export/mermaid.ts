@@ -36,8 +36,11 @@ export function toMermaid(snapshot: Snapshot): string {
     ...participants.map((id) => `participant p${id} as ${escapeText(snapshot.traces[0].subjects[id].name)}`),
     ...(title.trim() ? [banner(title)] : []),
     ...shown.flatMap((section) => {
-      const { letter, name, figure } = variants[section.variant]
-      const body = [banner(`Variant ${letter}: ${name} (${figure})`), ...linesOf(snapshot, section, banner)]
+      const { letter, name, figure, range } = variants[section.variant]
+      const body = [
+        banner(`Variant ${letter}: ${name} (${figure})${range && `. Other seeds: ${range}`}`),
+        ...linesOf(snapshot, section, banner),
+      ]
       // A translucent gray suits light and dark themes.
       return ['rect rgba(128, 128, 128, 0.1)', ...body.map((line) => `  ${line}`), 'end']
     }),

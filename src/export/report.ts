@@ -4,10 +4,12 @@ import type { Readings } from '../core/measure.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { declarationOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
+import type { VariantAnalysis } from '../results/analysis.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
-import { chooseCompared, measureOf, shortResultsOf } from '../results/measures.ts'
+import { comparedOf, measureOf, shortResultsOf } from '../results/measures.ts'
 import { subjectAt } from '../results/names.ts'
 import { notableRows } from '../results/notableEvents.ts'
+import { reasonOf } from '../results/reason.ts'
 import type { ShortResult, VariantResult } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { endsTooEarly, isOutcomeKnown, runLengthNote } from '../results/runLength.ts'
@@ -15,13 +17,14 @@ import { formatFigure, normalizeSpaces, resultParagraphs } from '../results/tran
 import { variantName } from '../results/variantNames.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { checkOf } from './resultCheck.ts'
-import type { EventReport, MeasureReports, ReportOptions, ResultReport, RunReport } from './types.ts'
+import type { EventReport, MeasureReports, ReportOptions, ResultReport, RunReport, VariantReport } from './types.ts'
 import { version } from './version.ts'
 
 /** The report of a run. */
 export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Scenario> {
   const { scenario, traces, model, longer } = run
-  const compared = chooseCompared(run)
+  const details = run.analysis?.details
+  const compared = comparedOf(run)
   const headline = headlineOf(run, compared)
   const short = shortResultsOf(run)
   const note = runLengthNote(run, compared)
@@ -30,7 +33,8 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
     check: checkOf(run),
     scenario,
     headline: normalizeSpaces(headlineText(headline)),
-    reason: normalizeSpaces(toPlainText(headline.reason)),
+    reason: normalizeSpaces(toPlainText(reasonOf(run, compared))),
+    ...(details && { chance: normalizeSpaces(details.chance), chanceDecides: details.chanceDecides }),
     ...(note && { note: normalizeSpaces(note) }),
     measure: measureOf(run),
     timeUnit: labOf(scenario).steps ? 'step' : 'ms',
@@ -39,6 +43,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       kafka: scenario.variants[index].kafka,
       result: resultReportOf(model.resultOf(trace, scenario, index), short[index]),
       measures: measureReportsOf(scenario, run.readings[index]),
+      ...(details && analysisReportOf(details.variants[index])),
       settled: isOutcomeKnown(run, index),
       ...(longer &&
         endsTooEarly(run) && {
@@ -61,6 +66,20 @@ function measureReportsOf(scenario: Scenario, readings: Readings): MeasureReport
   })
   return Object.fromEntries(entries)
 }
+
+const analysisReportOf = ({
+  cause,
+  spread,
+  changes,
+}: VariantAnalysis): Pick<VariantReport, 'cause' | 'spread' | 'changes'> => ({
+  cause,
+  ...(spread && { spread }),
+  changes: changes.map(({ label, figure, advice }) => ({
+    change: normalizeSpaces(label),
+    result: normalizeSpaces(figure),
+    ...(advice !== undefined && { advice: normalizeSpaces(advice) }),
+  })),
+})
 
 function resultReportOf(result: VariantResult, short: ShortResult): ResultReport {
   return {

@@ -1,7 +1,6 @@
 import { clipRange } from '../core/range.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
-import { chooseCompared } from '../results/measures.ts'
-import type { Compared } from '../results/result.ts'
+import { comparedOf } from '../results/measures.ts'
 import { shownLanes, withRevealed } from '../results/shownLanes.ts'
 import type { ShownRun } from '../results/view.ts'
 import { initialEvent, initialRange } from '../results/view.ts'
@@ -12,8 +11,7 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   const { scenario, traces, until } = run
   const { view = {} } = scenario
   const groups = run.variants.map(({ group }) => group)
-  const pair = view.overlay ?? view.compared
-  const compared: Compared = pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(run)
+  const compared = comparedOf(run)
 
   const [variant, row] = view.selected ?? [0, Infinity]
   const chosen = row < traces[variant].rows ? { variant, row } : undefined

@@ -4,6 +4,7 @@ import { letterOf } from '../core/text/letter.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import { shortResultsOf } from '../results/measures.ts'
+import { reasonOf } from '../results/reason.ts'
 import type { ResultTone } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { runLengthNote } from '../results/runLength.ts'
@@ -14,11 +15,13 @@ import { shownTitle } from '../scenario/findPreset.ts'
 import { type Difference, differencesOf, sharedValuesOf } from './differences.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** Plain text, not escaped. The title, the reason, the note and an outcome can be empty. */
+/** Plain text, not escaped. The title, the chance, the note and an outcome can be empty. */
 export type Summary = {
   readonly title: string
   readonly headline: string
   readonly reason: string
+  /** What other seeds show. */
+  readonly chance: string
   /** What a longer run shows. */
   readonly note: string
   /** The cluster, the workload, the faults and the changed values that all variants share. */
@@ -28,6 +31,8 @@ export type Summary = {
     readonly name: string
     readonly figure: string
     readonly outcome: string
+    /** The range over seeds, if the seed matters. */
+    readonly range: string
     readonly tone: ResultTone
   }[]
   readonly differences: readonly Difference[]
@@ -43,12 +48,14 @@ export function summaryOf(snapshot: Snapshot): Summary {
     note: runLengthNote(snapshot, compared) ?? '',
     setup: setupOf(snapshot),
     headline: headlineText(headline),
-    reason: toPlainText(headline.reason),
+    reason: toPlainText(reasonOf(snapshot, compared)),
+    chance: snapshot.analysis?.details?.chance ?? '',
     variants: results.map(({ figure, outcome, tone }, index) => ({
       letter: letterOf(index),
       name: variantName(scenario, index),
       figure,
       outcome,
+      range: snapshot.analysis?.details?.variants[index].range ?? '',
       tone,
     })),
     differences: differencesOf(snapshot),

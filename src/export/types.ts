@@ -8,8 +8,12 @@ export type RunReport<Scenario = unknown> = {
   readonly scenario: Scenario
   /** The answer in one sentence. */
   readonly headline: string
-  /** The setting, kernel or behavior that decides. */
+  /** The tested cause. Without an analysis, it only names the faults. */
   readonly reason: string
+  /** With an analysis: what other seeds show and, for a large scenario, how much was tested. May be empty. */
+  readonly chance?: string
+  /** With an analysis: whether the seed decides the outcome of a compared variant, or which of them does better. */
+  readonly chanceDecides?: boolean
   /** Present if a run ends before its outcome is known: what is still going on, and what a longer run shows. */
   readonly note?: string
   /** The id of the measure that the headline is about. */
@@ -24,6 +28,15 @@ export type VariantReport = {
   readonly kafka: string
   readonly result: ResultReport
   readonly measures: MeasureReports
+  /**
+   * With an analysis. `fault`: the result follows a fault, and no setting changes it much. `setting`: a Kafka setting
+   * decides it. `input`: another input does, such as a latency or a sysctl. `inputs` has ids, the most important first.
+   */
+  readonly cause?: { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
+  /** With an analysis: the values of the report's `measure` over random seeds. */
+  readonly spread?: { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
+  /** With an analysis: the changes with the largest effect. One that has `advice` avoids a bad result, and is verified. */
+  readonly changes?: readonly { readonly change: string; readonly result: string; readonly advice?: string }[]
   /** Whether the outcome was known when the run ended. */
   readonly settled: boolean
   /** Present if the scenario has a fixed length that ends too early for a variant. `until` is in ms. */

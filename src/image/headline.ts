@@ -13,7 +13,7 @@ import { element, escapeXml } from './xml.ts'
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(snapshot: Snapshot, { title, reason, note }: Summary, sheet: Sheet): Block {
+export function headlineBlock(snapshot: Snapshot, { title, reason, chance, note }: Summary, sheet: Sheet): Block {
   const style = { size: 13, color: sheet.palette.ink2 }
   const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
   return stack([
@@ -21,7 +21,7 @@ export function headlineBlock(snapshot: Snapshot, { title, reason, note }: Summa
     gap(4),
     sentence,
     gap(4),
-    paragraph(`${reason} ${note}`.trim(), style, sheet),
+    paragraph([reason, chance, note].filter(Boolean).join(' '), style, sheet),
   ])
 }
 

@@ -4,6 +4,7 @@ import type { LaneGroup, Tone } from '../core/lanes/lane.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
+import type { Statement } from '../results/analysis.ts'
 import type {
   ArmedTimer,
   CauseLink,
@@ -14,6 +15,7 @@ import type {
 } from '../results/result.ts'
 import type { Sequence } from '../results/sequence.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
+import type { Fault } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { RunInput } from './engine.ts'
 
@@ -30,8 +32,12 @@ export type LabModel = {
   readonly releaseNotes: { readonly [id: string]: string }
   /** The result of a variant in full. */
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
-  /** What decides a measure in one or two variants. */
-  reason(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): RichTextParts
+  /** The lab's words for what happens to a measure in the run of a scenario with 1 variant. The best come first. */
+  statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
+  /** Sentences about the compared variants that name no cause, such as a setting that has no effect. */
+  remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
+  /** How to verify advice for a scenario with 1 variant. Absent in a lab without time and random numbers. */
+  verification?(scenario: Scenario): Verification
   /** The event to show first. It belongs to one of the variants. */
   firstEvent(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): EventRef | undefined
   readonly events: LabEvents
@@ -39,6 +45,26 @@ export type LabModel = {
   readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   /** Builds all lanes on the page, when a partial lane group is not enough. */
   allLanes?(trace: Trace, input: RunInput): LaneGroup
+}
+
+export type Verification = {
+  /** The period of the lab's timers in ms. Faults are started at several points in it. */
+  readonly period: number
+  /** The other ways in which the same cluster can be set up, such as with another leader. */
+  readonly arrangements?: readonly Condition[]
+  /** The faults under which a change has its trade-off, each with the ids of the measures that can show it. */
+  readonly usualFaults: readonly {
+    readonly label: string
+    readonly fault: Fault
+    readonly measures: readonly string[]
+  }[]
+}
+
+/** A condition under which a change is run. */
+export type Condition = {
+  /** As it starts a sentence: `without a fault`. Empty for the scenario itself. */
+  readonly label: string
+  apply(scenario: Scenario): Scenario
 }
 
 /** A scenario and the trace of each variant. */

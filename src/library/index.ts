@@ -1,9 +1,11 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
+import { analysisOf } from '../analysis/analyze.ts'
 import { readFileText } from '../export/reopen.ts'
 import { reportOf } from '../export/report.ts'
 import type { ReportOptions, RunReport } from '../export/types.ts'
-import { runScenario } from '../runs/runScenario.ts'
+import { comparedOf } from '../results/measures.ts'
+import { perform, runScenario } from '../runs/runScenario.ts'
 import { KEEP_WORDING } from '../scenario/currentWording.ts'
 import { fromValue, textOfFile } from '../scenario/file.ts'
 import { allPresets, presetOf } from '../scenario/findPreset.ts'
@@ -38,10 +40,21 @@ export function parse(input: string | Uint8Array | object, options?: ParseOption
   return copyOf(read(input instanceof Uint8Array ? textOfFile(input) : input, options))
 }
 
-/** Simulates all variants. The same scenario always has the same result. Throws a `ScenarioError`. */
+/** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
 export function run(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOf(input)
   return { ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options), scenario: copyOf(scenario) }
+}
+
+/**
+ * Like `run`, and also tests the result with a few hundred further runs: the report gains the cause, the spread over
+ * seeds, and what changes the result. The same scenario always has the same analysis. Throws a `ScenarioError`.
+ */
+export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
+  const scenario = scenarioOf(input)
+  const result = runScenario(scenario, { rowLimit: limits.rowsHeadless })
+  const analysis = perform(analysisOf(result, comparedOf(result)))
+  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(scenario) }
 }
 
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */

@@ -20,22 +20,17 @@ const [NONE, ORDINARY, PROBLEM] = severities.keys()
 type Sentence = Headline['sentence']
 type Results = Pick<Run, 'scenario' | 'readings'>
 
-/** The headline about the compared variants, and what decides. */
+/** The headline about the compared variants: one sentence without its period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
   const compared = withWorstVariant(run, shown)
-  const { variants } = nameCompared(run.scenario, compared)
-  const stopped = variants.find(({ index }) => isStopped(run, index))
-  const reason = run.model.reason(run, measureOf(run), variants)
-  if (!stopped) return { sentence: sentenceOf(run, compared), reason }
+  const stopped = nameCompared(run.scenario, compared).variants.find(({ index }) => isStopped(run, index))
+  if (!stopped) return { sentence: sentenceOf(run, compared) }
   const text = `stops at ${formatInstantIn(run.scenario, run.traces[stopped.index].until)}`
-  return {
-    sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`],
-    reason,
-  }
+  return { sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`] }
 }
 
 /** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */
-function withWorstVariant(results: Results, compared: Compared): Compared {
+export function withWorstVariant(results: Results, compared: Compared): Compared {
   const { scenario, readings } = results
   const preset = sourcePresetOf(scenario)
   const [first, second] = compared
@@ -58,33 +53,61 @@ export function sentenceOf(results: Results, compared: Compared): Sentence {
   return [...(context ? [`${capitalize(context)}: `] : []), first, ...rest]
 }
 
-function clausesOf(results: Results, [a, b]: readonly ComparedVariant[]): Sentence {
+/** The ids of the measures that a headline states. */
+type Topics = {
+  readonly main: string
+  /** The others, the most serious first. */
+  readonly others: readonly string[]
+  /** The one in which it contrasts 2 variants. */
+  readonly contrasted: string | undefined
+  /** One that it adds if there is no contrast. */
+  readonly detail: string | undefined
+  /** Whether the variants have the same amount of `main`. */
+  readonly isSame: boolean
+}
+
+/** Undefined if the variants have no measure in common. */
+export function topicsOf(results: Results, indexes: readonly number[]): Topics | undefined {
   const { scenario, readings } = results
-  const indexes = b ? [a.index, b.index] : [a.index]
-  const [ofA, ofB] = [readings[a.index], readings[(b ?? a).index]]
+  const [ofA, ofB = ofA] = indexes.map((index) => readings[index])
   const ranked = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
   const worst = (id: string): number => Math.max(rankOf(ofA[id]), rankOf(ofB[id]))
   const chosen = measureOf(results)
   const isChosen = chosen === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
   // What occurs only in a third variant says nothing about these two.
   const main = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
-  if (main === undefined) return ['The variants have nothing to compare']
+  if (main === undefined) return undefined
   // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
   const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)
   const details = others.filter((id) => worst(id) >= Math.min(Math.max(worst(main), ORDINARY), PROBLEM))
-  const same = (id: string): boolean =>
-    indexes.every((index) => amountOf(results, id, index) === amountOf(results, id, a.index))
+  const same = (id: string): boolean => new Set(indexes.map((index) => amountOf(results, id, index))).size === 1
   const differs = (id: string): boolean =>
     differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate)
-
-  if (b && (differs(main) || (!same(main) && isChosen)))
-    return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
-  const shared = clauseOf(results, main, a.index, { isRounded: !same(main) })
-  const different = others.find((id) => differs(id) && (same(main) || details.includes(id)))
-  if (b && different) return [...shared, ' in both variants, but ', ...contrast(results, different, a, b, ofA[main])]
+  const isSame = same(main)
+  const different = others.filter((id) => differs(id) && (isSame || details.includes(id)))
   const detail = details.find((id) => same(id) && !repeats(ofA[id], ofA[main]))
-  if (b && !detail && !same(main)) return contrast(results, main, a, b)
-  const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after: ofA[main] })] : []
+  const contrasted =
+    differs(main) || (!isSame && isChosen)
+      ? main
+      : (different.find((id) => differenceOf(ofA[id], ofB[id]) === 2) ??
+        different.at(0) ??
+        (detail || isSame ? undefined : main))
+  return { main, others, contrasted, detail, isSame }
+}
+
+function clausesOf(results: Results, variants: readonly ComparedVariant[]): Sentence {
+  const [a, b] = variants
+  const topics = topicsOf(
+    results,
+    variants.map(({ index }) => index),
+  )
+  if (!topics) return ['The variants have nothing to compare']
+  const { main, others, contrasted, detail, isSame } = topics
+  const after = results.readings[a.index][main]
+  if (contrasted === main) return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
+  const shared = clauseOf(results, main, a.index, { isRounded: !isSame })
+  if (contrasted) return [...shared, ' in both variants, but ', ...contrast(results, contrasted, a, b, after)]
+  const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after })] : []
   return [b ? 'in both variants, ' : '', ...shared, ...more]
 }
 
@@ -144,7 +167,7 @@ function clauseOf(results: Results, id: string, variant: number, { after, isRoun
 }
 
 /** `with Kafka 3.0`, `with a 10 s session timeout`, `when n1 stops at 2 s`. */
-function withVariant(name: string): string {
+export function withVariant(name: string): string {
   if (/^\d[\d.,]* m?s [\w ]*(timeout|delay|interval|pause|path|backoff)\b/.test(name))
     return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
   if (/^(KIP-\d+ draft|consumer protocol)/.test(name)) return `with the ${name}`

@@ -167,3 +167,11 @@ export function describeDifference(run: Run, first: number, second: number): str
     : formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
   return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : high.noun ? 'fewer' : 'less'}`
 }
+
+export const isBad = (reading: Reading | undefined): boolean => rankOf(reading) >= severities.indexOf('problem')
+
+/** The variants that a link or file compares: those of its view, or else the default. */
+export function comparedOf(results: Results): Compared {
+  const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
+  return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
+}

@@ -104,8 +104,6 @@ export type ShortResult = {
 export type Headline = {
   /** One sentence without its period. The objects are the highlighted results. */
   readonly sentence: readonly (string | { readonly text: string; readonly tone: ResultTone })[]
-  /** One line that names the setting, the kernel or the behavior that decides. */
-  readonly reason: RichTextParts
 }
 
 /** A variant that a headline is about. `name` is how the headline refers to it. */

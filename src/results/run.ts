@@ -3,11 +3,14 @@
 import type { LabModel } from '../labs/model.ts'
 import type { Outcome } from '../runs/outcome.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Analysis } from './analysis.ts'
 
 export type Run = Outcome & {
   readonly model: LabModel
   /** As it was given. If its length is `auto`, `until` has the length that was found. */
   readonly scenario: Scenario
+  /** Absent if the cause was not tested. */
+  readonly analysis?: Analysis | undefined
 }
 
 /** Whether a variant's run ended early, at a limit or with an exception, before its outcome was known. */

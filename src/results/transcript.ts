@@ -16,11 +16,13 @@ import { faultDetails } from '../scenario/faultTexts.ts'
 import { shownTitle } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
-import { headlineOf, headlineText, nameCompared } from './headline.ts'
+import type { VariantAnalysis } from './analysis.ts'
+import { headlineOf, headlineText } from './headline.ts'
 import { formatInstantIn } from './instants.ts'
-import { chooseCompared, describeDifference, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
+import { comparedOf, describeDifference, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
 import { subjectAt } from './names.ts'
 import { notableRows } from './notableEvents.ts'
+import { reasonOf } from './reason.ts'
 import { describeReleaseBasis } from './releaseBasis.ts'
 import type { VariantResult } from './result.ts'
 import type { Run } from './run.ts'
@@ -54,12 +56,14 @@ function* terminated(lines: readonly string[]): Iterable<string> {
 
 function headerLines(run: Run): string[] {
   const { scenario } = run
-  const compared = chooseCompared(run)
+  const compared = comparedOf(run)
+  const chance = run.analysis?.details?.chance
   const headline = headlineOf(run, compared)
   const note = runLengthNote(run, compared)
   return [
     headlineText(headline),
-    toPlainText(headline.reason),
+    toPlainText(reasonOf(run, compared)),
+    ...(chance ? [chance] : []),
     ...(note ? [note] : []),
     '',
     '== Scenario',
@@ -147,21 +151,31 @@ function resultLines(run: Run): string[] {
       `${variantName(scenario, variant)}: ${shortResultsOf(run)[variant].figure}`,
       ...resultParagraphs(model.resultOf(trace, scenario, variant)).map((text) => `  ${text}`),
       `  Measures: ${values.join('; ')}`,
+      ...analysisLines(run.analysis?.details?.variants[variant]),
     ]
   })
-  const differences = traces.slice(1).flatMap((_, first) => {
-    const { variants } = nameCompared(scenario, [first, first + 1])
+  const differences = traces.slice(1).map((_, first) => {
     const [from, to] = [variantName(scenario, first), variantName(scenario, first + 1)]
-    return [
-      `${from}  →  ${to}: ${describeDifference(run, first, first + 1)}`,
-      `  ${toPlainText(model.reason(run, main, variants))}`,
-    ]
+    return `${from}  →  ${to}: ${describeDifference(run, first, first + 1)}`
   })
   return [
     '== Results',
     `Compared on: ${measures[main].label}`,
     ...results,
     ...(differences.length > 0 ? ['', '== Differences', ...differences] : []),
+  ]
+}
+
+function analysisLines(analysis: VariantAnalysis | undefined): string[] {
+  if (!analysis) return []
+  const { cause, range, changes } = analysis
+  return [
+    ...(cause.kind === 'none' ? [] : [`  Cause (${cause.kind}): ${cause.inputs.join(', ')}`]),
+    ...(range ? [`  Other seeds: ${range}`] : []),
+    ...(changes.length > 0 ? ['  What changes the result:'] : []),
+    ...changes.map(({ label, figure, advice }) =>
+      `    ${label}: ${figure}${advice === undefined ? '' : `. This avoids it. ${advice}`}`.trimEnd(),
+    ),
   ]
 }
 

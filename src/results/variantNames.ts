@@ -84,7 +84,7 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
 }
 
 /** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */
-function describeValue(input: Input, value: Value, all: readonly Value[]): string {
+export function describeValue(input: Input, value: Value, all: readonly Value[]): string {
   const { id, label, bounds } = input
   if (id === 'kernel')
     return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`

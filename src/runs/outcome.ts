@@ -13,9 +13,11 @@ export type Measured = {
   readonly until: number
   readonly readings: readonly Readings[]
   readonly progress: readonly Progress[]
+  /** The work that each run took, as a number of events. It does not depend on the machine. */
+  readonly events: readonly number[]
 }
 
-type Attempt = Measured & { readonly traces: readonly Trace[] }
+export type Attempt = Measured & { readonly traces: readonly Trace[] }
 
 export type Outcome = Attempt & {
   /** A longer run, if the plan has a fixed length that leaves the outcome open. */
@@ -28,7 +30,9 @@ export type Steps<Result> = Generator<
   Result
 >
 
-const ENTRIES_PER_STEP = 1024
+export const ENTRIES_PER_STEP = 1024
+/** Starting a run and reading its measures takes about as long as this many events. */
+const EVENTS_PER_RUN = 200
 const SHORTEST_RUN_MS = 1000
 /** Each attempt is this many times as long as the one before. */
 const GROWTH = 5
@@ -44,13 +48,23 @@ export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
   return { ...attempt, longer }
 }
 
-function* runFor(engine: LabEngine, { faultsEndAt }: Plan, inputs: readonly RunInput[], until: number): Steps<Attempt> {
+export function* runFor(
+  engine: LabEngine,
+  { faultsEndAt }: Plan,
+  inputs: readonly RunInput[],
+  until: number,
+): Steps<Attempt> {
   const traces: Trace[] = []
+  const events: number[] = []
   for (const [variant, input] of inputs.entries()) {
     const simulation = engine.begin(input, until)
-    do yield { simulation, variant, until }
-    while (!simulation.advance(ENTRIES_PER_STEP))
-    traces.push(simulation.finish().trace)
+    let entries = 0
+    yield { simulation, variant, until }
+    for (; !simulation.advance(ENTRIES_PER_STEP); entries += ENTRIES_PER_STEP) yield { simulation, variant, until }
+    const { trace } = simulation.finish()
+    traces.push(trace)
+    // A consumer group does much work that leaves no event, so the entries of the queue count too.
+    events.push(EVENTS_PER_RUN + Math.max(trace.rows, entries))
   }
   const progressOf = (trace: Trace, variant: number): Progress => {
     const own = engine.progress(trace, inputs[variant], faultsEndAt)
@@ -58,7 +72,7 @@ function* runFor(engine: LabEngine, { faultsEndAt }: Plan, inputs: readonly RunI
     return own
   }
   const readings = traces.map((trace, variant) => engine.measure(trace, inputs[variant]))
-  return { until, traces, readings, progress: traces.map(progressOf) }
+  return { until, traces, events, readings, progress: traces.map(progressOf) }
 }
 
 /** Tries longer and longer runs. If they settle, it ends shortly after that, but not before `shortest`. */
@@ -69,17 +83,30 @@ function* runUntilSettled(
   shortest: number,
 ): Steps<Attempt> {
   const lengthFor = (at: number): number => roundedUp(Math.max(shortest, 1.1 * Math.max(at, plan.faultsEndAt)))
-  let attempt = yield* runFor(engine, plan, inputs, lengthFor(2 * shortest))
-  while (isWorthExtending(attempt) && attempt.until < limitOf(attempt)) {
-    const longer = yield* runFor(engine, plan, inputs, roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
-    if (reachesLimit(longer)) return attempt
-    attempt = longer
-  }
+  const first = yield* runFor(engine, plan, inputs, lengthFor(2 * shortest))
+  const attempt = yield* extend(engine, plan, inputs, first)
   if (!isSettled(attempt)) return attempt
   const enough = lengthFor(Math.max(...attempt.progress.map((each) => ('settledAt' in each ? each.settledAt : 0))))
   if (enough >= attempt.until) return attempt
   const shorter = yield* runFor(engine, plan, inputs, enough)
   return isSettled(shorter) ? shorter : attempt
+}
+
+/** Repeats an attempt with a growing length, while it has not settled and has at most `maxRows` events. */
+export function* extend(
+  engine: LabEngine,
+  plan: Plan,
+  inputs: readonly RunInput[],
+  first: Attempt,
+  maxRows: number = MAX_EXTENDED_ROWS,
+): Steps<Attempt> {
+  let attempt = first
+  while (isWorthExtending(attempt, maxRows) && attempt.until < limitOf(attempt)) {
+    const longer = yield* runFor(engine, plan, inputs, roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
+    if (reachesLimit(longer)) break
+    attempt = longer
+  }
+  return attempt
 }
 
 export const isSettled = ({ progress }: Measured): boolean => progress.every((each) => 'settledAt' in each)
@@ -88,14 +115,14 @@ const limitOf = ({ progress }: Measured): number =>
   Math.max(...progress.map((each) => ('tryUntil' in each ? each.tryUntil : 0)))
 
 /** An exception in the client ends a run too, but it is an outcome. */
-const reachesLimit = ({ traces }: Attempt): boolean =>
+export const reachesLimit = ({ traces }: Attempt): boolean =>
   traces.some(({ ended }) => ended !== 'until' && ended !== 'thrown')
 
-const isWorthExtending = (attempt: Attempt): boolean =>
+const isWorthExtending = (attempt: Attempt, maxRows: number = MAX_EXTENDED_ROWS): boolean =>
   !isSettled(attempt) &&
   !reachesLimit(attempt) &&
   attempt.until < limits.untilMs &&
-  attempt.traces.reduce((sum, { rows }) => sum + rows, 0) <= MAX_EXTENDED_ROWS
+  attempt.traces.reduce((sum, { rows }) => sum + rows, 0) <= maxRows
 
 /** The next round length in ms, within the limit of a run. */
 function roundedUp(ms: number): number {
@@ -104,7 +131,7 @@ function roundedUp(ms: number): number {
 }
 
 /** Does all steps at once. */
-export function finish<Result>(steps: Steps<Result>): Result {
+export function finish<Result>(steps: Generator<unknown, Result>): Result {
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value

@@ -32,21 +32,22 @@ export function withCurrentWording(scenario: Scenario, base?: LinkBase): Scenari
   return isSame ? scenario : { ...scenario, title, variants }
 }
 
-/** The revisions of a preset share a title, so the world decides between them. */
+/** The revisions of a preset share a title, so the world decides between them. Former names belong to the oldest. */
 function presetByTitle(scenario: Scenario): Preset | undefined {
   const former = presetFormerlyTitled(scenario.title)
   const revisions = relatedPresets(scenario).filter(({ link, title }) => link === former || title === scenario.title)
-  return revisions.find((preset) => sameWorld(preset.scenario, scenario)) ?? revisions[0]
+  return revisions.findLast((preset) => sameWorld(preset.scenario, scenario)) ?? revisions.at(-1)
 }
 
-/** One matching name can be a coincidence, so it takes a second one or the preset's world. */
+/** One matching name can be a coincidence, so it takes a second one or the preset's world. The oldest revision wins a tie. */
 function presetByFormerNames(scenario: Scenario): Preset | undefined {
   const presets = relatedPresets(scenario)
   const scores = presets.map((preset) => {
     const names = scenario.variants.filter((variant) => formerIndex(preset, variant) !== undefined).length
     return names > 0 && sameWorld(preset.scenario, scenario) ? names + 1 : names
   })
-  return presets[scores.indexOf(Math.max(2, ...scores))]
+  const best = scores.indexOf(Math.max(2, ...scores))
+  return presets.findLast(({ id }, index) => id === presets[best]?.id && scores[index] === scores[best])
 }
 
 const formerIndex = ({ link, scenario }: Preset, { name }: Variant): number | undefined =>

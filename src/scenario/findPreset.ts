@@ -26,13 +26,20 @@ export const relatedPresets = ({ lab }: Scenario): readonly Preset[] =>
 export function sourcePresetOf(scenario: Scenario): Preset | undefined {
   const { presets } = labOf(scenario)
   const named = presets.filter(({ link }) => link === scenario.preset)
-  const alike = (named.length > 0 ? named : presets).filter((preset) => sameWorld(preset.scenario, scenario))
+  if (named.length > 0) return likelyRevision(named, scenario)
+  const alike = presets.filter((preset) => sameWorld(preset.scenario, scenario))
   return (
     alike.find((preset) => !differsFromPreset(preset.scenario, scenario)) ??
-    alike.find((preset) => releasesOf(preset.scenario) === releasesOf(scenario)) ??
-    named.at(0)
+    likelyRevision(
+      alike.filter((preset) => releasesOf(preset.scenario) === releasesOf(scenario)),
+      scenario,
+    )
   )
 }
+
+/** An edited scenario does not store its revision. This is the first preset's with the same run length, or its latest. */
+const likelyRevision = (presets: readonly Preset[], { until }: Scenario): Preset | undefined =>
+  presets.find(({ id, scenario }) => id === presets[0].id && scenario.until === until) ?? presets.at(0)
 
 /** Like `sourcePresetOf`, but an old link that names no preset also matches by its title. Never use it for a result. */
 export const basePresetOf = (scenario: Scenario): Preset | undefined =>

@@ -1,7 +1,8 @@
 // Built-in scenarios. A preset stores no results, which are always computed. Never edit a revision, because existing
 // links store their differences from it. Add a new revision and keep the old one.
 
-import type { Scenario } from './scenario.ts'
+import type { Scenario, Variant, World } from './scenario.ts'
+
 export type Preset = {
   readonly id: string
   /** Its name in a link. */
@@ -35,4 +36,47 @@ type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> &
 
 export function preset({ revision = 1, lab, seed, until, world, variants, ...about }: PresetDefinition): Preset {
   return { ...about, revision, scenario: { v: 1, lab, title: about.title, seed, until, world, variants } }
+}
+
+/** What the next revision of a preset changes. */
+type Revision = Partial<Pick<Preset, 'question' | 'next'> & Pick<Scenario, 'seed' | 'until'>> & {
+  /** A first broker is a condition of the result, so it also becomes an input of the scenario panel. */
+  readonly world?: Partial<World>
+  /** The settings that return to Kafka's default in all variants. */
+  readonly defaults?: readonly string[]
+  /** Variants that replace those with the same index. */
+  readonly variants?: { readonly [index: number]: Variant }
+}
+
+/** By the id of the preset. */
+export type Revisions = { readonly [id: string]: Revision }
+
+/** Inserts each new revision before the preset that it changes, so that the latest revisions keep the list's order. */
+export const withRevisions = (presets: readonly Preset[], revisions: Revisions): readonly Preset[] =>
+  presets.flatMap((old) => (revisions[old.id] ? [revised(old, revisions[old.id]), old] : old))
+
+function revised(old: Preset, revision: Revision): Preset {
+  const { scenario } = old
+  const { seed = scenario.seed, until = scenario.until, world, defaults = [], variants, ...texts } = revision
+  return {
+    ...old,
+    ...texts,
+    revision: old.revision + 1,
+    inputs: world?.firstBroker === undefined ? old.inputs : [...old.inputs, 'firstBroker'],
+    scenario: {
+      ...scenario,
+      seed,
+      until,
+      world: { ...scenario.world, ...world },
+      variants: scenario.variants.map((variant, index) => variants?.[index] ?? withoutSettings(variant, defaults)),
+    },
+  }
+}
+
+function withoutSettings(variant: Variant, keys: readonly string[]): Variant {
+  const sections = Object.entries(variant.config).flatMap(([component, values]) => {
+    const kept = Object.entries(values).filter(([key]) => !keys.includes(key))
+    return kept.length > 0 ? [[component, Object.fromEntries(kept)]] : []
+  })
+  return { ...variant, config: Object.fromEntries(sections) }
 }

@@ -99,6 +99,8 @@ export type World = {
   readonly selectOvershootMs: 0 | 1
   readonly faults: readonly Fault[]
   readonly workload: Workload
+  /** The outcome of the client's first random choice of a broker, as an index into `nodes`. If absent, the seed decides. */
+  readonly firstBroker?: number
 }
 
 /** One configuration to run the scenario with. `kafka` is a version or draft that the lab's `releases` cover. */

@@ -1,19 +1,18 @@
-// The simulation worker. It runs in time slices and abandons a long request when a newer one arrives. Any exception in
-// a simulation is a bug, which is caught and reported only here.
+// The script of all workers. The worker for edits runs in time slices and abandons a long request when a newer one
+// arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import { errorMessage } from '../core/errorMessage.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
 import { buffersOf } from '../core/trace/trace.ts'
-import type { LabEngine } from '../labs/engine.ts'
 import { loadEngine } from '../labs/loadEngine.ts'
 import type { Outcome, Steps } from '../runs/outcome.ts'
 import { runPlan } from '../runs/outcome.ts'
-import { runSeeds } from '../runs/seeds.ts'
+import { createJobHost } from './jobHost.ts'
+import type { JobRequest } from './jobs.ts'
 import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
+import { runSlice, yieldToMessages } from './slices.ts'
 
-/** How long the worker runs before it checks for a newer request. */
-const SLICE_MS = 8
 /** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024
 /** A run is not canceled before this time. Otherwise, a drag would cancel every run that takes longer than a frame. */
@@ -30,22 +29,16 @@ let cancelableAt = 0
 /** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
-/** In a worker, import() takes a task of its own even if the module is loaded. */
-const engines = new Map<string, LabEngine>()
-
-async function engineOf(lab: string): Promise<LabEngine> {
-  const engine = engines.get(lab) ?? (await loadEngine(lab))
-  engines.set(lab, engine)
-  return engine
-}
-
 // If this fails, the first request reports it.
-if (self.name) void Promise.allSettled([engineOf(self.name)])
+if (self.name) void Promise.allSettled([loadEngine(self.name)])
 
-self.onmessage = async ({ data }: MessageEvent<WorkerRequest>): Promise<void> => {
+const handleJobRequest = createJobHost((response) => self.postMessage(response))
+
+self.onmessage = async ({ data }: MessageEvent<WorkerRequest | JobRequest>): Promise<void> => {
+  if (!('plan' in data)) return handleJobRequest(data)
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([engineOf(data.plan.lab)])
+  await Promise.allSettled([loadEngine(data.plan.lab)])
   if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
@@ -69,7 +62,6 @@ class SupersededError extends Error {}
 async function handleRequest(request: WorkerRequest): Promise<void> {
   try {
     if (request.kind === 'run') await handleRun(request)
-    else if (request.kind === 'seeds') await handleSeeds(request)
     else await warmUp(request)
   } catch (error) {
     if (!(error instanceof SupersededError)) reportCrash(request, error)
@@ -80,7 +72,7 @@ const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
 async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
-  const engine = await engineOf(plan.lab)
+  const engine = await loadEngine(plan.lab)
   const outcome = await runSteps(runPlan(engine, plan))
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {
@@ -119,37 +111,13 @@ async function runSteps<Result>(steps: Steps<Result>): Promise<Result> {
   return step.value as Result
 }
 
-async function handleSeeds({ id, plan, seeds }: Extract<WorkerRequest, { kind: 'seeds' }>): Promise<void> {
-  post({ kind: 'seeded', id, readings: await runSteps(runSeeds(await engineOf(plan.lab), plan, seeds)) })
-}
-
 /** Calls `advance` until it returns true, yielding between time slices. Throws if a newer request cancels the work. */
 async function runInSlices(advance: (entries: number) => boolean): Promise<void> {
-  while (!runSlice(advance)) {
+  while (!runSlice(() => advance(ENTRIES_PER_CHECK))) {
     await yieldToMessages()
     if (waiting && performance.now() >= cancelableAt) throw new SupersededError()
   }
 }
-
-/** Runs one time slice. Returns true when the work is done. */
-function runSlice(advance: (entries: number) => boolean): boolean {
-  const end = performance.now() + SLICE_MS
-  do {
-    if (advance(ENTRIES_PER_CHECK)) return true
-  } while (performance.now() < end)
-  return false
-}
-
-const { port1: here, port2: there } = new MessageChannel()
-
-/** Yields so that pending messages are delivered. */
-const yieldToMessages = (): Promise<void> =>
-  new Promise((resolve) => {
-    here.addEventListener('message', () => resolve(), { once: true })
-    there.postMessage(0)
-  })
-
-here.start()
 
 function reportCrash({ id }: WorkerRequest, error: unknown): void {
   const message = errorMessage(error)

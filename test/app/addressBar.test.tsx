@@ -12,15 +12,18 @@ import { edit } from '../../src/app/state/edits.ts'
 import { fileText, openFile } from '../../src/app/state/files.ts'
 import { startWorker } from '../../src/app/state/run.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
+import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { setSetting, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
+import { latestScenario } from '../support/run.ts'
 import { replyTo } from '../support/worker.ts'
+
+const start = latestScenario('two-dead-of-three')
 
 let stop: () => void
 
@@ -61,7 +64,7 @@ function resetApp(): void {
 const faster = () => edit((scenario) => setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000))
 
 test('an empty URL opens the first preset', () => {
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(start)
   expect(appState().past).toEqual([])
 })
 
@@ -115,7 +118,7 @@ test('a link restores the view', async () => {
   expect(appState().only).toBe('differences')
   expect(appState().axis).toBe('linear')
   expect(appState().selected).toEqual({ variant: 1, row: 12 })
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(start)
 })
 
 test('a link into a marked range has a zoom history', async () => {
@@ -144,21 +147,21 @@ test('an entered link opens and can be undone', async () => {
   await vi.waitFor(() => expect(currentScenario()).toEqual(other))
   expect(shown().variants).toHaveLength(4)
   act(undo)
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(start)
 })
 
 test('an invalid link shows an error and keeps the scenario', async () => {
   goTo('#c1.z.cut')
   await vi.waitFor(() => expect(appState().notice?.kind).toBe('link'))
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(start)
 })
 
 test('opening a scenario adds a history entry', async () => {
   const length = history.length
-  const other = presetOf('tick')?.scenario ?? defaultPreset.scenario
+  const other = presetOf('tick')?.scenario ?? start
   await act(() => navigateToScenario(other))
   expect(history.length).toBe(length + 1)
-  expect(location.hash).toBe('#c1.tick.1')
+  expect(location.hash).toBe('#c1.tick.2')
 })
 
 test('a saved file restores the scenario', async () => {
@@ -200,7 +203,7 @@ test('a link omits a view beyond a shortened run', async () => {
 
 test('a link that replaces a scenario selects its own row', async () => {
   selectEvent(1, 12)
-  const scenario = presetOf('dead-leader')?.scenario ?? defaultPreset.scenario
+  const scenario = presetOf('dead-leader')?.scenario ?? start
   const late = answerLate()
   goTo(`#${encode({ ...scenario, view: { selected: [1, 40] } })}`)
   await vi.waitFor(() => expect(currentScenario()).toEqual(scenario))
@@ -208,7 +211,7 @@ test('a link that replaces a scenario selects its own row', async () => {
   expect(appState().selected).toEqual({ variant: 1, row: 40 })
 })
 
-const withLatency = (latency: number): string => encode(setWorld(defaultPreset.scenario, { latency }))
+const withLatency = (latency: number): string => encode(setWorld(start, { latency }))
 const paste = (target: Element, text: string) => fireEvent.paste(target, { clipboardData: { getData: () => text } })
 
 test('a pasted link opens, unless it is pasted into a field', async () => {
@@ -231,4 +234,13 @@ test('an address with %23 for # opens', async () => {
   await openInitialUrl()
   expect(location.pathname).toBe('/')
   expect(appState().draft.scenario.world.latency).toBe(77)
+})
+
+test.each([
+  ['client', 0],
+  ['requests', 0],
+  ['quorum', undefined],
+])('a new scenario of the lab %s has the first broker %s', async (lab, firstBroker) => {
+  await act(() => openNewScenario(lab))
+  expect([currentScenario().lab, currentScenario().world.firstBroker]).toEqual([lab, firstBroker])
 })

@@ -61,7 +61,7 @@ test.each([
   ['where the time went', 'Where the time went'],
   ['what each release promises', 'What each release promises'],
   ['timers at the cursor', 'Timers at the cursor'],
-  ['random seeds', 'Random seeds'],
+  ['random seeds', 'Results in detail'],
   ['the counterexample search', 'What each release promises'],
   ['what is modeled', 'What is modeled'],
 ])('"%s" finds its section first, once, from every lab', (query, section) => {

@@ -30,11 +30,11 @@ const headline = () => screen.getByRole('heading', { level: 1 })
 const article = (name: string) => screen.getByRole('article', { name })
 const causes = () => within(screen.getByRole('list', { name: 'Causes' })).getAllByRole('listitem')
 
-test('the headline highlights both results, and the next line names the deciding setting', () => {
+test('the headline highlights both results, and the next line names no cause without a test', () => {
   render(<Answer />)
   expect(headline()).toHaveTextContent(/^The client waits 131 s .*Kafka 2\.6, and 20 s with Kafka 2\.7$/)
   expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
-  expect(headline().nextElementSibling).toHaveTextContent('socket.connection.setup.timeout.ms')
+  expect(headline().nextElementSibling).toHaveTextContent(/broker 2\. The cause was not tested\.$/)
 })
 
 test('an edit updates the headline and marks the title', () => {
@@ -105,7 +105,7 @@ test('Why shows the event, the deciding setting and the causes back to the fault
   expect(causes().at(-1)).toHaveTextContent(/Fault: broker \d drops all packets/)
 })
 
-test('a long chain shows 3 causes and its origin, and the details add the rest with sources', async () => {
+test('a long chain shows its first cause and its origin, and the details add the rest with sources', async () => {
   render(
     <>
       <VariantBand run={shown()} variant={1} />
@@ -119,8 +119,8 @@ test('a long chain shows 3 causes and its origin, and the details add the rest w
   const hidden = Number.parseInt(more.textContent, 10)
   expect(document.querySelector('.source')).toBeNull()
   await user().click(more)
-  expect(sentences()).toHaveLength(4 + hidden)
-  expect(short).toEqual([...sentences().slice(0, 3), sentences().at(-1)])
+  expect(sentences()).toHaveLength(2 + hidden)
+  expect(short).toEqual([sentences()[0], sentences().at(-1)])
   expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
   await user().click(screen.getByRole('button', { name: 'Hide details' }))
   expect(sentences()).toEqual(short)

@@ -1,13 +1,10 @@
-import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
+import { fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { Header } from '../../src/app/frame/Header.tsx'
 import { Sections } from '../../src/app/sections/Sections.tsx'
-import { edit } from '../../src/app/state/edits.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
-import { reportDrawn } from '../../src/app/state/run.ts'
 import { labOf } from '../../src/labs/index.ts'
-import { setWorld } from '../../src/scenario/edit/edit.ts'
-import { openLab, shown } from '../support/page.ts'
+import { openLab } from '../support/page.ts'
 
 afterEach(() => vi.useRealTimers())
 
@@ -57,30 +54,4 @@ test('the replication lab has no timers and no random seeds', () => {
   openLab(labOf({ lab: 'replication' }).presets[0].scenario)
   render(<Sections />)
   expect(screen.queryByText(/Timers|Random seeds/)).toBeNull()
-})
-
-test('other seeds are run only while their section is open, once per scenario', async () => {
-  vi.useFakeTimers({ shouldAdvanceTime: true })
-  const { requests } = openLab()
-  const requestsAfterPause = (): number => {
-    act(() => void vi.advanceTimersByTime(1000))
-    return requests.filter(({ kind }) => kind === 'seeds').length
-  }
-  const toggle = () => fireEvent.click(screen.getByRole('button', { name: 'Random seeds' }))
-  const setLatency = (latency: number) => act(() => edit((scenario) => setWorld(scenario, { latency })))
-  render(<Sections />)
-  reportDrawn(shown())
-  expect(requestsAfterPause()).toBe(0)
-  toggle()
-  expect(await screen.findAllByText(/50 random seeds/)).toHaveLength(2)
-  toggle()
-  toggle()
-  expect(requestsAfterPause()).toBe(1)
-  setLatency(5)
-  setLatency(6)
-  expect(screen.queryByText(/50 random seeds/)).toBeNull()
-  expect(requestsAfterPause()).toBe(2)
-  toggle()
-  setLatency(7)
-  expect(requestsAfterPause()).toBe(2)
 })

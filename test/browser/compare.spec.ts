@@ -48,11 +48,11 @@ test('X goes to the first difference of the compared variants, and Why describes
 test('Enter goes to the first difference from the View menu, and to a result from its band', async ({ page }) => {
   await openLab(page)
   await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
-  await expect(clock(page)).toHaveText('0 ms')
+  await expect(clock(page)).toHaveText('10.047 s')
   await band(page, NEW).getByRole('button').press('Enter')
   await expect(clock(page)).toHaveText('20.302 s')
   await band(page, OLD).getByRole('button').press('Enter')
-  await expect(clock(page)).toHaveText('131.107 s')
+  await expect(clock(page)).toHaveText('262.208 s')
 })
 
 test('an overlay draws both variants in one group, and a mark selects its own variant', async ({ page }) => {

@@ -29,7 +29,7 @@ test('a failed simulation shows a message, a link and the last run, and the next
   const notice = page.getByRole('alert')
   await expect(notice).toContainText('The simulation failed')
   await expect(notice.getByRole('link')).toHaveAttribute('href', /latency=666/)
-  await expect(figure(page, OLD)).toHaveText('131 s')
+  await expect(figure(page, OLD)).toHaveText('262 s')
   await expect(latency(page)).toHaveValue('666')
   await latency(page).fill('5')
   await expect(notice).toHaveCount(0)

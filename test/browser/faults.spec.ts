@@ -35,7 +35,7 @@ const BROKER_2 = 'broker 2 drops all packets from 0 s'
 /** Opens the lab with a linear axis: a run of 150 s on about 460 pixels. */
 async function open(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await openLab(page)
+  await openLab(page, 'c1.two-dead.1')
   await page.keyboard.press('l')
   await expect(band(page, BROKER_1)).toBeVisible()
   await framesLater(page)

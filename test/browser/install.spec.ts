@@ -10,7 +10,7 @@ import { test as base, expect, type Page } from '@playwright/test'
 import { headline } from './lab.ts'
 
 const root = join(import.meta.dirname, '../..')
-const RESULT = /waits\s131\ss for metadata/
+const RESULT = /waits\s262\ss for metadata/
 
 /** A user's environment: without what npm and git export to their scripts, but with the registry and the cache. */
 const env = {
@@ -59,7 +59,7 @@ function expectLibraryExample(folder: string): void {
   writeFileSync(join(folder, 'example.mjs'), example)
   expect(output(folder, 'node', 'example.mjs')).toBe(printed)
   expect(output(folder, 'node', '-p', "Object.keys(require('timeout-lab')).join(' ')")).toBe(
-    'ScenarioError fromLink parse presets run toLink\n',
+    'ScenarioError analyze fromLink parse presets run toLink\n',
   )
 
   const mistake = '// @ts-expect-error\nrun(presets[0].scenario).variants[0].missing'

@@ -19,6 +19,13 @@ export async function pictured(page: Page): Promise<void> {
   })
 }
 
+/** Waits until the result is tested, and returns its reason. */
+export async function tested(page: Page): Promise<Locator> {
+  const reason = page.locator('.reason[aria-busy=false]')
+  await reason.waitFor()
+  return reason
+}
+
 /** Waits 2 frames. Use it before asserting that something did not happen. */
 export const framesLater = (page: Page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))

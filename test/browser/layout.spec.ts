@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { band, chooseFromMenu, framesLater, headline, openLab, openSection, pictured } from './lab.ts'
+import { band, chooseFromMenu, framesLater, headline, openLab, openSection, pictured, tested } from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
 
 /** 4 variants, of which B and D are compared. The initially selected event is in B. */
@@ -31,6 +31,7 @@ test.describe('in a wide window', () => {
       // Input loads the editing tools, which must not move anything either.
       await page.mouse.move(1, 1)
       await page.locator('.marked').waitFor({ state: 'attached' })
+      await tested(page)
       await framesLater(page)
       const { words, controls, smallestFont } = await densityOf(page)
       expect(words).toBeGreaterThan(100)
@@ -132,9 +133,9 @@ for (const width of [1440, 390]) {
   test(`the menu and the search bring a section into view at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
     await openLab(page)
-    await chooseFromMenu(page, 'Random seeds')
-    await expect(page.locator('.seeds').last()).toBeInViewport()
-    await expect(page.locator('#seeds')).toBeFocused()
+    await chooseFromMenu(page, 'Results in detail')
+    await expect(page.locator('.measures')).toBeInViewport()
+    await expect(page.locator('#results')).toBeFocused()
     await page.getByTitle('Choose a preset').click()
     await page.getByRole('searchbox').fill('timers cursor')
     await page.keyboard.press('Enter')
@@ -147,6 +148,7 @@ for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 844 })
     await page.emulateMedia({ colorScheme: 'dark' })
     await openLab(page, FOUR)
+    await tested(page)
     const before = await boxOf(page.locator('.timeline'))
     const pdf = await page.pdf({ format: 'A4' })
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2)

@@ -35,12 +35,12 @@ test('the address bar follows an edit, and Back and Forward switch scenarios', a
   await expect(page).toHaveURL(/setup\.timeout\.ms=4000/)
   await page.getByTitle('Choose a preset').click()
   await page.getByRole('button', { name: /A long reconnect backoff delays/ }).click()
-  await expect(page).toHaveURL(/#c1\.tick\.1$/)
-  await expect(figure(page, 'Kafka 2.7, 1 s backoff')).toBeVisible()
+  await expect(page).toHaveURL(/#c1\.tick\.2$/)
+  await expect(figure(page, 'Kafka 2.7, 3 s backoff')).toBeVisible()
   await page.goBack()
   await expect(setupTimeout(page)).toHaveValue('4 s')
   await page.goForward()
-  await expect(figure(page, 'Kafka 2.7, 1 s backoff')).toBeVisible()
+  await expect(figure(page, 'Kafka 2.7, 3 s backoff')).toBeVisible()
 })
 
 test('two tabs have independent scenarios', async ({ page, context }) => {

@@ -43,7 +43,7 @@ test('a producer delivers its records after a broker outage of 25 s, in 4 steps'
   await click(page, 'Add a fault')
   await type(page, 'Until', '25 s')
 
-  await expect(headline(page)).toHaveText(/^The slowest record is delivered after 29\ss/)
+  await expect(headline(page)).toHaveText(/^The slowest record is delivered after 25\ss/)
   await expect(page.locator('.run-note')).toHaveCount(0)
 })
 
@@ -74,7 +74,7 @@ test('an edit of a preset that leaves the outcome open switches to an automatic 
   await openLab(page)
   await type(page, 'SYN retries', '7')
   await expect(field(page, 'Run length')).toHaveValue('')
-  await expect(headline(page)).toContainText(/waits 25\d\ss/)
+  await expect(headline(page)).toContainText(/waits 50\d\ss/)
 })
 
 test('neither a half-typed nor a rejected value is simulated', async ({ page }) => {

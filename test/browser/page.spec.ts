@@ -17,13 +17,12 @@ import {
 
 test('the first screen shows the results, and the sections show their difference and range', async ({ page }) => {
   await openLab(page)
-  await expect(figure(page, OLD)).toHaveText('131 s')
+  await expect(figure(page, OLD)).toHaveText('262 s')
   await expect(figure(page, NEW)).toHaveText('20 s')
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
-  await expect(gap).toContainText(/110,805\sms less/)
-  await openSection(page, 'Random seeds')
-  await expect(page.locator('.seeds')).toHaveText([/50 random seeds/, /50 random seeds/])
+  await expect(gap).toContainText(/241,906\sms less/)
+  await expect(page.getByText('With other seeds')).toHaveText([/131\ss to/, /10\ss to 20\ss/])
 })
 
 test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {
@@ -43,11 +42,11 @@ test('a changed setting updates the timeline and the result, and can be undone a
 
 test('an edit in the scenario panel changes the headline', async ({ page }) => {
   await openLab(page)
-  await expect(headline(page)).toHaveText('The client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7')
+  await expect(headline(page)).toHaveText('The client waits 262 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7')
   const field = page.getByRole('textbox', { name: 'Setup timeout' })
   await field.selectText()
   await page.keyboard.type('15 s')
-  await expect(headline(page)).toHaveText('The client waits 131 s for metadata with Kafka 2.6, and 30 s with Kafka 2.7')
+  await expect(headline(page)).toHaveText('The client waits 262 s for metadata with Kafka 2.6, and 30 s with Kafka 2.7')
   await expect(field).toHaveValue('15 s')
   await expect(field).toBeFocused()
 })
@@ -128,7 +127,7 @@ test('Why explains the selected event back to the fault', async ({ page }) => {
   await expect(page.locator('.deciding.by-setting')).toContainText(`${SETUP}=10000`)
   await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Fault: broker 1 drops all packets.')
   await openSection(page, 'Results in detail')
-  await page.getByRole('article', { name: OLD }).getByRole('button', { name: '1 attempt' }).click()
+  await page.getByRole('article', { name: OLD }).getByRole('button', { name: '2 attempts' }).click()
   await expect(page.locator('.deciding.by-kernel')).toContainText('tcp_syn_retries=6')
 })
 
@@ -140,7 +139,7 @@ test('playback stops at the end of the run', async ({ page }) => {
   await page.getByRole('button', { name: 'Play' }).click()
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(playhead).toHaveAttribute('aria-valuenow', '150000')
+  await expect(playhead).toHaveAttribute('aria-valuenow', '300000')
 })
 
 test('disabling the faults removes the wait, and at most 4 variants can be added', async ({ page }) => {
@@ -194,7 +193,8 @@ test.describe(() => {
     await page.getByRole('button', { name: 'Done' }).click()
     await chooseFromMenu(page, 'Help and keys')
     await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()
-    expect(page.workers()).toHaveLength(1)
+    // The worker for edits, and those of the pool.
+    expect(page.workers().length).toBeGreaterThan(1)
     expect(others).toEqual([])
     expect(noise).toEqual([])
   })

@@ -25,7 +25,7 @@ async function drag(page: Page, selector: string, from: number, to: number, shif
 const strip = '.minimap-strip'
 
 async function openWithMinimap(page: Page): Promise<void> {
-  await openLab(page)
+  await openLab(page, 'c1.two-dead.1')
   await (await openViewMenu(page)).getByLabel('Minimap').check()
   await page.keyboard.press('Escape')
   await expect(minimap(page)).toBeVisible()
@@ -171,7 +171,7 @@ test('the view follows playback, and a marked range plays in a loop', async ({ p
 
 test('on a narrow screen, the View menu marks a range that can be resized', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await openLab(page)
+  await openLab(page, 'c1.two-dead.1')
   await (await openViewMenu(page)).getByRole('button', { name: 'Mark a range' }).click()
   const note = page.locator('.marked-card')
   await expect(note).toContainText('75 s')

@@ -15,6 +15,7 @@ import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
 import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
+import { analyzed } from '../support/results.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -76,7 +77,7 @@ test.each([
 describe('run', () => {
   test('prints events only on request', async () => {
     const result = await output('run two-dead')
-    expect(result).toContain('metadata=131,107 ms')
+    expect(result).toContain('metadata=262,208 ms')
     expect(result).not.toContain('The run starts.')
     expect(await output('run two-dead --events')).toContain('The run starts.')
   })
@@ -94,7 +95,8 @@ describe('run', () => {
   test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {
     const [{ id, scenario }] = labOf({ lab: name }).presets
     const report = reportOf(runScenario(scenario), { events: true })
-    expect(JSON.parse(await output(`run ${id} --events --format json`))).toEqual(report)
+    expect(JSON.parse(await output(`run ${id} --events --quick --format json`))).toEqual(report)
+    expect(JSON.parse(await output(`run ${id} --format json`))).toEqual(reportOf(analyzed(runScenario(scenario))))
     const rows = csvParse(await output(`run ${id} --events --format csv`))
     expect(rows.map((row) => [Number(row.time_ms ?? row.step), row.text])).toEqual(
       report.variants.flatMap(({ events }) => events!.map(({ at, text }) => [at, text])),
@@ -133,7 +135,7 @@ describe('scenario', () => {
   })
 
   test.each(['nothing', '{"lab": "cli', 'c1.z.abc'])('reports the line %s and continues', async (bad) => {
-    const { code, stdout, stderr } = await command('scenario -', `two-dead\n\n${bad}\nc1.two-dead.1\n`)
+    const { code, stdout, stderr } = await command('scenario -', `two-dead\n\n${bad}\nc1.two-dead.2\n`)
     expect([code, objectsIn(stdout), stderr.slice(0, 7)]).toEqual([2, [twoDead, twoDead], 'Line 3:'])
   })
 

@@ -4,6 +4,7 @@ import { assert, expect, test } from 'vitest'
 import { reportOf } from '../../src/export/report.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { fromFile } from '../../src/scenario/file.ts'
+import { analyzed } from '../support/results.ts'
 
 const crash = (at: string) => [{ kind: 'crash', node: 0, at }]
 
@@ -21,6 +22,6 @@ test.each<[string, object, RegExp]>([
 ])('%s', (_, input, expected) => {
   const read = fromFile(JSON.stringify({ until: 'auto', ...input }))
   assert('scenario' in read, JSON.stringify(read))
-  const { headline, reason, note } = reportOf(runScenario(read.scenario))
+  const { headline, reason, note } = reportOf(analyzed(runScenario(read.scenario)))
   expect(`${headline}. ${reason} ${note}`).toMatch(expected)
 })

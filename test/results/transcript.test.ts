@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
+import { analyzed } from '../support/results.ts'
 import { presetScenario, runOf } from '../support/run.ts'
 
 test('repeated polls are collapsed, even with network events between them', () => {
@@ -16,11 +17,16 @@ test('repeated polls are collapsed, even with network events between them', () =
 
 test('the headline and its reason come before the details', () => {
   const scenario = presetScenario('two-dead-of-three')
-  expect(transcript(runOf(scenario)).split('\n').slice(0, 6)).toEqual([
+  expect(
+    transcript(analyzed(runOf(scenario)))
+      .split('\n')
+      .slice(0, 7),
+  ).toEqual([
     scenario.title,
     '',
     expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
     expect.stringContaining('socket.connection.setup.timeout.ms'),
+    expect.stringMatching(/^Over 50 random seeds/),
     '',
     '== Scenario',
   ])

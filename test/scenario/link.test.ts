@@ -17,6 +17,7 @@ import { parse } from '../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
+import { presetScenario } from '../support/run.ts'
 
 const presets = allPresets
 
@@ -137,7 +138,7 @@ describe('link format', () => {
     ['a leader that moves', edit.updateFault(start, 0, { kind: 'take over', partition: 0 }), 'c1.e.two-dead.1&f1=take-over,1,0&f1.partition=0.'],
     ['an error response', edit.updateFault(start, 0, { kind: 'answer error', error: 'REQUEST_TIMED_OUT' }), 'c1.e.two-dead.1&f1=answer-error,1,0&f1.error=REQUEST_TIMED_OUT.'],
     ['settings that are words', edit.setSetting(edit.setSetting(start, 1, 'acks', '1'), 1, 'enable.idempotence', 'false'), 'c1.e.two-dead.1&v2.acks=1&v2.enable.idempotence=false.'],
-    ['a removed setting', edit.setSetting(presets[4]?.scenario ?? start, 1, 'reconnect.backoff.max.ms', undefined), 'c1.e.tick.1&v2.reconnect.backoff.max.ms=.'],
+    ['a removed setting', edit.setSetting(presetScenario('tick'), 1, 'reconnect.backoff.max.ms', undefined), 'c1.e.tick.1&v2.reconnect.backoff.max.ms=.'],
     ['many changes', large, 'c1.z.'],
   ])('%s', (_, scenario, link) => {
     expect(encode(scenario).startsWith(link)).toBe(true)
@@ -303,7 +304,7 @@ describe('an invalid link reports what failed, what was loaded and what to do', 
     ['an unknown codec', 'c0.two-dead.1', /^Another version of Timeout Lab.*Reload/, false],
     ['a newer codec', 'c2.two-dead.1', /newer version of Timeout Lab.*Reload/, false],
     ['an unknown preset', 'c1.three-dead.1', /does not have.*Reload/, false],
-    ['a future revision', 'c1.two-dead.2', /does not have/, false],
+    ['a future revision', 'c1.two-dead.99', /does not have/, false],
     ['a link over the length limit', `c1.z.${'A'.repeat(MAX_DECODE_LENGTH)}`, /16005 characters. The limit is 16000/, false],
     ['a readable link that was cut', edited.slice(0, -20), /end of this link is missing.*The readable part was loaded/, true],
     ['a readable link that somebody changed', edited.replace('=5000', '=6000'), /checksum does not match.*The readable part was loaded/, true],

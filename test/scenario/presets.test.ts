@@ -9,7 +9,7 @@ import * as edit from '../../src/scenario/edit/edit.ts'
 import { allPresets, presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { run, runInputOf } from '../support/run.ts'
+import { presetScenario, run, runInputOf } from '../support/run.ts'
 
 const presets = allPresets
 
@@ -94,8 +94,8 @@ const tried = (scenario: Scenario, variant: number): string => {
     .join('')
 }
 
-describe('presets behave as their texts say', () => {
-  const of = (id: string): Scenario => presetOf(id)?.scenario ?? defaultPreset.scenario
+describe('revision 1 of these presets behaves as its texts say', () => {
+  const of = (id: string): Scenario => presetScenario(id)
 
   test('2.6 waits for the kernel once, 2.7 for two setup timeouts', () => {
     expect(firstMetadata(of('two-dead-of-three'))).toEqual([131_107, 20_302])

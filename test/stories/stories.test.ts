@@ -7,10 +7,11 @@ import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
+import { analyzed } from '../support/results.ts'
 
 const presets = allPresets
 
-const textOf = (scenario: Scenario): string => transcript(runScenario(scenario))
+const textOf = (scenario: Scenario): string => transcript(analyzed(runScenario(scenario)))
 
 test.each(presets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
   await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)

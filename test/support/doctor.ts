@@ -5,6 +5,7 @@ import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
 import { doctors } from '../../src/labs/doctors.ts'
+import { runTrialsHere } from '../../src/runs/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { runOf } from './run.ts'
 
@@ -21,7 +22,9 @@ export const configOf = (
   others: [],
 })
 
-export const runDirectly = async (scenario: Scenario) => runOf(scenario)
+export const runDirectly = Object.assign(async (scenario: Scenario) => runOf(scenario), {
+  trials: async (trials) => runTrialsHere(trials),
+})
 
 /** The outcome of a lab's check. Undefined if it does not apply. */
 export async function examine(id: string, config: Configuration): Promise<Outcome | undefined> {

@@ -1,24 +1,57 @@
 // Result helpers that work for any lab.
 
 import { expect } from 'vitest'
+import { analysisOf } from '../../src/analysis/analyze.ts'
+import { variantAlone } from '../../src/analysis/tester.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
+import type { Analysis } from '../../src/results/analysis.ts'
 import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
-import { chooseCompared, measureOf, measuresBySeverity, shortResultsOf } from '../../src/results/measures.ts'
+import {
+  chooseCompared,
+  comparedOf,
+  measureOf,
+  measuresBySeverity,
+  shortResultsOf,
+} from '../../src/results/measures.ts'
+import { reasonOf } from '../../src/results/reason.ts'
 import type { Compared } from '../../src/results/result.ts'
 import type { Run } from '../../src/results/run.ts'
+import { perform, runScenario, runTrialsHere } from '../../src/runs/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { engineFor, modelOf, runOf } from './run.ts'
+import { engineFor, modelOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>
   modelOf(scenario).resultOf(trace, scenario, variant)
 
+/** The run with its analysis. */
+export const analyzed = (run: Run, compared: Compared = comparedOf(run)): Run => ({
+  ...run,
+  analysis: perform(analysisOf(run, compared)),
+})
+
+/** The tested reason. It stops the analysis as soon as that is final. */
+export function testedReason(run: Run, compared: Compared = chooseCompared(run)): string {
+  let analysis: Analysis | undefined
+  const experiment = analysisOf(run, compared, (found, isFinal) => {
+    if (isFinal) analysis = found
+  })
+  let step = experiment.next([])
+  while (!step.done && !analysis) step = experiment.next(runTrialsHere(step.value))
+  return toPlainText(reasonOf({ ...run, analysis }, compared))
+}
+
 /** The headline of a scenario and its reason, as plain text. */
 export function headlineTextsOf(scenario: Scenario, compared?: Compared, rowLimit?: number) {
-  const run = runOf(scenario, rowLimit)
-  const headline = headlineOf(run, compared ?? chooseCompared(run))
-  return { sentence: headlineText(headline), reason: toPlainText(headline.reason) }
+  const run = runScenario(scenario, { rowLimit })
+  const pair = compared ?? chooseCompared(run)
+  return {
+    sentence: headlineText(headlineOf(run, pair)),
+    get reason() {
+      return testedReason(run, pair)
+    },
+  }
 }
 
 /** `headline | reason`. */
@@ -34,7 +67,7 @@ export const bandsLine = (run: Run) =>
 export const firstEventOf = (run: Run, compared: Compared = chooseCompared(run)) =>
   run.model.firstEvent(run, measureOf(run), nameCompared(run.scenario, compared).variants)
 
-/** Checks the headline, the reason and the first event of each variant and each pair, on each measure. */
+/** Checks the headline, the words for reasons and the first event of each variant and each pair, on each measure. */
 export function expectCompleteTexts(given: Run): void {
   const pairs = given.traces.flatMap((_, b): Compared[] => [
     [b],
@@ -44,12 +77,14 @@ export function expectCompleteTexts(given: Run): void {
   for (const measure of [undefined, ...measuresBySeverity(given)]) {
     const run = { ...given, scenario: { ...given.scenario, measure } }
     expect(bandsLine(run)).not.toMatch(broken)
+    for (const [variant, trace] of measure === undefined ? [] : run.traces.entries())
+      for (const { text } of run.model.statements(trace, variantAlone(run.scenario, variant), measure))
+        expect(toPlainText(text)).not.toMatch(/undefined|NaN|Infinity|object|\bever\b/)
     for (const pair of pairs) {
       const headline = headlineOf(run, pair)
-      for (const text of [`${headlineText(headline)}.`, toPlainText(headline.reason)]) {
-        expect(text).toMatch(/^\S.+[^. ]\.$/)
-        expect(text).not.toMatch(broken)
-      }
+      expect(`${headlineText(headline)}.`).toMatch(/^\S.+[^. ]\.$/)
+      expect(headlineText(headline)).not.toMatch(broken)
+      expect(toPlainText(reasonOf(run, pair))).toMatch(/^\S.+[^. ]\.$/)
       const event = firstEventOf(run, pair)
       if (!event) continue
       expect(pair).toContain(event.variant)

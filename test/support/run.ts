@@ -9,7 +9,7 @@ import { headlessLabs } from '../../src/labs/headless.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
-import { presetOf } from '../../src/scenario/findPreset.ts'
+import { presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 export const engineFor = (input: object) =>
@@ -34,11 +34,18 @@ export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((
 /** The run of one variant. */
 export const traceOf = (scenario: Scenario, variant = 0): Trace => run(runInputOf(scenario, variant)).trace
 
-export function presetScenario(id: string): Scenario {
-  const preset = presetOf(id)
-  if (!preset) throw new Error(`no preset ${id}`)
+/** The schedules of revision 1 of these presets lose no record on a real broker, so tests use revision 2. */
+const correctedPresets = ['kafka-1555-case-3-2', 'one-message-behind', 'kafka-1555-two-failures']
+
+/** A preset as a convenient scenario. Its revision is fixed, so that a new one changes no expected number. */
+export function presetScenario(id: string, revision = correctedPresets.includes(id) ? 2 : 1): Scenario {
+  const preset = presetOfLink(presetOf(id)?.link ?? '', revision)
+  if (!preset) throw new Error(`no revision ${revision} of a preset ${id}`)
   return preset.scenario
 }
+
+/** The scenario that the page opens for a preset. */
+export const latestScenario = (id: string): Scenario => presetScenario(id, presetOf(id)?.revision)
 
 /** The events of these kinds as text, such as `10050 CLOSE broker 1`. `fields` is the number of fields to include. */
 export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): string[] {

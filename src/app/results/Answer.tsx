@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react'
 import { runLengthNote } from '../../results/runLength.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
-import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
+import { Reason } from './Reason.tsx'
 import { ScenarioBar } from './ScenarioBar.tsx'
 import { useHeadline } from './useHeadline.ts'
 import './answer.css'
@@ -26,7 +27,7 @@ export function Answer({ top }: { readonly top?: ReactNode }) {
           ),
         ) ?? 'No result'}
       </h1>
-      <p>{headline && <RichTextView richText={headline.reason} />}</p>
+      <Reason isEditable={top === undefined} />
       <RunLengthNote isEditable={top === undefined} />
     </div>
   )

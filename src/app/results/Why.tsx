@@ -1,5 +1,6 @@
 import { formatCount } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
+import { WhatChanges } from './WhatChanges.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
@@ -14,8 +15,8 @@ const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
 )
 
-/** Without details, a longer chain shows its first causes and its origin. */
-const MAX_CAUSES = 4
+/** Without details, a longer chain shows its first cause and its origin. */
+const MAX_CAUSES = 2
 
 /** The Why panel: the selected event, the setting that decided, and the chain of causes. */
 export function Why() {
@@ -67,6 +68,7 @@ export function Why() {
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
         {detailed ? 'Hide details' : `${hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'} and source`}
       </button>
+      <WhatChanges run={run} variant={variant} />
       {isChosen && (
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />

@@ -6,6 +6,7 @@ import { describeDifference, formatMeasured } from '../../results/measures.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
+import { useAnalysis } from '../state/analysis.ts'
 import { showTab } from '../state/panels.ts'
 import { bandResultsOf, comparedIn, variantResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
@@ -16,6 +17,7 @@ import { selectEvent } from '../state/view/view.ts'
 export default function Results() {
   const run = useAppState((state) => state.run)
   const chosen = useAppState((state) => state.compared)
+  const ranges = useAnalysis(({ analysis }) => analysis?.details?.variants)
   if (!run) return null
   const { scenario } = run
   const [first, second] = comparedIn(run, chosen)
@@ -31,6 +33,7 @@ export default function Results() {
           <h3>
             <Badge index={index} /> {variantName(scenario, index)}: {bandResultsOf(run)[index].figure}
           </h3>
+          {ranges?.[index].range && <p>With other seeds: {ranges[index].range}.</p>}
           {[sentence, caller].map(
             (text, n) =>
               text.length > 0 && (

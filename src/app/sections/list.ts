@@ -16,24 +16,18 @@ const general: readonly Section[] = [
   {
     id: 'results',
     title: 'Results in detail',
-    keywords: 'difference variant details measures',
+    keywords: 'difference variant details measures random seeds spread range',
     Contents: lazy(() => import('./Results.tsx')),
   },
 ]
 
-/** A lab that counts steps has no timers and no random numbers. */
+/** A lab that counts steps has no timers . */
 const timed: readonly Section[] = [
   {
     id: 'timers',
     title: 'Timers at the cursor',
     keywords: 'running armed deadline node states state machine',
     Contents: lazy(() => import('./Timers.tsx')),
-  },
-  {
-    id: 'seeds',
-    title: 'Random seeds',
-    keywords: 'spread variation range',
-    Contents: lazy(() => import('./Seeds.tsx')),
   },
 ]
 

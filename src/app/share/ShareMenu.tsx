@@ -1,5 +1,6 @@
 import { type Ref, useId, useState } from 'react'
 import { errorMessage } from '../../core/errorMessage.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { type Copy, copies, type NotCopied } from './copies.ts'
 import { type Download, downloads, type Entry } from './downloads.ts'
@@ -58,10 +59,12 @@ type ItemProps = { readonly entry: Entry; readonly onClick: () => void; readonly
 function Item({ entry: { label, purpose, source }, onClick, ref }: ItemProps) {
   const id = useId()
   const lab = useAppState((state) => state[source]?.scenario.lab)
-  const disabled = lab === undefined
+  // An export of the run includes its tested cause and its spread.
+  const isWaiting = useAnalysis(({ isTesting }) => isTesting && source === 'run')
+  const disabled = lab === undefined || isWaiting
   return (
     <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>
-      {label} <small id={id}>{purpose}</small>
+      {label} <small id={id}>{isWaiting ? 'Available when the result is tested' : purpose}</small>
     </button>
   )
 }

@@ -1,6 +1,7 @@
 import { assert } from '../../core/assert.ts'
 import type { Snapshot } from '../../export/snapshot.ts'
 import { fitsLink, scenarioWithView } from '../state/addressBar.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { allLanesOf, comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'
 import { activeOverlay, cursorTime, selectedEvent, visibleRange } from '../state/view/view.ts'
@@ -15,6 +16,7 @@ export function currentSnapshot(): Snapshot {
   const link = sharedLink(state)
   return {
     ...run,
+    analysis: useAnalysis.getState().analysis,
     scenario: scenarioWithView(state),
     groups: allLanesOf(run),
     shown: visibleLaneGroups(state),

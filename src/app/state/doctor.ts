@@ -9,9 +9,11 @@ import type { Input } from '../../doctor/input/types.ts'
 import type { Options, Report } from '../../doctor/report.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 import { loadPage } from '../../labs/loadPage.ts'
+import type { Trial } from '../../results/trial.ts'
+import { planOf } from '../../scenario/compile.ts'
 import { textOfFile } from '../../scenario/file.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { createWorkerRunner } from '../../worker/runner.ts'
+import { pool } from '../../worker/pagePool.ts'
 
 const TYPING_PAUSE_MS = 150
 /** If the runs finish within this time, the report appears in one step. Otherwise it first appears without them. */
@@ -34,19 +36,19 @@ type DoctorState = Question & {
 
 export const useDoctor = create<DoctorState>()(() => ({ text: '', busy: false }))
 
-let edits = 0
 let timer: ReturnType<typeof setTimeout> | undefined
 /** A long text is not read again when only a release or an assumption changes. */
 let currentInput: Input | undefined
-let runner: ReturnType<typeof createWorkerRunner> | undefined
+let runs = new AbortController()
 
 /** Changes the text or an option, and checks again. */
 export function editCheck(change: Partial<Question>, delayMs = TYPING_PAUSE_MS): void {
-  const edit = ++edits
+  runs.abort()
+  runs = new AbortController()
   if ('text' in change || 'component' in change) currentInput = undefined
   useDoctor.setState({ ...change, busy: true, error: undefined, openedRun: undefined })
   clearTimeout(timer)
-  timer = setTimeout(() => void check(() => edit === edits), delayMs)
+  timer = setTimeout(() => void check(runs.signal), delayMs)
 }
 
 /** Checks another configuration. Its component and release are guessed again. */
@@ -67,18 +69,23 @@ export async function checkFiles([file, another]: readonly File[]): Promise<void
   if (bytes) checkText(textOfFile(new Uint8Array(bytes), { keepBom: true }))
 }
 
-async function check(isCurrent: () => boolean): Promise<void> {
+async function check(signal: AbortSignal): Promise<void> {
   const { text, component, kafka, to, assumed = {} } = useDoctor.getState()
   const finish = (input?: Input, report?: Report, error?: string): void => {
-    if (!isCurrent()) return
+    if (signal.aborted) return
     clearTimeout(timer)
     useDoctor.setState({ input, report, error, busy: false })
   }
-  const run: Runner = async (scenario) => {
+
+  const runInPool = async (scenario: Scenario): ReturnType<Runner> => {
     const { model } = await loadPage(scenario.lab)
-    runner ??= createWorkerRunner()
-    return isCurrent() ? runner(scenario, model) : Promise.reject(new Error('The configuration has changed.'))
+    return {
+      ...(await pool.start('run', planOf(model, scenario, { extend: false }), { signal }).result),
+      model,
+      scenario,
+    }
   }
+  const run: Runner = Object.assign(runInPool, { trials: (trials: readonly Trial[]) => pool.runTrials(trials, signal) })
   if (text.trim() === '') return finish()
   try {
     currentInput ??= readInput(text, component)

@@ -11,14 +11,9 @@ import { encode } from '../../scenario/link/link.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerClient, type WorkerResponse } from '../../worker/client.ts'
 import { comparedIn } from './results.ts'
-import type { Draft, SeedResults } from './state.ts'
+import type { Draft } from './state.ts'
 import { appState, type Run, setAppState } from './state.ts'
 import { selectionInNewRun } from './view/keepSelection.ts'
-
-/** The number of random seeds that a scenario is repeated with. */
-const SEEDS = 50
-/** A run with this many rows or more is not repeated with other seeds. */
-const SEED_RUN_ROW_LIMIT = 30_000
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
@@ -90,7 +85,7 @@ function send(isEdit: boolean): void {
 
 function receive(reply: WorkerResponse): void {
   resolveFirstResult()
-  if (reply.kind === 'seeded') return receiveSeeds(reply.id, reply.readings)
+
   const request = pending.find(({ id }) => id === reply.id)
   if (!request) return
   pending = pending.filter(({ id }) => id >= reply.id)
@@ -133,25 +128,6 @@ function baselineRun(last: Run | undefined, scenario: Scenario): Run | undefined
 
 function reportCrash(message: string, at: number, scenario: Scenario): void {
   setAppState({ notice: { kind: 'crash', message, at, link: encode(scenario) } })
-}
-
-let pendingSeeds: { readonly id: number; readonly scenario: Scenario } | undefined
-
-export const isTooLongForSeeds = ({ traces }: Run): boolean =>
-  traces.reduce((sum, { rows }) => sum + rows, 0) >= SEED_RUN_ROW_LIMIT
-
-/** Repeats the current run with other seeds. Does nothing while a newer run is pending, which this would cancel. */
-export function requestSeeds(): void {
-  const { run, spread } = appState()
-  if (run === undefined || spread?.scenario === run.scenario || isTooLongForSeeds(run)) return
-  if (pending.at(-1)?.edits !== run.edits || pendingSeeds?.id === lastId) return
-  pendingSeeds = { id: ++lastId, scenario: run.scenario }
-  const plan = planOf(run.model, run.scenario, { extend: false })
-  workerClient?.send({ kind: 'seeds', id: lastId, plan, seeds: SEEDS })
-}
-
-function receiveSeeds(id: number, readings: SeedResults['readings']): void {
-  if (pendingSeeds?.id === id) setAppState({ spread: { scenario: pendingSeeds.scenario, readings } })
 }
 
 let resolveFirstResult: () => void = () => undefined

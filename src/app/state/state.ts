@@ -1,7 +1,6 @@
 // The app state. It holds only what cannot be derived. See results.ts and view.ts for derived values.
 
 import { create } from 'zustand'
-import type { Readings } from '../../core/measure.ts'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
@@ -37,9 +36,6 @@ export type Run = ResultRun & {
 /** The result check that came with a link or file. It applies only to this very scenario object. */
 export type ReceivedCheck = { readonly check: string; readonly source: CheckSource; readonly scenario: Scenario }
 
-/** A scenario's readings, by variant and seed. */
-export type SeedResults = { readonly scenario: Scenario; readonly readings: readonly (readonly Readings[])[] }
-
 /** An error that is shown as a page-level notice. */
 export type AppError =
   | { readonly kind: 'link'; readonly what: string }
@@ -65,7 +61,7 @@ export type AppState = {
   readonly run: Run | undefined
   /** The run before the last edit or gesture. Undefined if nothing was edited since the scenario was opened. */
   readonly before: Run | undefined
-  readonly spread: SeedResults | undefined
+
   readonly notice: AppError | undefined
   readonly received: ReceivedCheck | undefined
   /** A new version of the page that waits for the user's consent. */
@@ -120,7 +116,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   openings: 0,
   run: undefined,
   before: undefined,
-  spread: undefined,
+
   notice: undefined,
   received: undefined,
   update: undefined,

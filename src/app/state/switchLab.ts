@@ -2,7 +2,7 @@
 
 import { labOf } from '../../labs/index.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { type Scenario, withWorld } from '../../scenario/scenario.ts'
 import { navigateToScenario, scenarioWithView, withLab } from './addressBar.ts'
 import type { Change } from './edits.ts'
 import { appState } from './state.ts'
@@ -18,10 +18,11 @@ export async function goToLab(name: string): Promise<void> {
   await navigateToScenario(lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0].scenario)
 }
 
-/** Opens a lab's scenario without faults. It runs until its outcome is known. */
+/** Opens a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */
 export function openNewScenario(name: string): Promise<void> {
-  const { blank, steps } = labOf({ lab: name })
-  return navigateToScenario(steps ? blank : setUntil(blank, 'auto'))
+  const { blank, steps, world } = labOf({ lab: name })
+  const scenario = world === 'all' ? withWorld(blank, { firstBroker: 0 }) : blank
+  return navigateToScenario(steps ? scenario : setUntil(scenario, 'auto'))
 }
 
 /** Converts the scenario to another lab, as an edit that can be undone. */

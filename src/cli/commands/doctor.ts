@@ -11,7 +11,10 @@ import { readInput } from '../../doctor/input/read.ts'
 import type { Input } from '../../doctor/input/types.ts'
 import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
 import { exactVersions, kafkaVersionIn, patchesOf } from '../../kafka/versions.ts'
-import { runScenario } from '../../runs/runScenario.ts'
+import type { Run } from '../../results/run.ts'
+import type { Trial, TrialResult } from '../../results/trial.ts'
+import { runScenario, runTrialsHere } from '../../runs/runScenario.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
 import { choiceOf, describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from '../command.ts'
 import { DEFAULT_BASE } from '../pageAddress.ts'
@@ -67,10 +70,12 @@ Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage, unreadabl
     const assumed = parseAssumptions(values)
     const input = await readConfiguration(file, component, terminal)
     if (!kafka) terminal.warn(`Assuming Kafka ${input.guess.kafka}. ${input.guess.reason} Use --kafka to change it.`)
-    const report = await fullReport(input, { kafka, to, assumed }, (scenario) => {
+    const run = async (scenario: Scenario): Promise<Run> => {
       terminal.progress(`Simulating: ${scenario.title}`)
-      return Promise.resolve(runScenario(scenario, { extend: false }))
-    })
+      return runScenario(scenario, { extend: false })
+    }
+    const trials = async (batch: readonly Trial[]): Promise<TrialResult[]> => runTrialsHere(batch)
+    const report = await fullReport(input, { kafka, to, assumed }, Object.assign(run, { trials }))
     if (report.sections.length === 0) throw new InputError(report.failures.join('\n'))
     terminal.write(format(report, values.base ?? DEFAULT_BASE, uriOf(file)))
     for (const failure of report.failures) terminal.warn(failure)

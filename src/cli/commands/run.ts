@@ -4,24 +4,29 @@ import { type Command, EXIT, type Terminal } from '../command.ts'
 import { outputOf, outputOptions } from '../output.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
-import { simulate } from '../simulate.ts'
+import { analyze, simulate } from '../simulate.ts'
 
 const CHARACTERS_PER_WRITE = 65_536
 const LONG_OUTPUT = 5_000_000
 
-const options = { ...outputOptions, ...scenarioOptions } as const
+const options = {
+  ...outputOptions,
+  quick: { help: 'runs each variant once, and does not test the cause or other seeds' },
+  ...scenarioOptions,
+} as const
 
 export const run: Command = {
   name: 'run',
   usage: 'SCENARIO [options]',
   summary: 'runs a scenario and prints the result',
-  help: `Runs all variants of a scenario and prints the result.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
+  help: `Runs all variants of a scenario, tests what causes the result, and prints both.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, terminal.warn)
     const { scenario, check, source } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const result = simulate(scenario, format.rowLimit, terminal)
-    await writeParts(format.write(result, settings), terminal)
+    const analysis = values.quick ? undefined : await analyze(result, terminal)
+    await writeParts(format.write({ ...result, analysis }, settings), terminal)
     if (check !== undefined) terminal.warn(compareCheck(check, result, source).text)
     return EXIT.fine
   },

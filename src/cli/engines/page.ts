@@ -16,8 +16,7 @@ async function runInWorker(scenario: Scenario, id: number): Promise<number> {
     resolveReply = resolve
     workerClient.send({ kind: 'run', id, plan: planOf(model, scenario) })
   })
-  if (reply.kind !== 'ran')
-    throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker sent an unexpected response.')
+  if (reply.kind === 'crashed') throw new Error(reply.message)
   return digestOf(reply.outcome.traces)
 }
 

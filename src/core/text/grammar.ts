@@ -22,3 +22,5 @@ export const formatOrdinal = (n: number): string =>
 /** Capitalizes a leading plain word. Names such as `n1`, `send()`, `linger.ms` and `acks=1` keep their spelling. */
 export const capitalize = (text: string): string =>
   text.replace(/^[a-z](?=[a-z'-]*(?:[\s,:]|\.?$))/, (letter) => letter.toUpperCase())
+
+export const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)

@@ -1,6 +1,8 @@
 // Rich text: a sentence split into parts, so that a panel can show names as code, show emphasis in bold and link each
 // number to its event.
 
+import { capitalize } from './grammar.ts'
+
 export type RichTextPart =
   | string
   | { readonly text: string; readonly as: 'strong' | 'code' | 'number' | 'words'; readonly row?: number }
@@ -26,5 +28,16 @@ export const toPlainText = (richText: RichTextParts): string =>
   richText.map((part) => (typeof part === 'string' ? part : part.text)).join('')
 
 /** Joins pieces of rich text with a separator. */
-export const joinRichText = (parts: readonly RichTextPart[][], separator: string): RichTextPart[] =>
+export const joinRichText = (parts: readonly RichTextParts[], separator: string): RichTextPart[] =>
   parts.flatMap((part, i) => (i === 0 ? part : [separator, ...part]))
+
+export const capitalized = (clause: RichTextParts): RichTextPart[] =>
+  clause.map((part, i) => (i === 0 && typeof part === 'string' ? capitalize(part) : part))
+
+export const asSentence = (clause: RichTextParts): RichTextPart[] => [...capitalized(clause), '.']
+
+/** `a`, `a and b`, `a, b and c`. */
+export function joinWithAnd(parts: readonly RichTextParts[]): RichTextPart[] {
+  const last = parts.at(-1) ?? []
+  return parts.length < 2 ? [...last] : [...joinRichText(parts.slice(0, -1), ', '), ' and ', ...last]
+}

@@ -2,6 +2,7 @@
 
 import { clientReleases, type Release } from '../../kafka/releases.ts'
 import { readNodes } from '../../scenario/parse/nodes.ts'
+import { withRevisions } from '../../scenario/preset.ts'
 import { defaultBrokerNode } from '../../scenario/scenario.ts'
 import type { Lab } from '../lab.ts'
 import { connectionSwitches, switchValuesOf } from './behavior/switches.ts'
@@ -10,7 +11,9 @@ import { connectionMeasures } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
 import { releasePresets } from './presets/releases.ts'
+import { connectionRevisions } from './presets/revisions.ts'
 import { world } from './presets/world.ts'
+import { firstBrokerInput } from './scenario/firstBroker.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload, withNodesMoved } from './scenario/read.ts'
 import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
@@ -28,9 +31,9 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
-  inputs: () => [],
+  inputs: () => [firstBrokerInput],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
-  presets: [...connectionPresets, ...failurePresets, ...releasePresets],
+  presets: withRevisions([...connectionPresets, ...failurePresets, ...releasePresets], connectionRevisions),
   blank: {
     v: 1,
     lab: 'client',

@@ -12,11 +12,10 @@ import { armedTimersInVariant } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { transcript } from './explain/transcript.ts'
 import { releaseNotes } from './releaseNotes.ts'
-import { analyzeRun } from './results/analysis.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { keyEvent } from './results/keyEvent.ts'
-import { reasonOf, sendReason } from './results/reason.ts'
+import { remarks, statements } from './results/statements.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 import { clientRuleText } from './trace/ruleTexts.ts'
 
@@ -44,10 +43,19 @@ export const model: LabModel = {
   faultRemarks: clientFaultRemarks,
   releaseNotes,
   resultOf: connectionResult,
-  reason({ scenario, traces }, _, variants) {
-    const [a, b] = variants.map(({ index, name }) => analyzeRun(scenario, traces, index, name))
-    return (b && (sendReason(a, b) ?? sendReason(b, a))) ?? reasonOf(scenario, a, b)
-  },
+  statements,
+  remarks,
+  verification: () => ({
+    // The default of reconnect.backoff.max.ms.
+    period: 1000,
+    usualFaults: [
+      {
+        label: 'if broker 1 drops all packets from the start',
+        fault: { kind: 'black hole', node: 0, at: 0, on: true },
+        measures: ['metadata', 'leader', 'slowest', 'blocked'],
+      },
+    ],
+  }),
   firstEvent: ({ scenario, traces }, _, [first, second = first]) =>
     keyEvent(scenario, traces, [first.index, second.index]),
   events,

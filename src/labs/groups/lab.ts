@@ -1,11 +1,12 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
+import { withRevisions } from '../../scenario/preset.ts'
 import type { Lab } from '../lab.ts'
 import { behaviorOf, groupReleases, newestRelease } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { groupFaults } from './faults.ts'
 import { groupMeasures } from './measures.ts'
-import { groupPresets } from './presets.ts'
+import { groupPresets, groupRevisions } from './presets.ts'
 import { groupInputs } from './scenario/inputs.ts'
 import { decodeGroup, encodeGroup } from './scenario/link.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
@@ -33,7 +34,7 @@ export const lab: Lab = {
     'max.poll.interval.ms',
     'session.timeout.ms',
   ],
-  presets: groupPresets,
+  presets: withRevisions(groupPresets, groupRevisions),
   blank: {
     v: 1,
     lab: 'groups',

@@ -8,7 +8,7 @@ import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { describe } from './results/describe.ts'
-import { firstEvent, reason } from './results/reason.ts'
+import { firstEvent, remarks, statements } from './results/reason.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
 import { groupWorldOf } from './scenario/compile.ts'
@@ -21,7 +21,20 @@ export const model: LabModel = {
   faultRemarks,
   releaseNotes,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
-  reason,
+  statements,
+  remarks,
+  verification(scenario) {
+    const { heartbeatInterval } = groupWorldOf(scenario, 0).config
+    const crash = { kind: 'crash', node: 0, at: 2 * heartbeatInterval, on: true }
+    return {
+      period: heartbeatInterval,
+      usualFaults: [
+        { label: 'if a consumer crashes', fault: crash, measures: ['unread'] },
+        { label: 'if a consumer hangs', fault: { ...crash, kind: 'slow batch' }, measures: ['unread'] },
+      ],
+    }
+  },
+
   firstEvent,
   events,
   allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),

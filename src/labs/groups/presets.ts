@@ -2,7 +2,7 @@
 
 import type { Value } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { type Preset, preset } from '../../scenario/preset.ts'
+import { type Preset, preset, type Revisions } from '../../scenario/preset.ts'
 import type { Variant } from '../../scenario/scenario.ts'
 import type { GroupFaultKind } from './faults.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
@@ -41,7 +41,7 @@ const fault = (kind: GroupFaultKind, node: number, at: number, lasts?: number): 
 })
 
 export const groupPresets: readonly Preset[] = [
-  // The timeouts are those of the recordings. With the defaults, the rebalances would be too short to see.
+  // Revision 1 has the timeouts of the recordings, whose broker allows shorter sessions than a default one.
   groupPreset({
     id: 'slow-batch',
     link: 'slow-batch',
@@ -182,7 +182,8 @@ export const groupPresets: readonly Preset[] = [
     id: 'heartbeat-interval',
     link: 'heartbeat',
     title: 'The heartbeat interval is too close to the session timeout',
-    question: 'Can a pause that is much shorter than the session timeout remove a consumer?',
+    question:
+      'With unlucky timing, a pause starts shortly before a heartbeat is due. Can it remove a consumer, although it is much shorter than the session timeout?',
     background:
       'The session timer is already running when a pause starts. A pause is only safe if it is shorter than session.timeout.ms minus heartbeat.interval.ms. Kafka recommends an interval of at most a third of the session timeout.',
     measure: 'removals',
@@ -271,3 +272,17 @@ export const groupPresets: readonly Preset[] = [
     ],
   }),
 ]
+
+/** Revision 2. */
+export const groupRevisions: Revisions = {
+  'slow-batch': {
+    next: 'Set max.poll.interval.ms=360000. The consumer stays in the group and no record is processed twice, but its partitions wait for the whole batch.',
+    seed: 14,
+    until: 360_000,
+    world: { faults: [fault('slow batch', 1, 10_000, 330_000)] },
+    variants: [
+      variant('eager rebalancing', '4.4', commitSync),
+      variant('consumer protocol', '4.4', { ...consumerProtocol, ...commitSync }),
+    ],
+  },
+}

@@ -1,6 +1,7 @@
 // The `quorum` lab: leader election in a KRaft quorum.
 
 import { controllerReleases, type Release } from '../../kafka/releases.ts'
+import { withRevisions } from '../../scenario/preset.ts'
 import type { Lab } from '../lab.ts'
 import { behaviorOf } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
@@ -11,6 +12,7 @@ import { notOffered } from './releaseNotes.ts'
 import { quorumInputs } from './scenario/inputs.ts'
 import { decodeQuorum, encodeQuorum } from './scenario/link.ts'
 import { worldWithQuorum } from './scenario/presetParts.ts'
+import { quorumRevisions } from './scenario/presetRevisions.ts'
 import { readQuorum, readQuorumNodes } from './scenario/read.ts'
 import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
 
@@ -30,7 +32,7 @@ export const lab: Lab = {
   measures: quorumMeasures,
   inputs: quorumInputs,
   mainInputs: ['nodes', 'latency', 'controller.quorum.fetch.timeout.ms', 'controller.quorum.request.timeout.ms'],
-  presets: quorumPresets,
+  presets: withRevisions(quorumPresets, quorumRevisions),
   blank: {
     v: 1,
     lab: 'quorum',

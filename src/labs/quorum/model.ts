@@ -5,7 +5,6 @@ import { rules } from '../../core/trace/rules.ts'
 import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import { subjectAt } from '../../results/names.ts'
 import { notableRows } from '../../results/notableEvents.ts'
-import { seedOf } from '../../scenario/variantWorld.ts'
 import type { LabEvents, LabModel } from '../model.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
@@ -17,11 +16,12 @@ import { causes, decided } from './explain/why.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
-import { reasonFor } from './results/reason.ts'
 import { quorumResult } from './results/result.ts'
+import { remarks, statements } from './results/statements.ts'
 import { quorumVariantRuns, quorumWorldOf } from './results/variantRuns.ts'
 import { proposedBoundMarks, quorumFaultRemarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
+import { verification } from './scenario/verification.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import { HAPPENED, SENT, SPIN } from './trace/events.ts'
 import { AT_START, ROLE_AT_START } from './trace/rules.ts'
@@ -76,16 +76,9 @@ export const model: LabModel = {
   faultRemarks: quorumFaultRemarks,
   releaseNotes,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
-  reason({ scenario, traces }, _, variants) {
-    const runs = quorumVariantRuns(scenario, traces)
-    const [a, b = a] = variants.map(({ index, name }) => ({
-      ...runs[index],
-      index,
-      name,
-      seed: seedOf(scenario, index),
-    }))
-    return reasonFor(a, b)
-  },
+  statements,
+  remarks,
+  verification,
   // Each run suggests its own first event, so this is only needed for a single variant.
   firstEvent({ scenario, traces }, _, [{ index }]) {
     const { trace, world } = quorumVariantRuns(scenario, traces)[index]

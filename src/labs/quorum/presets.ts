@@ -192,7 +192,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'All links of the leader are cut. How long is the quorum without a leader, and when does the old leader resign?',
     background:
-      'The followers start an election after the fetch timeout. The old leader resigns when no majority has fetched from it for 1.5 times the fetch timeout.',
+      'The followers start an election after the fetch timeout. In every release, their random timers decide how long it takes. The old leader resigns when no majority has fetched from it for 1.5 times the fetch timeout.',
     measure: 'leaderless',
     next: 'Try other random seeds. Both followers time out together, and their random timers decide the election.',
     problem: LEADER_UNAVAILABLE,

@@ -2,12 +2,13 @@
 
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
 import { sharedInput } from '../../scenario/inputs/input.ts'
+import { withRevisions } from '../../scenario/preset.ts'
 import { noClientDefaults } from '../../scenario/scenario.ts'
 import type { Lab } from '../lab.ts'
 import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
 import { partitionMeasures } from './measures.ts'
-import { formerPartitionPresets, partitionPresets } from './presets.ts'
+import { formerPartitionPresets, partitionPresets, partitionRevisions } from './presets.ts'
 import { notOffered } from './releaseNotes.ts'
 import { stepOfInstant } from './results/recordOutcomes.ts'
 import { replicationOf, setReplication } from './scenario/edit.ts'
@@ -48,7 +49,7 @@ export const lab: Lab = {
   measures: partitionMeasures,
   inputs: () => [order],
   mainInputs: ['order', 'acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
-  presets: [...partitionPresets, ...formerPartitionPresets],
+  presets: [...withRevisions(partitionPresets, partitionRevisions), ...formerPartitionPresets],
   blank: {
     v: 1,
     lab: 'replication',

@@ -6,7 +6,8 @@ import { subjectAt } from '../../results/names.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import type { LabEvents, LabModel } from '../model.ts'
-import { firstEvent, reason } from './headline/headline.ts'
+import { firstEvent } from './headline/firstEvent.ts'
+import { remarks, statements } from './headline/statements.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule } from './results/history.ts'
@@ -59,7 +60,9 @@ export const model: LabModel = {
   },
   releaseNotes,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
-  reason,
+  statements,
+  remarks,
+
   firstEvent,
   events,
   legend: [

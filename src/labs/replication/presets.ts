@@ -3,7 +3,7 @@
 // extra steps at the end to show more.
 
 import type { Config } from '../../kafka/settings/types.ts'
-import type { Preset } from '../../scenario/preset.ts'
+import type { Preset, Revisions } from '../../scenario/preset.ts'
 import { preset } from '../../scenario/preset.ts'
 import { noClientDefaults, type Variant } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
@@ -540,6 +540,16 @@ export const partitionPresets: readonly Preset[] = [
     ],
   }),
 ]
+
+/** The latest revisions, in which the compared variants differ in 1 setting. */
+export const partitionRevisions: Revisions = {
+  'kafka-1555-two-failures': {
+    next: 'Set unclean.leader.election.enable=false in variant B. Both records are kept, but writes are blocked until A restarts.',
+    defaults: [UNCLEAN],
+  },
+  'min-isr-rejects': { defaults: [UNCLEAN] },
+  'zombie-leader': { defaults: [MIN_ISR] },
+}
 
 /** The schedules of revision 1. A real 0.8.1.1 loses nothing with them. */
 const formerSchedules: { readonly [id: string]: string } = {

@@ -248,10 +248,11 @@ function unusedNodeNumber(nodes: readonly Node[], format: LabFormat): number {
 
 /**
  * Removes a broker, unless it is the only one. Later brokers move up with their faults. Its own faults move to the
- * freed last index, and apply to the next broker that is added.
+ * freed last index, and apply to the next broker that is added. If the client tried it first, it now tries the first
+ * bootstrap server.
  */
 export function removeNode(scenario: Scenario, index: number): Scenario {
-  const { nodes, faults, workload } = scenario.world
+  const { nodes, faults, workload, firstBroker } = scenario.world
   if (nodes.length < 2 || index < 0 || index >= nodes.length) return scenario
   const left = without(nodes, index)
   const known = left.some(({ bootstrap }) => bootstrap)
@@ -264,6 +265,9 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
     nodes: rest,
     faults: faults.map((fault) => ({ ...fault, node: moved(fault.node) })),
     workload: labOf(scenario).format.withNodesMoved?.(workload, moved, rest) ?? workload,
+    ...(firstBroker !== undefined && {
+      firstBroker: firstBroker === index ? rest.findIndex(({ bootstrap }) => bootstrap) : moved(firstBroker),
+    }),
   })
 }
 

@@ -60,10 +60,11 @@ export function inputsOfFault(scenario: Scenario, index: number): Input[] {
   const numbers = fields.flatMap((field) => {
     if (!('bounds' in field) || field.appliesTo?.(fault) === false) return []
     return sharedInput({
-      ...about(field.name, field.label),
+      ...about(field.name, field.label.replace(', one way', '')),
       help: `${fieldBounds[field.bounds].name}.`,
       bounds: fieldBounds[field.bounds],
       whenEmpty: field.placeholder ?? 'default',
+      ...(fieldBounds[field.bounds].unit === 'ms' && { isFactor: true }),
       get: (of) => (faultIn(of)[field.name] ?? field.usual) as number | undefined,
       set: (of, value) => updateFault(of, index, { [field.name]: value }),
     })

@@ -23,6 +23,8 @@ export type Input = {
   readonly isShared?: true
   /** Its value follows from another input, so a list of changed values leaves it out. */
   readonly isImplied?: true
+  /** It is a property of the network or the workload that can cause a result, so an analysis varies it. */
+  readonly isFactor?: true
   /** The values that a number may have. An input without bounds has `choices`. */
   readonly bounds?: Bounds
   /** The typical values of a number, for a slider. */
@@ -69,7 +71,7 @@ export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value
 
 type SharedInput<Stored> = Pick<
   Input,
-  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'parse'
+  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'isFactor' | 'parse'
 > & {
   readonly path: string
   readonly choices?: readonly Choice[]

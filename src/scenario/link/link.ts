@@ -52,7 +52,7 @@ export function encode(scenario: Scenario): string {
   return compressed.length < readable.length ? compressed : readable
 }
 
-/** Writes the differences from the preset that gives the shortest link. */
+/** Writes the differences from the preset that gives the shortest link. An earlier revision wins a tie, so links stay. */
 function encodeReadable(scenario: Scenario): string {
   const params = linkParamsOf(scenario)
   const { preset, change, link } = relatedPresets(scenario)
@@ -60,7 +60,7 @@ function encodeReadable(scenario: Scenario): string {
       const change = diffParams(params, linkParamsOf(preset.scenario))
       return { preset, change, link: encodeEdits(preset, [...change]) }
     })
-    .reduce((a, b) => (b.link.length < a.link.length ? b : a))
+    .reduce((a, b) => ((b.link.length - a.link.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
   return rewordEdits(scenario, preset, change) === scenario ? link : encodeEdits(preset, [...change, KEEP_WORDING])
 }
 

@@ -8,7 +8,7 @@
 //
 // Extensions use their own keys:
 //
-//   until=auto  measure=elections  preset=two-dead
+//   until=auto  measure=elections  preset=two-dead  firstBroker=1
 //   kernel.wheel=250-17  kernel.keepalive=7200000-75000-9  v1.kernel.rtoMax=60000
 //   n2.membership=left  f1.address=2  f1.message=SYN  f1.nth=2  f1.resets=yes  v1.faults=1-off,2-on
 //   brush=100,200  overlay=1,2  only=differences  opened=partition+0,51  compared=2,4  allLanes=yes  allMessages=yes
@@ -144,6 +144,7 @@ function putWorld(world: World, { format, world: used }: Lab, put: PutParam): vo
   put('latency', world.latency)
   if (client) putClient(world, put)
   format.putWorkload(world.workload, put)
+  put('firstBroker', world.firstBroker === undefined ? undefined : world.firstBroker + 1)
   put('faults', world.faults.length)
   world.faults.forEach((fault, i) => putFault(fault, `f${i + 1}`, put))
 }
@@ -331,6 +332,7 @@ function worldIn(lab: string, take: TakeParam): Input {
     selectOvershootMs: numberOrText(take('overshoot')),
     faults: listFromCount(take('faults'), limits.faults, (n) => faultIn(`f${n}`, take)),
     workload,
+    ...definedFields({ firstBroker: toZeroBased(numberOrText(take('firstBroker'))) }),
   }
 }
 

@@ -45,3 +45,13 @@ function checkedNodes(nodes: readonly Node[], path: string, reader: Reader): rea
     return { ...node, ...(again && { name: defaultBrokerNode(i + 1).name }), ...(unknown && { bootstrap: true }) }
   })
 }
+
+/** Reads a broker index and reports a problem if the broker does not exist. */
+export function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
+  const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
+  if (node >= nodes) {
+    const there = nodes === 0 ? 'There are no brokers.' : `Use an index from 0 to ${nodes - 1}.`
+    reader.add(path, `Broker ${node + 1} (index ${node}) does not exist.`, there)
+  }
+  return node
+}

@@ -7,7 +7,8 @@ import { variantWorldOf } from '../variantWorld.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
 import { fieldBounds } from './fields.ts'
 import { readKernel } from './kernel.ts'
-import { enumReader, optionalField, type Read } from './optional.ts'
+import { readNodeIndex } from './nodes.ts'
+import { enumReader, optionalField, type Read, readIfValid } from './optional.ts'
 import { childPath, type Fields, isObject, Reader } from './reader.ts'
 
 const worldFields = ['nodes', 'kernel', 'latency', 'service', 'jitter', 'selectOvershootMs', 'faults', 'workload']
@@ -16,10 +17,10 @@ const worldFields = ['nodes', 'kernel', 'latency', 'service', 'jitter', 'selectO
 export type WorldRead = { readonly world: World; readonly places: FaultIndexMap }
 
 export function readWorld(input: unknown, path: string, lab: string, reader: Reader): WorldRead {
-  const fields = reader.fields(input, path, worldFields)
+  const { format, world: used, workloads } = labOf({ lab })
+  const fields = reader.fields(input, path, used === 'all' ? [...worldFields, 'firstBroker'] : worldFields)
   if (!fields) return readWorld({}, path, lab, new Reader())
   const { get } = fields
-  const { format, world: used, workloads } = labOf({ lab })
   const at = (key: string) => childPath(path, key)
   const nodes = format.readNodes(get('nodes'), at('nodes'), reader)
   const hasWorld = used !== 'none'
@@ -31,7 +32,10 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
     hasKindOf(Object.keys(workloads), get('workload'), at('workload'), reader) &&
     format.readWorkload(get('workload'), at('workload'), nodes, reader)
   const workload = read || fallbackWorkload(lab)
-  return { world: { nodes, kernel, latency, ...client, faults, workload }, places }
+  const first = optionalField(fields, path, 'firstBroker', (value, where) =>
+    readIfValid(reader, () => readNodeIndex(value, where, nodes.length, reader)),
+  )
+  return { world: { nodes, kernel, latency, ...client, faults, workload, ...(used === 'all' && first) }, places }
 }
 
 /** Reports a workload whose kind the lab does not have. Input that is no object is left to the lab's parser. */

@@ -67,6 +67,12 @@ function worldSchema(lab: Lab, own: LabSchema): Schema {
     kernel: overridable.kernel,
     faults: faultsSchema(lab),
     workload: tagged('What is simulated.', 'kind', own.workloads, defaults.workload.kind),
+    ...(lab.world === 'all' && {
+      firstBroker: integer(
+        fieldBounds.faultNode,
+        'The index of the broker that the client tries first. The first is 0. Default: a random one.',
+      ),
+    }),
   }
   return object(WORLD, fields)
 }

@@ -185,7 +185,7 @@ describe('the result for a leader is when the first attempt fails', () => {
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
       expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
-        `"A wait lasts up to 1001 ms with reconnect.backoff.max.ms=1000 and 3201 ms with reconnect.backoff.max.ms=5000."`,
+        `"Broker 1 stops from 1 s to 5 s. With max reconnect backoff 1 s, the result follows the length of the fault. With max reconnect backoff 5 s, reconnect.backoff.max.ms=5000 delays the next attempt."`,
       )
     })
   })
@@ -204,16 +204,16 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | In Kafka 2.6, the kernel (tcp_syn_retries) ends a connection attempt. In Kafka 2.7, socket.connection.setup.timeout.ms does.'],
-  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | An attempt lasts up to 20 s with socket.connection.setup.timeout.ms=10000 and 12 s with socket.connection.setup.timeout.ms=3000.'],
-  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | An attempt lasts up to 80 s with socket.connection.setup.timeout.max.ms=127000 and 30 s with socket.connection.setup.timeout.max.ms=30000.'],
-  ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | The kernel (tcp_syn_retries) ends a connection attempt in both variants.'],
-  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | The kernel ends a connection attempt in both variants.'],
-  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | With 2.7, no modeled timeout ends a stalled handshake. With 3.9, socket.connection.setup.timeout.ms ends a connection attempt.'],
-  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | With 2.6, the kernel (tcp_syn_retries) would end the wait. With 2.7, socket.connection.setup.timeout.ms would.'],
-  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | With 2.7, request.timeout.ms delays the timeout check. With 2.6, the kernel (tcp_syn_retries) would end the wait.'],
-  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | With 2.6, no modeled timeout ends the wait. With 2.7, socket.connection.setup.timeout.ms ends a connection attempt.'],
-  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The network or the broker decides the wait in both variants.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. With Kafka 2.6, the client tries broker 2 first, and the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 2.7, the client tries broker 1 first, and socket.connection.setup.timeout.ms=10000 ends each attempt. Chance decides the difference: the result is better with Kafka 2.7 in 30 of 50 runs, and with Kafka 2.6 in 20.'],
+  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets. No tested timeout helps.'],
+  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets, and so do broker 2 and broker 3. No tested timeout helps within 5 min.'],
+  ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.'],
+  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout helps.'],
+  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | Broker 1 stalls the handshake. With 2.7, no timeout ends the stalled handshake.'],
+  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | Broker 1 drops all packets. No tested timeout helps.'],
+  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. With 2.7, in a longer run, request.timeout.ms=30000 delays the timeout check. With 2.6, in a longer run, the kernel (tcp_syn_retries=6) ends the attempt.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. With 2.6, no timeout ends the wait.'],
+  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The latency (1 ms) decides how long this takes.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 
 test('a run that stopped at its limit cannot be compared', () => {

@@ -173,17 +173,17 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      'With 0.8.2, no modeled timeout ends the wait. With 0.9, request.timeout.ms does.',
+      'Broker 1 stops responding. With 0.8.2, no timeout ends the wait.',
     ],
     [
       'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'The kernel (tcp_syn_retries) ends a connection attempt in both variants.',
+      'Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      'With 0.9, retry.backoff.ms delays the request. With 2.6, the network or the broker decides the wait.',
+      'With 0.9, retry.backoff.ms=100 delays the request. With 2.6, the latency (1 ms) decides how long this takes. No single setting or behavior explains the difference.',
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)

@@ -20,7 +20,7 @@ test('the first preset has both outcomes of send() in its bands, and opens at th
   const { scenario } = lab.presets[0]
   const run = runOf(scenario)
   expect(shortResultsOf(run)).toMatchObject([
-    { outcome: 'send() failed after 60 s', figure: '131 s', tone: 'kernel' },
+    { outcome: 'send() failed after 60 s', figure: '262 s', tone: 'kernel' },
     { outcome: 'send() succeeded', figure: '20 s', tone: 'setting' },
   ])
   const { variant = 0, row = 0 } = firstEventOf(run) ?? {}
@@ -32,25 +32,25 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Only the kernel differs. The kernel (tcp_syn_retries) ends a connection attempt. The longest wait is 189 s with Linux before 3.1 and 127 s with Linux 3.7 to 6.4.',
+    'Broker 1 drops all packets. The kernel (tcp_syn_retries) ends the attempt. This depends on chance: the variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Only the random seed differs. The kernel (tcp_syn_retries) ends 2 attempts in Kafka 2.6 and 5 attempts in Kafka 2.6 (another seed).',
+    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. Chance decides the difference, because the variants have different seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'A wait lasts up to 1001 ms with reconnect.backoff.max.ms=1000 and 6401 ms with reconnect.backoff.max.ms=10000.',
+    'Broker 1 stops from 5 s to 15 s. The result follows the length of the fault. No timeout changes it much. reconnect.backoff.max.ms makes the difference.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'In Kafka 3.9 (rebootstrap), metadata.recovery.strategy triggers a rebootstrap. In Kafka 4.0 (SYN loss), metadata.recovery.rebootstrap.trigger.ms does.',
+    'With Kafka 3.9 (rebootstrap), broker 1 refuses connections, and so does broker 2, and retry.backoff.ms=100 delays the request. With Kafka 4.0 (SYN loss), broker 1 drops all packets, and so does broker 2, and metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. reconnect.backoff.max.ms and the faults make the difference only together.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -73,31 +73,31 @@ describe('edited scenarios', () => {
       '1 variant',
       scenarioOf({}, ['3.9']),
       'The client waits 6 ms for metadata',
-      'The network or the broker decides the wait.',
+      'The latency (1 ms) decides how long this takes.',
     ],
     [
       'equal results',
       scenarioOf(drops(5500), ['2.6'], ['3.9']),
       'In both variants, the client waits 7006 ms for metadata',
-      'The kernel’s next SYN ends the wait in both variants.',
+      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. No timeout changes it much.',
     ],
     [
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client waits at least 20 s for metadata',
-      'The kernel (tcp_syn_retries) would end the wait in both variants.',
+      'Broker 1 drops all packets. No timeout helps.',
     ],
     [
       'only the latency differs',
       setVariantWorld(scenarioOf({}, ['3.9'], ['3.9']), 1, { latency: 50 }),
       'The client waits 6 ms for metadata with latency 1 ms, and 300 ms with latency 50 ms',
-      'Only the latency differs. The network or the broker takes 6 ms with latency 1 ms and 300 ms with latency 50 ms.',
+      'With latency 1 ms, the latency (1 ms) decides how long this takes. With latency 50 ms, the latency (50 ms) decides how long this takes.',
     ],
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'The client waits 7006 ms for metadata in both variants, but send() succeeds after 7006 ms with Kafka 2.6, and fails after 1000 ms with Kafka 3.9 (max block time 1 s)',
-      'max.block.ms=1000 limits the wait for metadata in Kafka 3.9 (max block time 1 s).',
+      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. No timeout changes it much. With Kafka 3.9 (max block time 1 s), max.block.ms=1000 ends the wait of send().',
     ],
     [
       'a broker that does not respond',
@@ -107,25 +107,25 @@ describe('edited scenarios', () => {
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
       'The client waits 2407 ms for metadata with Kafka 0.9 (request timeout 2 s), and 5110 ms with Kafka 3.9 (request timeout 5 s)',
-      'In Kafka 0.9 (request timeout 2 s), request.timeout.ms ends the wait. In Kafka 3.9 (request timeout 5 s), request.timeout.ms ends a connection attempt.',
+      'Broker 1 stops responding from 0 s to 500 ms. With Kafka 0.9 (request timeout 2 s), request.timeout.ms=2000 ends the wait. With Kafka 3.9 (request timeout 5 s), request.timeout.ms=5000 ends the attempt.',
     ],
     [
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and detects the failed connection after 10 s with Kafka 3.9',
-      'In Kafka 2.6, the kernel (tcp_syn_retries) would end the wait. In Kafka 3.9, socket.connection.setup.timeout.ms ends a connection attempt.',
+      'Broker 1 drops all packets. With Kafka 2.6, in a longer run, the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 3.9, socket.connection.setup.timeout.ms=10000 ends the attempt.',
     ],
     [
       'a leader that never returns',
       scenarioOf({ faults: [fault(1, 'stop', 1000)], ...leader }, ['0.9'], ['3.9']),
       'In both variants, the client has not reconnected after at least 20 s',
-      'reconnect.backoff.ms delays the next attempt. The longest wait is 51 ms in Kafka 0.9 and 1001 ms in Kafka 3.9.',
+      'Broker 1 stops from 1 s. No timeout helps within 20 s.',
     ],
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'The run stops at 0 ms with Kafka 2.6 (reconnect backoff 0 ms, 2 more differences), before there is a result',
-      'In Kafka 2.6 (reconnect backoff 0 ms, 2 more differences), the run reaches its event limit before there is a result.',
+      'Without a result, the cause cannot be tested.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

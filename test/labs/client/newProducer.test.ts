@@ -88,7 +88,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 0.006 s for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "The first record also needs the producer ID, which arrives after 10 s in Kafka 3.9.",
+      "Broker 1 drops all packets, and so does broker 2. With Kafka 3.9, the client tries broker 3 first, and socket.connection.setup.timeout.ms=10000 decides how long this takes. With Kafka 2.8, the client tries broker 2 first, and socket.connection.setup.timeout.ms=10000 ends the attempt. Chance decides the difference: the result is better with Kafka 3.9 in 33 of 50 runs, and with Kafka 2.8 in 6. The first record also needs the producer ID, which arrives after 10 s with Kafka 3.9.",
       "producer ID after 10 s",
       "send() succeeded",
       "The first metadata arrives. 1 other attempt is in progress. The first record also needs the producer ID, which arrives after 10.2 s",
@@ -100,7 +100,7 @@ test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "The first record also needs the producer ID, which does not arrive within 200 s in Kafka 3.9.",
+      "Broker 1 stops responding (except to API_VERSIONS and METADATA). With Kafka 3.9, with enable.idempotence=true, no timeout ends the wait for the producer ID. The first record also needs the producer ID, which does not arrive within 200 s with Kafka 3.9.",
       "6 ms",
       "6 ms",
       "6 ms",
@@ -113,7 +113,7 @@ test('an ID that arrives with the metadata is not the reason', () => {
   expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "The network or the broker decides the wait in both variants.",
+      "The latency (1 ms) decides how long this takes.",
       "send() succeeded",
       "send() succeeded",
       "The first metadata arrives. The first record also needs the producer ID, which arrives after 6 ms",

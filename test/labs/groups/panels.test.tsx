@@ -15,6 +15,7 @@ import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { enter } from '../../support/form.tsx'
 import { openLab, shown } from '../../support/page.ts'
 import { runInputOf } from '../../support/run.ts'
+import { stubWorker } from '../../support/workerStub.ts'
 
 function type(label: string, value: string): void {
   openLab(lab.blank)
@@ -22,10 +23,11 @@ function type(label: string, value: string): void {
   enter(screen.getByLabelText(label), value)
 }
 
-test('a click applies the advice, and the focus moves to the new verdict', () => {
+test('a click applies the advice, and the focus moves to the new verdict', async () => {
+  stubWorker()
   type('Time per record', '1 s')
   render(<Advice />)
-  fireEvent.click(screen.getByLabelText('Apply max.poll.records=148 to A'))
+  fireEvent.click(await screen.findByLabelText('Apply max.poll.records=148 to A', {}, { timeout: 20_000 }))
   expect(appState().draft.scenario.variants[0].config).toEqual({ group: { 'max.poll.records': 148 } })
   expect(document.activeElement).toHaveTextContent(/^The settings are enough\. A full batch takes 148 records/)
 })

@@ -57,18 +57,18 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In both variants, the group has 1 rebalance/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /9 rebalances with max.poll.records=429/],
   ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
-  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*next heartbeat/s],
+  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up with auto-commit/s],
   ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /with auto-commit every 2 s/],
   ['slow-batch', 'no fault', changeFault({ on: false }), /the group keeps up\n/],
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch and leaves/],
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats .max.poll.interval.ms=3000/],
-  ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /session.timeout.ms=1500 in A, group.consumer.session.timeout.ms=1500 in B/],
-  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*B: The run ends/],
+  ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /\(session.timeout.ms=1500\).*\(group.consumer.session.timeout.ms=1500\)/],
+  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*With Kafka 3.0, in a longer run, consumer 2 is removed/],
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
-  ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /Consumer 2 needs 5 s for one batch, and then consumer 2 crashes/],
-  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 12\d\d ms\nConsumer 2 waits in commitSync\(\) on a slow link/],
+  ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /consumer 2 needs 5 s for one batch, and then consumer 2 crashes/],
+  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 12\d\d ms\n.*consumer 2 waits in commitSync\(\) on a slow link/],
   ['slow-batch', 'a slightly slow link', changeFault({ kind: 'slow link', slower: 100 }), /the group keeps up\n/],
-  ['slow-batch', 'the limits of a broker', withSessionLimits, /at least 13 s.*\nA: Every join fails with INVALID_SESSION_TIMEOUT .session.timeout.ms=1500/],
+  ['slow-batch', 'the limits of a broker', withSessionLimits, /at least 13 s.*\n.*every join fails with INVALID_SESSION_TIMEOUT .session.timeout.ms=1500/],
   ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Nobody .* a timeout removes 1 consumer\n/],
 ]
 
@@ -80,10 +80,10 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 // biome-ignore format: a case is one line.
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
-  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*before the session of consumer 2 times out .*=45000/],
+  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*in a longer run, consumer 2 is removed .*=45000/],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group falls behind .* removes a consumer 8 times\n.*max.poll.interval.ms=300000/],
-  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /before consumer 2 finishes its batch or times out .max.poll.interval.ms=300000/],
+  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /In a longer run, consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
   ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Nobody reads 4 partitions .* with eager rebalancing, and nobody reads 1 partition/],
 ]
 

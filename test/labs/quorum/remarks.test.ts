@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import {
+  leastTimeoutsFor,
   proposedBoundMarks,
   quorumFaultRemarks,
-  suggestedTimeoutsFor,
   timeoutAdviceFor,
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
@@ -76,7 +76,7 @@ describe('timeout advice', () => {
     const [found] = advice(far, 1, 'I5')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.description).toBe(
-      'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not. Use controller.quorum.fetch.timeout.ms=2000 with controller.quorum.request.timeout.ms=1000.',
+      'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not.',
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ text: description }) =>
@@ -88,14 +88,14 @@ describe('timeout advice', () => {
   test.each(
     controllerReleases
       .map(({ id }) => id)
-      .filter((kafka) => suggestedTimeoutsFor(edit.setKafkaRelease(start, 1, kafka), 1)),
+      .filter((kafka) => leastTimeoutsFor(edit.setKafkaRelease(start, 1, kafka), 1)),
   )('the suggested timeouts tolerate 1 lost message: %s', (kafka) => {
     for (const latency of [0, 10, 100, 200, 350])
       for (const message of ['Fetch', 'Fetch answer'] as const) {
         const from = message === 'Fetch' ? 1 : 0
         const faults: Fault[] = [{ at: 0, kind: 'lose message', node: from, peer: 1 - from, message, on: true }]
         const scenario = edit.setKafkaRelease(edit.setWorld(start, { latency, faults }), 1, kafka)
-        const pair = suggestedTimeoutsFor(scenario, 1)
+        const pair = leastTimeoutsFor(scenario, 1)
         const held = edit.setSetting(
           edit.setSetting(scenario, 1, FETCH, pair?.fetchTimeout ?? 0),
           1,

@@ -63,6 +63,8 @@ export const clientSettings: Settings = {
       'Each poll closes every connection with an in-flight request that is strictly older than this. That applies to metadata, API versions, produce and application requests. It also limits each select. Up to 2.0, batches that wait longer than this expire.',
   },
   'max.in.flight.requests.per.connection': {
+    // More than 5 disables idempotence.
+    weakens: (_, to) => Number(to) > 5,
     label: 'Max in-flight requests',
     labs: { client: 'advanced', requests: 'advanced' },
     unit: 'requests',
@@ -186,6 +188,7 @@ export const clientSettings: Settings = {
       'Each Sender iteration fails the batches that are at least this old: first those in the accumulator, then those in flight. The poll ends no later than the next deadline. An expired batch is not retried.',
   },
   retries: {
+    weakens: (from, to) => Number(to) < Number(from),
     label: 'Retries',
     labs: { requests: 'main' },
     unit: 'retries',
@@ -206,6 +209,7 @@ export const clientSettings: Settings = {
       'A batch is sent when it has waited this long, is full, or has another batch behind it. After flush() or close(), it is sent immediately. Up to 2.0, this time is added to the batch’s expiry time.',
   },
   acks: {
+    weakens: (_, to) => to !== 'all',
     label: 'acks',
     labs: { requests: 'main', replication: 'main' },
     unit: 'word',
@@ -221,6 +225,7 @@ export const clientSettings: Settings = {
     },
   },
   'enable.idempotence': {
+    weakens: (_, to) => to === 'false',
     label: 'Idempotence',
     labs: { client: 'main', requests: 'main' },
     unit: 'word',

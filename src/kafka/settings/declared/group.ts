@@ -55,6 +55,7 @@ export const groupSettings: Settings = {
       'A static member keeps its partitions when it closes. It gets them back if it returns before its session expires.',
   },
   'enable.auto.commit': {
+    weakens: (_, to) => to === 'true',
     label: 'Auto-commit',
     labs: { groups: 'main' },
     unit: 'word',

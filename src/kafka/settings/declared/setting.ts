@@ -21,6 +21,8 @@ export type Setting = SettingText & {
   readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
   /** The range of its slider. The text field also accepts values outside it. */
   readonly slider?: readonly [from: number, to: number]
+  /** Whether going from one value to another gives up a delivery guarantee, which advice never does. */
+  weakens?(from: string, to: string): boolean
   /** How it is simulated. */
   readonly modeled: string
   /** The texts for components in which it means something else. */

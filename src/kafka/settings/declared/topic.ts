@@ -4,6 +4,7 @@ import { MINUTE, type Settings } from './setting.ts'
 
 export const topicSettings: Settings = {
   'request.required.acks': {
+    weakens: (_, to) => to !== 'all',
     label: 'acks',
     labs: { replication: 'main' },
     unit: 'replicas',
@@ -14,6 +15,7 @@ export const topicSettings: Settings = {
       'With 0, a write completes when it is sent. With 1, it completes when the leader appends it. With n, it completes when n replicas in the ISR have it. With a negative value, it completes when the high watermark passes it.',
   },
   'min.insync.replicas': {
+    weakens: (from, to) => Number(to) < Math.min(Number(from), 2),
     label: 'min.insync.replicas',
     labs: { replication: 'main' },
     unit: 'replicas',
@@ -25,6 +27,7 @@ export const topicSettings: Settings = {
       'While the ISR is smaller than this, the leader rejects writes with acks=all (NOT_ENOUGH_REPLICAS). A record that the high watermark passes during that time is not acknowledged. Since 3.7, the high watermark does not advance during that time.',
   },
   'unclean.leader.election.enable': {
+    weakens: (_, to) => to === 'true',
     label: 'Unclean election',
     labs: { replication: 'main' },
     unit: 'word',

@@ -18,6 +18,7 @@ import { componentOf } from '../../index.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
+import { choosesFirstBroker, firstBrokerOf, knowsBrokers } from '../scenario/firstBroker.ts'
 import { isIdempotent } from '../scenario/settings.ts'
 import { isRequestWorkload } from '../scenario/types.ts'
 import { compileHostFaults, faultRowsOf, faultsOfNode, healthyCondition } from './hostConditions.ts'
@@ -38,7 +39,6 @@ export function compileClient(
   const sends = startsWithSend(workload)
   const needsId = workload.kind === 'send' && workload.newProducer && isIdempotent(value)
   const knowsTopic = leads || (produces && workload.topicKnown)
-  const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
   const component = componentOf(workload)
   const behavior = clientBehaviorOf(spec)
   const hosts = hostsOf(withApplicableFaults(behavior, world), endOf(scenario))
@@ -53,11 +53,12 @@ export function compileClient(
     scripted: false,
     faults: faultRowsOf(world.faults, world.nodes.length, endOf(scenario)),
     metadata: {
-      known: knowsBrokers ? 'brokers' : 'bootstrap',
+      known: knowsBrokers(workload) ? 'brokers' : 'bootstrap',
       knownBrokers: brokerIdsExcept(world, 'joined'),
       // A producer that needs its ID adds the topic itself.
       start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends && !needsId ? 'new topic' : 'due',
       order: undefined,
+      ...firstNodeOf(world, hosts),
       answers: [{ at: START, brokers: brokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
       draws: 'each',
     },
@@ -71,6 +72,13 @@ export function compileClient(
     calls: initialCalls(workload, hosts, behavior),
     rowLimit,
   }
+}
+
+/** The id under which the client first knows the scenario's first broker. */
+function firstNodeOf(world: World, hosts: readonly Host[]): Pick<ClientWorld['metadata'], 'firstNode'> {
+  const index = firstBrokerOf(world)
+  if (index === undefined || !choosesFirstBroker(world.workload)) return {}
+  return { firstNode: knowsBrokers(world.workload) ? hosts[index].broker : hosts[index].boot }
 }
 
 /** Whether the workload is a single send() at time 0 that waits for its topic's metadata. */

@@ -273,6 +273,8 @@ export type ClientWorld = {
     readonly start: 'due' | 'fresh' | 'new topic'
     /** The client's initial node list. If undefined, the client shuffles the nodes. */
     readonly order: readonly number[] | undefined
+    /** The node that the random scan finds before the first connection attempt. If absent, the seed decides. */
+    readonly firstNode?: number | undefined
     /** Sorted by `at`. If empty, every response lists all brokers. */
     readonly answers: readonly MetadataResponse[]
     /**

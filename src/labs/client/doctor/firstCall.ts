@@ -2,9 +2,9 @@
 
 import { toPlainText } from '../../../core/text/richText.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
-import type { Check, Configuration, Runner, Setup } from '../../../doctor/check.ts'
+import type { Check, Configuration, Setup } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial, scenarioOf, withSecondFault } from '../../../doctor/trial.ts'
+import { runTrial } from '../../../doctor/trial.ts'
 import { SETUP } from '../presets/world.ts'
 import { REQUEST } from '../requests/presets/parts.ts'
 import { apiCallResult } from '../requests/results/apiCall.ts'
@@ -17,25 +17,15 @@ const API = 'default.api.timeout.ms'
 /** With this seed, jitter adds almost its full 20%. */
 const SEED = 405
 
-/** The first server depends on the release, so a short run finds it. Undefined if the lab cannot simulate the client. */
-async function firstServerUnreachable(config: Configuration, run: Runner): Promise<Setup | undefined> {
+function firstServerUnreachable(config: Configuration): Setup {
   const { title, world } = unreachableBootstrapServer(config)
   const workload = { kind: config.component === 'admin' ? 'admin' : 'consumer', known: false } as const
-  const setup: Setup = { lab: 'requests', title, seed: SEED, until: 1000, world: { ...world, workload } }
-  const firstServerOf = async (kafka: string): Promise<number | undefined> => {
-    const probe = scenarioOf(setup, { given: { ...config, kafka } })
-    const trace = probe && (await run(probe)).traces[0]
-    return trace && connectionAttemptsIn(trace, trace.rows).at(0)?.host
-  }
-  const first = await firstServerOf(config.kafka)
-  if (first === undefined) return undefined
-  const upgraded = hasSetting(config, SETUP) ? first : ((await firstServerOf(FIRST_WITH_SETUP_TIMEOUT)) ?? first)
-  const faults = [...new Set([first, upgraded])].map((node) => ({ ...world.faults[0], node, on: node === first }))
   return {
-    ...setup,
+    lab: 'requests',
+    title,
+    seed: SEED,
     until: 2 * timeToMoveOn(config),
-    world: { ...setup.world, faults },
-    adapt: ({ kafka }) => (kafka === config.kafka || upgraded === first ? {} : withSecondFault),
+    world: { ...world, workload, firstBroker: 0 },
   }
 }
 
@@ -47,10 +37,9 @@ export const firstCallCheck: Check = {
   components: ['consumer', 'admin'],
   async examine(config, run) {
     const limitKey = hasSetting(config, API) ? API : REQUEST
-    const setup = await firstServerUnreachable(config, run)
-    if (!setup) return undefined
+
     const trial = await runTrial(config, run, {
-      ...setup,
+      ...firstServerUnreachable(config),
       measure: (trace) => ({ ...apiCallResult(trace), attempts: connectionAttemptsIn(trace, trace.rows) }),
       isGood: ({ tone, attempts }) => tone === 'good' && !attempts[0].tcpUp,
       candidates: candidatesFor(config, limitKey),

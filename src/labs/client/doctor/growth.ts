@@ -6,7 +6,7 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, type TrialResult } from '../../../doctor/trial.ts'
+import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { endOf } from '../../../scenario/scenario.ts'
@@ -63,7 +63,7 @@ type Wording = {
   after(waits: readonly number[]): string
 }
 
-function notable(keys: Pair, trial: TrialResult<readonly number[]> | undefined, words: Wording): Outcome {
+function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, words: Wording): Outcome {
   if (!trial) return { severity: 'notable', keys, sentence: words.cause, noRun: NOT_SIMULATED }
   const { scenario, before, after, fix } = trial
   const sentence = [

@@ -1,5 +1,7 @@
 // Looks up the value of a setting or sysctl in a variant.
 
+import type { RichTextPart } from '../../../core/text/richText.ts'
+import { code } from '../../../core/text/richText.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -24,4 +26,10 @@ export function limitingKeyOf(
   if (!key.endsWith('.backoff.ms')) return key
   const [base, max] = [key, maximumKeyOf(key)].map((each) => Number(find(each)?.value))
   return max > base && lengthMs >= max * MIN_JITTER_FACTOR ? maximumKeyOf(key) : key
+}
+
+/** `retries=0`, or only the key if the variant has no value for it. */
+export function settingCode(scenario: Scenario, variant: number, key: string): RichTextPart {
+  const setting = settingInForce(scenario, variant, key)
+  return code(setting ? `${setting.key}=${setting.value}` : key)
 }

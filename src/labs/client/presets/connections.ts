@@ -9,7 +9,7 @@ import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 /** 24.8 days, longer than any run. */
 const MAX_TIMEOUT_MS = 2_147_483_647
 
-/** The preset that the page opens with. */
+/** Revision 1 of the preset that the page opens with. */
 export const defaultPreset: Preset = preset({
   lab: 'client',
   id: 'two-dead-of-three',

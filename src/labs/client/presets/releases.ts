@@ -25,6 +25,13 @@ const withBlackHoles = (of: Variant): Variant => ({
   world: { faults: [...refuseFaults, ...blackHoleFaults].map(({ kind }, i) => [i, kind === 'black hole'] as const) },
 })
 
+export const otherTieBreak: Variant = {
+  name: 'KIP-601 draft, other tie-break',
+  kafka: 'kip-601-draft',
+  knobs: { nodeChoice: 'fewest failures, first visited' },
+  config: {},
+}
+
 export const releasePresets: readonly Preset[] = [
   preset({
     lab: 'client',
@@ -35,7 +42,7 @@ export const releasePresets: readonly Preset[] = [
       '4 of 5 bootstrap servers are unreachable. Does the draft find the healthy one sooner than the released client?',
     background:
       'The first draft of KIP-601 had a fixed timeout, which the client checked only when it chose a node. The released client checks it in every poll, and doubles it after each failure.',
-    next: 'Change the random seeds. The draft does not define how to break a tie. Variant A takes the last node visited, and variant B the first. Which one is faster depends on the seed.',
+    next: 'Change the random seed. The draft does not define how to break a tie. Variant A takes the last node visited, and variant B the first. Which one is faster depends on the seed.',
     problem: problems.bootstrap,
     keywords: [messages.setupTimeout, 'KAFKA-9893', 'leastLoadedNode'],
     inputs: ['retry.backoff.ms', 'connections.setup.timeout.ms', SETUP, 'seed'],
@@ -47,13 +54,7 @@ export const releasePresets: readonly Preset[] = [
     world: world(5, 4),
     variants: [
       { ...variant('KIP-601 draft', 'kip-601-draft'), world: { seed: 9 } },
-      {
-        name: 'KIP-601 draft, other tie-break',
-        kafka: 'kip-601-draft',
-        knobs: { nodeChoice: 'fewest failures, first visited' },
-        config: {},
-        world: { seed: 9 },
-      },
+      { ...otherTieBreak, world: { seed: 9 } },
       variant('Kafka 2.7', '2.7'),
     ],
   }),
@@ -62,7 +63,7 @@ export const releasePresets: readonly Preset[] = [
     id: 'starved',
     link: 'starve',
     title: 'An old client retries the same unreachable server forever',
-    question: '4 of 5 bootstrap servers are healthy. Can the unreachable one keep a producer from using them?',
+    question: 'A producer first tries the only unreachable one of 5 bootstrap servers. Does it ever try a healthy one?',
     background:
       'Kafka 0.8.2 always starts its node scan at the same node. If that one is unreachable, the client can retry it forever.',
     next: 'Change the fault to “refuses connections”. Kafka 0.8.2 then tries the same closed port every retry.backoff.ms.',

@@ -1,5 +1,6 @@
 // The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
 
+import { withRevisions } from '../../../scenario/preset.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
 import { requestSwitches } from '../behavior/switches.ts'
@@ -9,6 +10,7 @@ import type { ProduceWorkload } from '../scenario/types.ts'
 import { callPresets } from './presets/calls.ts'
 import { idempotencePresets } from './presets/idempotence.ts'
 import { requestPresets } from './presets/records.ts'
+import { requestRevisions } from './presets/revisions.ts'
 import { requestInputs } from './scenario/inputs.ts'
 import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
 import { readRequestWorkload } from './scenario/read.ts'
@@ -28,7 +30,7 @@ export const lab: Lab = {
   workloads: { produce: 'producer', consumer: 'consumer', admin: 'admin' },
   switches: requestSwitches,
   measures: requestMeasures,
-  inputs: requestInputs,
+  inputs: (scenario) => [...requestInputs(scenario), ...client.inputs(scenario)],
   mainInputs: [
     'nodes',
     'call.1.count',
@@ -37,7 +39,7 @@ export const lab: Lab = {
     'request.timeout.ms',
     'default.api.timeout.ms',
   ],
-  presets: [...requestPresets, ...idempotencePresets, ...callPresets],
+  presets: withRevisions([...requestPresets, ...idempotencePresets, ...callPresets], requestRevisions),
   blank: { ...withWorld(client.blank, { workload }), lab: 'requests', title: 'My records' },
   sibling: 'client',
   format: {

@@ -12,9 +12,8 @@ import { decidedForRecords } from './explain/decidingSetting.ts'
 import { recordCause } from './explain/recordCause.ts'
 import { requestRuleTexts } from './explain/ruleTexts.ts'
 import { requestSentence } from './explain/sentences.ts'
-import { compare } from './headline/comparison.ts'
 import { firstEvent } from './headline/firstEvent.ts'
-import { describeWrittenFailures, reasonOf } from './headline/reason.ts'
+import { remarks, statements } from './headline/statements.ts'
 import { resultOf } from './results/result.ts'
 
 export const model: LabModel = {
@@ -22,10 +21,8 @@ export const model: LabModel = {
   compile: clientInputOf,
   settingMarks,
   resultOf,
-  reason: ({ scenario, traces }, _, variants) => [
-    ...reasonOf(scenario, compare(scenario, traces, variants)),
-    ...describeWrittenFailures(traces, variants),
-  ],
+  statements,
+  remarks,
   firstEvent,
   events: {
     ...client.events,

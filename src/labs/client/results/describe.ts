@@ -4,15 +4,18 @@ import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
 import { describeKernel } from '../../../kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
+import { choosesFirstBroker, firstBrokerOf } from '../scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../scenario/types.ts'
 
 export function describe({ world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
   const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
   const brokers = formatCount(nodes.length, 'broker')
+  const first = choosesFirstBroker(world.workload) ? firstBrokerOf(world) : undefined
+  const choice = first === undefined ? '' : ` The client’s first choice is ${nodes[first].name}.`
   return [
     `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
-    `${describeWorkload(world)}. Jitter is ${jitter ? 'on' : 'off'}.`,
+    `${describeWorkload(world)}.${choice} Jitter is ${jitter ? 'on' : 'off'}.`,
   ]
 }
 

@@ -4,14 +4,13 @@ import { causeOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Compared } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { analyzeRun, type RunAnalysis } from './analysis.ts'
-import { isLate } from './compareWaits.ts'
 import { firstEndedAttempt } from './connections.ts'
 
 /** In order of preference. Each returns a negative row or undefined if the run has no such event. */
 const candidates: readonly ((run: RunAnalysis) => number | undefined)[] = [
   ({ producerId }) => (producerId?.isLate ? producerId.row : undefined),
   ({ at, rebootstrapRow }) => (at === undefined ? undefined : rebootstrapRow),
-  ({ main, attempts }) => (isLate(main) ? firstEndedAttempt(attempts)?.endRow : undefined),
+  ({ main, attempts }) => (main.late > main.total / 2 ? firstEndedAttempt(attempts)?.endRow : undefined),
   // The state change before the last attempt is the end of its backoff.
   ({ goal, trace, attempts }) =>
     goal === 'reconnect' && attempts.length > 0 ? causeOf(trace, attempts[attempts.length - 1].row) : undefined,

@@ -1,6 +1,6 @@
 // Parses the workloads of the client lab from untrusted input.
 
-import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import { readNodeIndex } from '../../../scenario/parse/nodes.ts'
 import { readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import type { Node, Workload } from '../../../scenario/scenario.ts'
@@ -36,16 +36,6 @@ export function readWorkload(
       )
     return { kind, node }
   })
-}
-
-/** Reads a broker index and reports a problem if the broker does not exist. */
-function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
-  const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
-  if (node >= nodes) {
-    const there = nodes === 0 ? 'There are no brokers.' : `Use an index from 0 to ${nodes - 1}.`
-    reader.add(path, `Broker ${node + 1} (index ${node}) does not exist.`, there)
-  }
-  return node
 }
 
 /** Updates a workload after brokers were removed. `moved` returns a broker's new index. */

@@ -5,7 +5,7 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import type { Check, Configuration, Outcome, Runner, Setup } from '../../../doctor/check.ts'
 import { mayHaveRole, usesZooKeeper } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, type TrialResult } from '../../../doctor/trial.ts'
+import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
@@ -75,7 +75,7 @@ async function tryEquivalent(
   run: Runner,
   pause: number,
   alwaysExpires: boolean,
-): Promise<TrialResult<VariantRun> | undefined> {
+): Promise<FixResult<VariantRun> | undefined> {
   const [interval, session] = [numberIn(config, INTERVAL), numberIn(config, TIMEOUT)]
   const setup = (...faults: Fault[]): Setup => ({
     ...groupSetup(

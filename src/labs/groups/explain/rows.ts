@@ -17,8 +17,6 @@ export const hasKind = (trace: Trace, row: number, kind: number): boolean => row
 /** `consumer 2`. */
 export const nameAt = (trace: Trace, row: number): string => subjectAt(trace, row).name
 
-export const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
-
 /** A sentence about the subject of an event: `Consumer 2 crashes.` */
 export const subjectDoes = (trace: Trace, row: number, action: string): string =>
   `${capitalize(nameAt(trace, row))} ${action}.`

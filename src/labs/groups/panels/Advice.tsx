@@ -1,11 +1,14 @@
 import { type ReactNode, useRef } from 'react'
+import { describeRejection, describeVerdict } from '../../../analysis/verify.ts'
 import { Badge } from '../../../app/controls/Badge.tsx'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
+import { useVerdicts } from '../../../app/results/useVerdicts.ts'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Fix } from '../advice/batches.ts'
 import { applyFix, checkBatches, fixesFor } from '../advice/batches.ts'
 import {
   describeBatches,
@@ -38,12 +41,21 @@ export default function Advice() {
   )
 }
 
+/** A switch can give a heartbeat thread to a release that lacks its setting. */
+const fixesIn = (scenario: Scenario, variant: number): Fix[] =>
+  fixesFor(groupWorldOf(scenario, variant)).filter((fix) =>
+    fix.every(({ key }) => settingOf(scenario.variants[variant].kafka, key, 'group')),
+  )
+
+const fixedScenarios = (scenario: Scenario, variant: number): Scenario[] =>
+  fixesIn(scenario, variant).map((fix) => applyFix(scenario, variant, fix))
+
 function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
   const summary = useRef<HTMLParagraphElement>(null)
-  const { name, kafka } = scenario.variants[variant]
+  const { name } = scenario.variants[variant]
   const world = groupWorldOf(scenario, variant)
-  // A switch can give a heartbeat thread to a release that lacks its setting.
-  const fixes = fixesFor(world).filter((fix) => fix.every(({ key }) => settingOf(kafka, key, 'group')))
+  const fixes = fixesIn(scenario, variant)
+  const verdicts = useVerdicts(variant, fixedScenarios)
   const { verdict } = checkBatches(world)
   return (
     <>
@@ -61,7 +73,9 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
             <RichTextView richText={describeCrash(world)} />
           </p>
         </Option>
-        {fixes.map((fix) => {
+        {fixes.map((fix, n) => {
+          const tested = verdicts?.[n]
+          if (!tested || tested.worse) return null
           const change = (before: Scenario): Scenario => applyFix(before, variant, fix)
           const apply = (): void => {
             // The button is about to disappear.
@@ -76,11 +90,16 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
                   Apply
                 </button>
               </div>
-              <p className="quiet">{describeFix(fix, world, scenario.variants[variant])}</p>
+              <p className="quiet">
+                {describeFix(fix, world, scenario.variants[variant])} {describeVerdict(tested)}
+              </p>
             </Option>
           )
         })}
       </ul>
+      {fixes.length > 0 && !verdicts?.some((each) => each && !each.worse) && (
+        <p className="quiet">{verdicts ? describeRejection(verdicts) : 'Testing other values…'}</p>
+      )}
     </>
   )
 }

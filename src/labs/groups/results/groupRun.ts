@@ -5,7 +5,7 @@ import { hasKind, hasRule } from '../explain/rows.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupTotals } from '../trace/events.ts'
 import { POLL_TIMEOUT, REVOKED } from '../trace/events.ts'
-import { EAGER_REVOKE, LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
+import { EAGER_REVOKE, LEFT_GROUP, PROCESSING, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { analyzeRun } from './analysis.ts'
 import { lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
@@ -23,7 +23,7 @@ export type GroupRun = GroupMetrics &
 export function measureGroup(trace: Trace, world: GroupWorld): GroupRun {
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
-    .filter(({ startRow }) => isEagerRevocation(trace, causeOf(trace, startRow)))
+    .filter(({ startRow }) => world.config.protocol === 'eager' && isRevocation(trace, causeOf(trace, startRow)))
     .sort((a, b) => lengthOf(b) - lengthOf(a))
   const timeouts = metrics.removals.flatMap((row) => timeoutOf(trace, row) ?? [])
   return { ...metrics, ...(trace.totals as GroupTotals), longestStop, trace, world, timeouts }
@@ -36,5 +36,6 @@ function timeoutOf(trace: Trace, removal: number): number | undefined {
   return hasKind(trace, causeOfRequest, POLL_TIMEOUT) ? causeOfRequest : undefined
 }
 
-const isEagerRevocation = (trace: Trace, row: number): boolean =>
-  hasKind(trace, row, REVOKED) && hasRule(trace, row, EAGER_REVOKE)
+/** A consumer revokes its partitions for a rebalance at once, or after its batch. */
+const isRevocation = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, REVOKED) && (hasRule(trace, row, EAGER_REVOKE) || hasRule(trace, row, PROCESSING))

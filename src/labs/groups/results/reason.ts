@@ -1,8 +1,7 @@
-// Why a run has its figure: one sentence, the event that shows it, and the setting that decides.
+// The words for how a group comes to its result: one sentence, the event that shows it, and the inputs that take part.
 
 import { formatDuration } from '../../../core/text/duration.ts'
-import { capitalize, formatCount } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
+import { capitalize, formatCount, lowerFirst } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
@@ -17,11 +16,13 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
+import type { Statement } from '../../../results/analysis.ts'
+import { statement } from '../../../results/analysis.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import { sourcePresetOf } from '../../../scenario/findPreset.ts'
 import type { LabModel } from '../../model.ts'
 import { settingMarks } from '../advice/marks.ts'
-import { hasRule, lowerFirst, nameAt } from '../explain/rows.ts'
+import { hasRule, nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
@@ -40,15 +41,16 @@ export type Reason = {
   readonly row?: number | undefined
   /** A sentence without its period. */
   readonly text: string
-  /** The settings that matter, the deciding one first. */
+  /** The settings that take part. */
   readonly settings?: readonly string[]
+  /** The other inputs and the switches that take part. */
+  readonly others?: readonly string[]
 }
 
 const sessionKeys = [keys.sessionTimeout, keys.heartbeatInterval]
 const pollKeys = [keys.maxPollInterval, keys.maxPollRecords]
 
-/** If a timeout expires only in `other`, the reason for a count is that it does not expire in `run`. */
-function reasonOf(measure: GroupMeasure, run: VariantRun, other = run): Reason {
+function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
   if (measure === 'lagGrowth' || measure === 'lag') return lagReason(run)
   if (measure === 'unread')
     return run.longestGap ? gapReason(run, run.longestGap) : { text: 'No fault or rebalance interrupts the consumers' }
@@ -57,17 +59,16 @@ function reasonOf(measure: GroupMeasure, run: VariantRun, other = run): Reason {
   // A timeout accounts for 2 rebalances if the consumer returns. It is the reason if that is at least half of them.
   const isMostlyTimeouts = measure === 'removals' || 4 * run.timeouts.length >= run.rebalances.length
   if (run.timeouts.length > 0) return isMostlyTimeouts ? waitReason(run, run.timeouts[0]) : membershipReason(run)
-  const isContrast = other.timeouts.length > 0 && run.rebalances.length < other.rebalances.length
-  return measure === 'removals' || isContrast ? noTimeoutReason(run, other) : membershipReason(run)
+  return measure === 'removals' ? noTimeoutReason(run) : membershipReason(run)
 }
 
 function lagReason(run: VariantRun): Reason {
-  const { world, received, lag, timeouts, longBatches } = run
-  const done = `processes ${formatNumber(received - lag)} of ${formatCount(received, 'record')}`
+  const { world, lag, timeouts, longBatches } = run
+
   if (!isOverloaded(world)) {
     if (keepsRebalancing(run)) return waitReason(run, timeouts[0])
     if (lag <= usualLagOf(world)) return { text: `Each consumer processes its records faster than they arrive` }
-    return run.longestGap ? gapReason(run, run.longestGap) : { text: `The group ${done}` }
+    return run.longestGap ? gapReason(run, run.longestGap) : { text: describeProgress(run) }
   }
   const rate = (perMs: number): string =>
     formatNumber(1000 * perMs, Number.isInteger(1000 * perMs) || perMs >= 0.1 ? 0 : 2)
@@ -77,8 +78,12 @@ function lagReason(run: VariantRun): Reason {
     arriving > capacity
       ? `The group receives ${rate(arriving)} records per second and can process ${rate(capacity)}`
       : `A consumer with ${formatCount(Math.ceil(world.partitions / busy), 'partition')} cannot keep up with them`
-  return { row: timeouts[0] ?? longBatches[0], text: `${cause}. It ${done}`.replace('them. It', 'them. The group') }
+
+  return { row: timeouts[0] ?? longBatches[0], text: cause, others: ['timePerRecord', 'recordEvery', 'nodes'] }
 }
+
+export const describeProgress = ({ received, lag }: VariantRun): string =>
+  `The group processes ${formatNumber(received - lag)} of ${formatCount(received, 'record')}`
 
 function gapReason(run: VariantRun, gap: Gap): Reason {
   const [rejected] = run.world.rejectsSession ? rowsWithRule(run.trace, rule.SESSION_LIMITS) : []
@@ -93,7 +98,7 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   const first = batch
     ? `${nameAt(run.trace, gap.startRow)} ${batch}`
     : clauseOf(run.trace, start > 0 ? start : gap.startRow)
-  return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`) }
+  return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`), others: ['faults'] }
 }
 
 /** Names the timeout that is still running when the run ends, if the gap waits for one. */
@@ -146,7 +151,8 @@ function waitReason(run: VariantRun, row: number): Reason {
       ? reason(`${who} sends no heartbeats during a batch`)
       : reason(`${who} is removed for missing heartbeats`, sessionKeys)
   if (is(rule.REBALANCE_TIMEOUT)) return reason('A member does not respond to a rebalance in time')
-  if (is(rule.PROCESSING) || is(rule.BATCH_SIZE)) return reason(`${who} ${batch ?? 'has to finish its batch first'}`)
+  if (is(rule.PROCESSING) || is(rule.BATCH_SIZE))
+    return { ...reason(`${who} ${batch ?? 'has to finish its batch first'}`), others: ['faults', 'timePerRecord'] }
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
@@ -154,8 +160,11 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 'what')
-  if (fault === 'move coordinator') return reason('The group waits for its new coordinator')
-  return reason(`The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`)
+  const text =
+    fault === 'move coordinator'
+      ? 'The group waits for its new coordinator'
+      : `The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`
+  return { ...reason(text), others: ['faults'] }
 }
 
 /** Describes the long batch that the consumer of `row` has started by then, if it lasts until `at` ms. */
@@ -172,7 +181,8 @@ function describeBatchAt(
 }
 
 function stopReason(run: VariantRun): Reason {
-  if (run.world.config.protocol !== 'eager') return { text: 'Consumers keep the partitions that do not move' }
+  if (run.world.config.protocol !== 'eager')
+    return { text: 'Consumers keep the partitions that do not move', settings: [keys.assignor, keys.protocol] }
   if (!run.longestStop) return { text: 'No consumer waits for a rebalance' }
   const reason = gapReason(run, run.longestStop)
   const row = decidingRowOf(run.trace, run.longestStop)
@@ -180,6 +190,8 @@ function stopReason(run: VariantRun): Reason {
   return {
     row: causeOf(run.trace, run.longestStop.startRow),
     text: `Consumers revoke all partitions and wait for ${nameAt(run.trace, row)} to finish its batch`,
+    settings: [keys.assignor, keys.protocol, keys.instanceId, keys.maxPollRecords],
+    others: ['faults', 'timePerRecord'],
   }
 }
 
@@ -192,19 +204,17 @@ function duplicateReason({ trace, repeats }: VariantRun): Reason {
     return {
       row,
       text: 'The next owner repeats all records since the last auto-commit',
-      settings: [keys.autoCommitInterval],
+      settings: [keys.autoCommitInterval, keys.autoCommit],
     }
   return hasRule(trace, row, rule.SINCE_SYNC_COMMIT)
-    ? { row, text: 'Only the uncommitted batch is repeated' }
+    ? { row, text: 'Only the uncommitted batch is repeated', settings: [keys.autoCommit, keys.maxPollRecords] }
     : { row, text: 'A consumer processes records before it learns that it was removed' }
 }
 
-function noTimeoutReason(run: VariantRun, other: VariantRun): Reason {
-  if (run.pollTimeouts.length === 0 && other.pollTimeouts.length > 0)
-    return { text: 'Every poll is in time', settings: pollKeys }
-  if (run.longBatches.length > 0 && run.world.behavior.heartbeatThread)
-    return { row: run.longBatches[0], text: 'A background thread keeps sending heartbeats' }
-  return { text: 'No session times out', settings: sessionKeys }
+function noTimeoutReason({ longBatches, world }: VariantRun): Reason {
+  return longBatches.length > 0 && world.behavior.heartbeatThread
+    ? { row: longBatches[0], text: 'A background thread keeps sending heartbeats', others: ['heartbeatThread'] }
+    : { text: 'No session times out, and every poll is in time' }
 }
 
 /** Explains the rebalances that consumers cause when they start and close. */
@@ -213,9 +223,15 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
     const [row] = rowsWithRule(trace, rule.STATIC_RETURN)
     return row === undefined
       ? { text: 'The members of the group do not change' }
-      : { row, text: 'The partitions of a static member wait for its return', settings: [keys.sessionTimeout] }
+      : { row, text: 'The partitions of a static member wait for its return', settings: [keys.instanceId] }
   }
-  if (removals.length > 0) return { row: rebalances[0], text: 'Leaving and joining each start a rebalance' }
+  if (removals.length > 0)
+    return {
+      row: rebalances[0],
+      text: 'Leaving and joining each start a rebalance',
+      settings: [keys.instanceId],
+      others: ['faults'],
+    }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
     (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 'state') === 'CompletingRebalance',
   )
@@ -224,7 +240,11 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
     return { row: rebalances[1], text: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
   const wait = formatTime(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
   const members = formatCount(fieldOf(trace, delayed, 'members'), 'consumer')
-  return { row: delayed, text: `Nobody reads for ${wait} while the group waits for ${members}` }
+  return {
+    row: delayed,
+    text: `Nobody reads for ${wait} while the group waits for ${members}`,
+    settings: [keys.initialRebalanceDelay],
+  }
 }
 
 function rowsWithRule(trace: Trace, number: number): readonly number[] {
@@ -233,30 +253,27 @@ function rowsWithRule(trace: Trace, number: number): readonly number[] {
   return rows
 }
 
-/** The first of a reason's settings whose value differs in `other`, or else the deciding one, as `key=value`. */
-function settingOf({ settings = [] }: Reason, run: VariantRun, other: VariantRun): string | undefined {
-  const find = (key: string, { scenario, variant, world }: VariantRun) =>
-    settingValue(scenario, variant, keyInForce(key, world))
-  const differing = settings.find((key) => find(key, run)?.value !== find(key, other)?.value)
-  // The heartbeat interval explains why a session times out in only one run, but not how long that takes.
-  const isContrast = run.timeouts.length > 0 !== other.timeouts.length > 0
-  const key = (isContrast && differing) || settings.at(0)
-  const found = key === undefined ? undefined : find(key, run)
-  return found && `${found.key}=${found.value}`
-}
+/** What happens to a measure, as a sentence that names no setting as its cause. */
+export const describeReason = (measure: GroupMeasure, run: VariantRun): string => `${reasonOf(measure, run).text}.`
 
-const sentence = (text: string, setting: string | undefined): RichTextParts =>
-  setting ? [`${text} (`, code(setting), ').'] : [`${text}.`]
-
-/** The reasons of one or two runs in one line. What they share is said once. */
-export function describeReasons(measure: GroupMeasure, a: VariantRun, b = a): RichTextParts {
-  const [ofA, ofB] = [reasonOf(measure, a, b), reasonOf(measure, b, a)]
-  const [inA, inB] = [settingOf(ofA, a, b), settingOf(ofB, b, a)]
-  const [letterA, letterB] = [letterOf(a.variant), letterOf(b.variant)]
-  if (ofA.text === ofB.text && inA === inB) return sentence(ofA.text, inA)
-  if (ofA.text === ofB.text && inA && inB)
-    return [`${ofA.text}: `, code(inA), ` in ${letterA}, `, code(inB), ` in ${letterB}.`]
-  return [`${letterA}: `, ...sentence(ofA.text, inA), ` ${letterB}: `, ...sentence(ofB.text, inB)]
+/** The reason for the measure, then those for a timeout and a stop, each once per input that takes part. */
+export const statements: LabModel['statements'] = (trace, scenario, measure) => {
+  const run = variantRun(trace, scenario, 0)
+  const reasons = [
+    reasonOf(measure as GroupMeasure, run),
+    ...run.timeouts.slice(0, 1).map((row) => waitReason(run, row)),
+    ...(run.longestStop ? [stopReason(run)] : []),
+  ]
+  return reasons.flatMap(({ text, settings = [], others = [] }): Statement[] => {
+    const clause = lowerFirst(text)
+    const named = settings.flatMap((key) => {
+      const found = settingValue(scenario, 0, keyInForce(key, run.world))
+      return found ? statement([`${clause} (`, code(`${found.key}=${found.value}`), ')']) : []
+    })
+    const all = [...named, { about: others, text: [clause] }, { about: [], text: [clause] }]
+    const namesFault = text.includes('for one batch') && run.world.faults.every(({ kind }) => kind === 'slow batch')
+    return namesFault ? all.map((each) => ({ ...each, namesFault })) : all
+  })
 }
 
 /** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
@@ -270,7 +287,7 @@ function describeIdleConsumer({ world, gaps }: VariantRun): RichTextParts {
   )
   return fault && consumers.length > partitions
     ? [
-        ` The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
+        `The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
       ]
     : []
 }
@@ -282,27 +299,31 @@ function describeDoubtfulSetting(...runs: VariantRun[]): RichTextParts {
     return settingMarks(scenario, variant).flatMap(({ key, text }) => {
       const value = scenario.variants[variant].config.group?.[key]
       const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
-      return isOwn && !world.rejectsSession ? [[' ', code(`${key}=${value}`), `: ${text}`]] : []
+      return isOwn && !world.rejectsSession ? [[code(`${key}=${value}`), `: ${text}`]] : []
     })
   })
   return remark
 }
 
-export const reason: LabModel['reason'] = ({ scenario, traces }, measure, variants) => {
-  const [a, b = a] = variants.map(({ index }) => variantRun(traces[index], scenario, index))
-  const stopped = [a, b].find(({ trace }) => trace.ended !== 'until')
+export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, variants) => {
+  const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
+  const stopped = runs.find(({ trace }) => trace.ended !== 'until')
   if (!stopped)
     return [
-      ...describeReasons(measure as GroupMeasure, a, b),
-      ...describeIdleConsumer(a),
-      ...describeDoubtfulSetting(a, b),
-    ]
+      runs.length === 1 && isOverloaded(runs[0].world)
+        ? [`${describeProgress(runs[0]).replace('The group', 'It')}.`]
+        : [],
+      describeIdleConsumer(runs[0]),
+      describeDoubtfulSetting(...runs),
+    ].filter(({ length }) => length > 0)
   const { trace, world } = stopped
   const hasSmallBatches =
     trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length
   const what = trace.ended === 'steps' ? 'polls and requests' : 'events'
   return [
-    `It has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+    [
+      `The run has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+    ],
   ]
 }
 

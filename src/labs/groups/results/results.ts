@@ -9,7 +9,7 @@ import { formatTime, formatTimes, formatUnread, unreadTimeOf } from './amounts.t
 import { decidingRowOf } from './decidingEvent.ts'
 import { lagGrowthOf } from './lag.ts'
 import { describeUnread } from './readings.ts'
-import { describeReasons } from './reason.ts'
+import { describeProgress, describeReason } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
 
 const limitOf = ({ trace }: VariantRun): string => (trace.ended === 'steps' ? 'step limit' : 'event limit')
@@ -26,7 +26,7 @@ export function fullResult(run: VariantRun): VariantResult {
         '. The longest gap starts at ',
         linkedNumber(formatDuration(gap.from), gap.startRow),
         '. ',
-        ...describeReasons('unread', run),
+        describeReason('unread', run),
       ]
     : ['No partition waits for a consumer.']
   return {
@@ -35,7 +35,9 @@ export function fullResult(run: VariantRun): VariantResult {
     row,
     sentence: [
       ...limit,
-      ...(lagGrowthOf(run) > 0 ? ['The group falls behind. ', ...describeReasons('lagGrowth', run), ' '] : []),
+      ...(lagGrowthOf(run) > 0
+        ? [`The group falls behind. ${describeProgress(run)}. `, describeReason('lagGrowth', run), ' ']
+        : []),
       ...unread,
     ],
     caller: [...describeEffects(run), ...describeSkips(run)],

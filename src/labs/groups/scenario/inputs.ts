@@ -7,7 +7,7 @@ import { groupBounds, type groupFields } from './read.ts'
 
 const numberOfGroup = (
   name: (typeof groupFields)[number],
-  about: Pick<Input, 'label' | 'note' | 'help' | 'range'>,
+  about: Pick<Input, 'label' | 'note' | 'help' | 'range' | 'isFactor'>,
 ): Input =>
   sharedInput({
     ...about,
@@ -29,10 +29,12 @@ export const groupInputs: readonly Input[] = [
     note: 'per partition',
     help: 'The time between 2 records in each partition.',
     range: [1, 10_000],
+    isFactor: true,
   }),
   numberOfGroup('timePerRecord', {
     label: 'Time per record',
     help: 'How long the application processes 1 record. It polls again when it has processed the whole batch.',
     range: [0, 10_000],
+    isFactor: true,
   }),
 ]

@@ -6,7 +6,7 @@ import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
 import { endOf } from '../../../scenario/scenario.ts'
-import { suggestedTimeoutsFor } from '../scenario/advice.ts'
+import { leastTimeoutsFor } from '../scenario/advice.ts'
 import { loseMessage } from '../scenario/presetParts.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {
@@ -64,7 +64,7 @@ export const lostResponseCheck: Check = {
 /** A request timeout of half the fetch timeout, which is raised if it is too short for 2 attempts. */
 function earlierRetries(config: Configuration, setup: Setup): Change[][] {
   const scenario = scenarioOf(setup, { given: config })
-  const least = scenario && suggestedTimeoutsFor(scenario, 0)
+  const least = scenario && leastTimeoutsFor(scenario, 0)
   if (!least) return []
   const given = numberIn(config, FETCH)
   const needed = 2 * Math.max(least.requestTimeout, least.fetchTimeout - least.requestTimeout)

@@ -1,12 +1,17 @@
 import { useMemo } from 'react'
+import { describeRejection, describeVerdict } from '../../../analysis/verify.ts'
 import { Badge } from '../../../app/controls/Badge.tsx'
 import { focusField } from '../../../app/controls/focus.ts'
+import { useVerdicts } from '../../../app/results/useVerdicts.ts'
+import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { letterOf } from '../../../core/text/letter.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { type TimeoutAdvice, timeoutAdviceFor } from '../scenario/advice.ts'
+import { suggestedTimeoutsFor, type TimeoutAdvice, timeoutAdviceFor, withTimeouts } from '../scenario/advice.ts'
+import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 
-/** Shows whether each variant's timeouts are long enough for its latencies. This needs no run. */
+/** Shows whether each variant's timeouts are long enough for its latencies. The checks need no run, and the values that it suggests are verified. */
 export default function AdvicePanel() {
   const scenario = useAppState((state) => state.draft.scenario)
   const groups = useMemo(() => groupByAdvice(scenario), [scenario])
@@ -26,6 +31,9 @@ export default function AdvicePanel() {
             {variants.map((index) => scenario.variants[index]?.name).join(' · ')}
           </summary>
           <Checks advice={advice.filter(isAlwaysShown)} variant={variants[0] ?? 0} />
+          {variants.map((index) => (
+            <Suggestions key={index} scenario={scenario} variant={index} />
+          ))}
           <PassedChecks advice={advice.filter((each) => !isAlwaysShown(each))} variant={variants[0] ?? 0} />
         </details>
       ))}
@@ -66,6 +74,40 @@ function PassedChecks({ advice, variant }: ChecksProps) {
       <summary className="quiet">{advice.length} more passed</summary>
       <Checks advice={advice} variant={variant} />
     </details>
+  )
+}
+
+const suggestedScenarios = (scenario: Scenario, variant: number): Scenario[] =>
+  suggestedTimeoutsFor(scenario, variant).map((timeouts) => withTimeouts(scenario, variant, timeouts))
+
+function Suggestions({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
+  const verdicts = useVerdicts(variant, suggestedScenarios)
+  const suggested = suggestedTimeoutsFor(scenario, variant)
+  if (suggested.length === 0) return null
+  if (!verdicts) return <p className="quiet">Testing other values for {letterOf(variant)}…</p>
+  const index = verdicts.findIndex((verdict) => verdict && !verdict.worse)
+  const [verdict, timeouts] = [verdicts[index], suggested[index]]
+  if (!verdict)
+    return (
+      <p>
+        <Badge index={variant} /> {describeRejection(verdicts)}
+      </p>
+    )
+  return (
+    <p>
+      <Badge index={variant} /> Use{' '}
+      <code>
+        {FETCH}={timeouts.fetchTimeout}
+      </code>{' '}
+      with{' '}
+      <code>
+        {REQUEST}={timeouts.requestTimeout}
+      </code>
+      . {describeVerdict(verdict)}{' '}
+      <button type="button" className="link" onClick={() => edit((before) => withTimeouts(before, variant, timeouts))}>
+        Apply to {letterOf(variant)}
+      </button>
+    </p>
   )
 }
 

@@ -8,8 +8,9 @@ import type { quorumMeasures } from '../measures.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { SPIN } from '../trace/events.ts'
 import { firstRow } from './delayedFetch.ts'
+import type { Election } from './elections.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
-import { observerRecovery, quorumHistory } from './history.ts'
+import { observerRecovery, outageAt, quorumHistory } from './history.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
 
@@ -24,7 +25,15 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
         ? 'failed election'
         : 'election'
   // If the leader is gone, an election is the remedy, and only its duration matters.
-  const isAvoidable = all.some(({ need, isHeard }) => need === 'unnecessary' || (need === 'paused' && isHeard))
+  // Next to a change of the leader, the elections of an isolated voter hardly matter.
+  const hasNewLeader = all.some(({ won }) => won)
+  const isShortPause = ({ need, old, at }: Election): boolean =>
+    need === 'paused' &&
+    old !== undefined &&
+    outageAt(quorumHistory(trace), old.node, at + quietTimeOf(world)) === undefined
+  const isAvoidable = all.some((each) =>
+    each.need === 'unnecessary' ? each.isHeard || !hasNewLeader : each.isHeard && isShortPause(each),
+  )
   const timeouts = fetchTimeouts(trace).map(({ row }) => row)
   const busyLoop = busyLoopDuration(trace)
   const observer = observerRecovery(trace, world.observers)
@@ -35,7 +44,7 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
       { subject, predicate: 'holds #', noun },
     ),
     leaderless: leaderlessReading(trace, world),
-    timeouts: countReading(timeouts, all.some(({ won }) => won) ? 'ordinary' : 'problem', {
+    timeouts: countReading(timeouts, hasNewLeader ? 'ordinary' : 'problem', {
       subject,
       predicate: 'has #',
       noun: 'fetch timeout',

@@ -30,7 +30,7 @@ import {
   skippedEpochCount,
   type Trigger,
 } from './elections.ts'
-import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
+import { leadershipsOf, outageAt, quorumHistory, stateBefore, totalDuration } from './history.ts'
 import { quorumMetric } from './metric.ts'
 import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
@@ -158,12 +158,15 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
       const obstacle = resetBlockerOf(trace, row)
       const expires = [`${name}’s fetch timer expires at `, when, ' (', settingCode(config, 'fetchTimeout'), ')']
       if (obstacle < 0) return expires
+      // No retry reaches a leader that has stopped.
+      const history = quorumHistory(trace)
+      const isLeaderGone = outageAt(history, stateBefore(history, node, row)?.leader ?? -1, at) === 'stopped'
       return [
         ...expires,
         ...describeLateRetry(trace, config, row, obstacle),
         '. ',
         linkedText(describeResetBlocker(trace, obstacle), obstacle),
-        ...describeBlockedRetry(trace, config, row, obstacle),
+        ...(isLeaderGone ? [] : describeBlockedRetry(trace, config, row, obstacle)),
       ]
     }
     case 'election timer':

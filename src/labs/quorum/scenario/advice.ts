@@ -3,6 +3,7 @@
 // letters F, E, Q and W.
 
 import { formatList } from '../../../core/text/grammar.ts'
+import { setSetting } from '../../../scenario/edit/edit.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
@@ -39,7 +40,7 @@ type AdviceInput = {
   readonly quorum: Quorum
   readonly config: QuorumConfig
   readonly behavior: QuorumBehavior
-  /** The index of the initial leader. */
+  /** The index of the leader. */
   readonly leader: number
   /** The other voters. */
   readonly followers: readonly number[]
@@ -81,6 +82,25 @@ const idleMargin = (sums: AdviceInput, node: number): number =>
 export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly TimeoutAdvice[] {
   const sums = adviceInputOf(scenario, variant)
   if (!sums || sums.followers.length === 0) return []
+  const [own, ...others] = withEachLeader(sums).map(checksOf)
+  // After an election, any voter can be the leader.
+  return others.reduce((found, checks, n) => {
+    const failed = checks.filter(({ holds, rule }) => !holds && found.every((each) => each.rule !== rule || each.holds))
+    const named = failed.map((check) => ({
+      ...check,
+      description: `With ${nameOf(sums, sums.followers[n])} as the leader: ${check.description}`,
+    }))
+    return [...found.filter(({ rule }) => failed.every((each) => each.rule !== rule)), ...named]
+  }, own)
+}
+
+/** The first one has the initial leader. */
+function withEachLeader(sums: AdviceInput): AdviceInput[] {
+  const voters = [sums.leader, ...sums.followers]
+  return voters.map((leader) => ({ ...sums, leader, followers: voters.filter((voter) => voter !== leader) }))
+}
+
+function checksOf(sums: AdviceInput): readonly TimeoutAdvice[] {
   return [
     ...byRoundTrip(sums).map((nodes) => checkIdleFetch(sums, nodes)),
     ...checkRequestTimeout(sums),
@@ -113,6 +133,11 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
   const sum = MAX_FETCH_WAIT + up + down
   const spare = config.fetchTimeout - sum
   const holds = spare > 0
+  // A response that arrives after the request timeout is ignored.
+  const isRequestFirst = sums.behavior.requestSlots !== 'by id' && config.requestTimeout < config.fetchTimeout
+  const margin = isRequestFirst
+    ? `The request timeout of ${config.requestTimeout} ms expires before the fetch timeout, and leaves a margin of ${Math.max(0, config.requestTimeout - sum)} ms`
+    : `The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms`
   const parts = `An idle Fetch takes ${sum} ms: ${up} ms to the leader, ${MAX_FETCH_WAIT} ms long poll and ${down} ms back.`
   return {
     key: FETCH,
@@ -120,7 +145,7 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
     holds,
     about: `An idle Fetch from ${namesOf(sums, nodes)} completes in time`,
     description: holds
-      ? `${parts} The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms for a leader pause.`
+      ? `${parts} ${margin} for a leader pause.`
       : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
   }
 }
@@ -163,7 +188,7 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
   const timeout = `The request timeout of ${config.requestTimeout} ms`
   if (config.requestTimeout <= idle) {
-    const description = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not. ${describeSuggestion(sums)}`
+    const description = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not.`
     return { ...common, holds: false, moot: true, description }
   }
   const detour = retryDetour(sums, node)
@@ -175,33 +200,45 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
     holds,
     description: holds
       ? `${parts} is shorter, so ${nameOf(sums, node)} retries in time.`
-      : `${parts} is not shorter, so ${nameOf(sums, node)} retries too late. ${describeSuggestion(sums)}`,
+      : `${parts} is not shorter, so ${nameOf(sums, node)} retries too late.`,
   }
 }
 
-/** The smallest timeouts, in steps of 100 ms, that survive one silent loss. */
 export type SuggestedTimeouts = { readonly fetchTimeout: number; readonly requestTimeout: number }
-
-function suggestTimeouts(sums: AdviceInput): SuggestedTimeouts {
-  const node = farthestFollower(sums)
-  const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
-  const requestTimeout = nextHundred(idle)
-  return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + idle + retryDetour(sums, node)) }
-}
 
 /** The smallest multiple of 100 that is > `length`. */
 const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) * 100
 
-function describeSuggestion(sums: AdviceInput): string {
-  const { fetchTimeout, requestTimeout } = suggestTimeouts(sums)
-  return `Use ${FETCH}=${fetchTimeout} with ${REQUEST}=${requestTimeout}.`
+/**
+ * The smallest timeouts, in steps of 100 ms, that survive 1 silent loss with any leader. The request timeout is at least
+ * `request`. Undefined if no request timeout would help or there are no followers.
+ */
+export function leastTimeoutsFor(scenario: Scenario, variant: number, request = 0): SuggestedTimeouts | undefined {
+  const sums = adviceInputOf(scenario, variant)
+  if (!sums || sums.followers.length === 0 || sums.behavior.requestSlots === 'by id') return undefined
+  const worst = (timeOf: (each: AdviceInput, node: number) => number): number =>
+    Math.max(...withEachLeader(sums).map((each) => MAX_FETCH_WAIT + timeOf(each, farthestFollower(each))))
+  const idle = worst((each, node) => roundTrip(each, node, each.leader))
+  const retry = worst((each, node) => roundTrip(each, node, each.leader) + retryDetour(each, node))
+  const requestTimeout = request > idle ? request : nextHundred(idle)
+  return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + retry) }
 }
 
-/** Undefined if no request timeout would help or there are no followers. */
-export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
-  const sums = adviceInputOf(scenario, variant)
-  return sums && sums.followers.length > 0 && sums.behavior.requestSlots !== 'by id' ? suggestTimeouts(sums) : undefined
+/** Values to verify if a check about Fetch fails: first with the present request timeout, and then with the smallest. */
+export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts[] {
+  const failed = timeoutAdviceFor(scenario, variant).filter(({ holds }) => !holds)
+  if (!failed.some(({ rule }) => ['I1', 'I5', 'request'].includes(rule))) return []
+  const present = quorumConfigOf(variantOf(scenario, variant))
+  return [present.requestTimeout, 0]
+    .flatMap((request) => leastTimeoutsFor(scenario, variant, request) ?? [])
+    .map((least) => ({ ...least, fetchTimeout: Math.max(least.fetchTimeout, present.fetchTimeout) }))
 }
+
+export const withTimeouts = (
+  scenario: Scenario,
+  variant: number,
+  { fetchTimeout, requestTimeout }: SuggestedTimeouts,
+): Scenario => setSetting(setSetting(scenario, variant, FETCH, fetchTimeout), variant, REQUEST, requestTimeout)
 
 /** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */
 const retryDetour = (sums: AdviceInput, node: number): number =>

@@ -43,6 +43,7 @@ const link = {
   bounds: fieldBounds.latency,
   range: [0, 1000],
   whenEmpty: 'common',
+  isFactor: true,
 } as const
 
 /** `latency.n1-n2` for both directions. It has no value if they differ. Nodes are given by their index. */

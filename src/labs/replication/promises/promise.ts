@@ -121,3 +121,15 @@ export class PromiseCheck {
     }
   }
 }
+
+const STATES_PER_STEP = 500
+
+/** The check as a job of the pool. */
+export function* checkPromise(input: PromiseInput): Generator<CheckProgress, PromiseResult> {
+  const check = new PromiseCheck(input)
+  for (;;) {
+    check.advance(STATES_PER_STEP)
+    if (check.result) return check.result
+    yield check.progress()
+  }
+}

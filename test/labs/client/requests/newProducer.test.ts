@@ -91,14 +91,14 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In both variants, the record fails after 120 s, and gets a TimeoutException | In both, delivery.timeout.ms=120000 ends the wait. The variants differ only in enable.idempotence."`,
+      `"In both variants, the record fails after 120 s, and gets a TimeoutException | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure."`,
     )
   })
 
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
     expect(headlineLine(healed)).toMatchInlineSnapshot(
-      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | In variant A, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In variant B, delivery.timeout.ms=120000 ends the wait. 1 failed record of variant A is in the log."`,
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. With Kafka 3.9, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. With Kafka 3.9 without idempotence, delivery.timeout.ms=120000 ends the wait. enable.idempotence makes the difference. 1 failed record is in the log with Kafka 3.9."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`
@@ -130,9 +130,7 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
       'metadata, max.block.ms: 6',
       'producer ID, socket.connection.setup.timeout.ms: 9994',
     ])
-    expect(headlineLine(scenario)).toContain(
-      'the longest wait is for the producer ID (socket.connection.setup.timeout.ms=10000)',
-    )
+    expect(headlineLine(scenario)).toContain('for the producer ID (socket.connection.setup.timeout.ms=10000)')
   })
 })
 

@@ -80,19 +80,19 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'In 0.8.2, no setting limits the wait. In 0.9, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
+      'Broker 1 stops responding from 50 ms. With 0.8.2, no setting limits the wait. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Request timeout" makes the difference: none with 0.8.2 and oldest request with 0.9.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
-      'In variant A, no setting limits the wait in the accumulator. In variant B, request.timeout.ms=1000 expires the queued batch.'],
+      'Broker 1 drops all packets. With kip-19-draft, no setting limits the wait in the accumulator. With 0.9, request.timeout.ms=1000 expires the queued batch.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
-      'In variant A, request.timeout.ms=1000 expires and retries=1 allows no further retry. In variant B, request.timeout.ms=1000 expires and retries=0 allows no retry.'],
+      'Broker 1 stops responding from 50 ms. With kip-19-draft, request.timeout.ms=1000 expires, and retries=1 allows no further retry. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Request timeout" makes the difference: each request with kip-19-draft and oldest request with 0.9.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'In 2.0, request.timeout.ms=1000 expires the queued batch. In 2.1, delivery.timeout.ms=3500 ends the wait.'],
+      'Broker 1 drops all packets. With 2.0, request.timeout.ms=1000 expires the queued batch. With 2.1, delivery.timeout.ms=3500 ends the wait. A longer timeout only delays the failure.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
+      'Broker 1 stops responding from 50 ms. request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Timed-out requests are marked" makes the difference: no with 3.4 and yes with 3.9.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'In both, request.timeout.ms=1000 expires and retries=0 allows no retry. Only 3.9 reports a timeout.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout helps. The behavior "Timed-out requests are marked" makes the difference: no with 3.4 and yes with 3.9.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
-      'In both, the longest wait is for a connection. The variants differ only in their release.'],
+      'The latency (1 ms) decides how long this takes.'],
   ])('%s', (_, scenario, description) => {
 expect(gap(scenario)).toBe(description)
   })

@@ -32,16 +32,16 @@ const stable = lab.blank
 test.each<[string, Scenario, Compared, string]>([
   ['one variant', stable, [0], 'The quorum has 1498 ms margin | The margin is the time left before a follower reaches controller.quorum.fetch.timeout.ms=2000.'],
   ['one voter', setVoters(stable, 1), [0], 'The quorum holds no elections | The only voter needs no followers, so no timeout applies.'],
-  ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum holds no elections | The run ends before a voter completes a Fetch or acts on controller.quorum.fetch.timeout.ms=2000.'],
-  ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | The leader is unavailable, but no follower acts on controller.quorum.fetch.timeout.ms=2000 within the run.'],
-  ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In both variants, the quorum has 9 fetch timeouts | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. Only the Kafka behavior differs.'],
-  ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: In both variants, the quorum has no leader for at least 6 s | No voter can reach a majority of the voters. A leader needs a majority, so no timeout helps.'],
-  ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'The quorum holds 4 unnecessary elections with a 500 ms fetch timeout, and none with a 1000 ms fetch timeout | In variant C, a long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=500. Variant A uses 1000 ms.'],
+  ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum holds no elections | No timeout decides this result.'],
+  ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | n1 stops from 5.9 s. In a longer run, an election fails, and controller.quorum.election.timeout.ms=1000 delays the next one.'],
+  ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In both variants, the quorum has 9 fetch timeouts | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700.'],
+  ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: In both variants, the quorum has no leader for at least 6 s | n3 has a cut link, and so do n4 and n5. No voter can reach a majority of the voters. No timeout helps.'],
+  ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'The quorum holds 4 unnecessary elections with a 500 ms fetch timeout, and none with a 1000 ms fetch timeout | With a 500 ms fetch timeout, a long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=500.'],
 ])('the headline for %s', (_, scenario, compared, expected) => expect(headlineLine(scenario, compared)).toBe(expected))
 
 test('a run that reaches its event limit has no result', () => {
   expect(headlineLine(stable, [0], 60)).toBe(
-    'The run stops at 1506 ms with Kafka 4.4, before there is a result | The run of Kafka 4.4 reaches the event limit at 1506 ms. Shorten the run or increase the timeouts.',
+    'The run stops at 1506 ms with Kafka 4.4, before there is a result | Without a result, the cause cannot be tested. Shorten the run or increase the timeouts.',
   )
 })
 

@@ -15,7 +15,7 @@ import { stepAt as stepOf } from '../../../../src/labs/replication/results/recor
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { currentScenario, openLab, shown } from '../../../support/page.ts'
-import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
+import { stubWorker, waitForWorker } from '../../../support/workerStub.ts'
 
 beforeEach(stubWorker)
 

@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test, vi } from 'vitest'
 import { loadCachedResults, saveCachedResults } from '../../../../src/labs/replication/panels/promises/cache.ts'
-import type { PromiseResult } from '../../../../src/labs/replication/worker/messages.ts'
+import type { PromiseResult } from '../../../../src/labs/replication/promises/promise.ts'
 
 const holds: PromiseResult = { verdict: 'holds', states: 870 }
 const broken: PromiseResult = {

@@ -16,7 +16,7 @@ import {
 } from '../../../../src/labs/replication/panels/promises/searchQueue.ts'
 import { defaultOverrides } from '../../../../src/labs/replication/promises/table.ts'
 import { currentScenario, openLab } from '../../../support/page.ts'
-import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
+import { stubWorker, waitForWorker } from '../../../support/workerStub.ts'
 
 beforeEach(() => {
   stubWorker()

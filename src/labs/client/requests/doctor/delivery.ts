@@ -9,11 +9,11 @@ import { settingIn } from '../../../../doctor/sentences.ts'
 import {
   changeTo,
   FIXED,
+  type FixResult,
   GIVEN,
   runSmokeTest,
   runTrial,
   scenarioOf,
-  type TrialResult,
   withChanges,
 } from '../../../../doctor/trial.ts'
 import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
@@ -54,7 +54,7 @@ const longerDeliveries = (config: Configuration, time: number): Change[] =>
     .map((delivery) => changeTo(DELIVERY, delivery))
 
 /** Only releases without a delivery timeout get a number of retries, and they are not idempotent by default. */
-function retryEvidenceOf(trial: TrialResult<RecordFate>): ReturnType<typeof recordEvidenceOf> {
+function retryEvidenceOf(trial: FixResult<RecordFate>): ReturnType<typeof recordEvidenceOf> {
   const evidence = recordEvidenceOf(trial)
   if (!trial.fix?.changes.some(({ key, value }) => key === RETRIES && value !== undefined)) return evidence
   const caution = ' Without idempotence, retries can duplicate or reorder records.'

@@ -5,7 +5,7 @@ import { formatCount } from '../../../../core/text/grammar.ts'
 import type { Change, Runner } from '../../../../doctor/check.ts'
 import { type Check, type Configuration, defaultAssumptions, type Outcome } from '../../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
-import type { TrialResult } from '../../../../doctor/trial.ts'
+import type { FixResult } from '../../../../doctor/trial.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
@@ -35,7 +35,7 @@ function tryIdleConnection(
   run: Runner,
   { title, idle, resets }: { readonly title: string; readonly idle: number; readonly resets?: true },
   change: Change,
-): Promise<TrialResult<RecordFate> | undefined> {
+): Promise<FixResult<RecordFate> | undefined> {
   const setup = recordSetup(asProducer(config), {
     title,
     idle,

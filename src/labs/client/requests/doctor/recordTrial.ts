@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../../core/time.ts'
 import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
-import type { TrialResult } from '../../../../doctor/trial.ts'
+import type { FixResult } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../../scenario/faults.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
@@ -87,7 +87,7 @@ export const recordEvidenceOf = ({
   scenario,
   fix,
   after,
-}: TrialResult<RecordFate>): Pick<Outcome, 'scenario' | 'fix' | 'withFix'> => ({
+}: FixResult<RecordFate>): Pick<Outcome, 'scenario' | 'fix' | 'withFix'> => ({
   scenario,
   fix,
   withFix: after && [`The record ${describeFate(after)}.`],

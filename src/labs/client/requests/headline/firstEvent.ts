@@ -5,7 +5,7 @@ import type { LabModel } from '../../../model.ts'
 import { lacksProducerId } from '../../results/producerId.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import { compare, type Side, worseSide } from './comparison.ts'
-import { intervalsOf } from './decider.ts'
+import { intervalsOf } from './statements.ts'
 
 export const firstEvent: LabModel['firstEvent'] = ({ scenario, traces }, _, variants) => {
   const comparison = compare(scenario, traces, variants)
@@ -25,5 +25,5 @@ function rowOf(side: Side): number {
   const end = apiCall?.end ?? ended[explained] ?? -1
   if (end < 0 && lacksProducerId(trace) && batch[explained] >= 0)
     return fronts.get(subjectOf(trace, opened[batch[explained]]))?.why.at(-1) ?? called[explained]
-  return end >= 0 ? end : (intervalsOf(side).at(-1)?.row ?? called[explained] ?? 0)
+  return end >= 0 ? end : (intervalsOf(trace, side, explained).at(-1)?.row ?? called[explained] ?? 0)
 }

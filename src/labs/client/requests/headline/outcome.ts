@@ -103,7 +103,7 @@ function producerOutcome(trace: Trace): Outcome {
   }
 }
 
-export const isFailure = (status: Status): boolean => status === 'failed' || status === 'rejected'
+const isFailure = (status: Status): boolean => status === 'failed' || status === 'rejected'
 
 /** The number of records that succeeded and are in the log. */
 export const deliveredCount = ({ counts }: Outcome): number => counts.ok + counts.duplicated

@@ -56,7 +56,7 @@ export const requestPresets: readonly Preset[] = [
     link: 'boundary',
     title: 'A request timeout is detected one poll late',
     question:
-      'A request times out only when it is older than request.timeout.ms. How late does the producer detect that?',
+      'A poll returns exactly when request.timeout.ms expires, which is rare on a real system. How late does the producer detect the timeout?',
     background:
       'A request times out when it is strictly older than request.timeout.ms. A poll that returns exactly at the deadline finds nothing, and the next poll can last as long again.',
     next: 'Make select() return 1 ms late, in All settings. Both variants then detect the timeout at the first poll.',

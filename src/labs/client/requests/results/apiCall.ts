@@ -8,12 +8,13 @@ import { rules } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
+import { settingCode } from '../../explain/settingValue.ts'
 import { callEndRow, callStartRow } from '../../results/headlineEvent.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import { API_RETRIES_EXHAUSTED } from '../../trace/callRules.ts'
 import * as kind from '../../trace/events.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
-import { joinSentences, settingCode } from './phrases.ts'
+import { joinSentences } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)

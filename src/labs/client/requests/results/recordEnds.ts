@@ -14,14 +14,13 @@ import {
   wordAt,
 } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { settingInForce } from '../../explain/settingValue.ts'
+import { settingCode, settingInForce } from '../../explain/settingValue.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { settingCode } from './phrases.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 
 type RecordsByOutcome = {

@@ -10,7 +10,7 @@ import { limits, withWorld } from '../../../../scenario/scenario.ts'
 import type { ApiWorkload, ProduceCall } from '../../scenario/types.ts'
 import { produceOf, setProduce, updateCall } from './editCalls.ts'
 
-type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty'>
+type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty' | 'isFactor'>
 
 const ofTopic = (
   name: 'partitions' | 'recordsPerBatch' | 'recordSize' | 'metadataLag',
@@ -48,6 +48,7 @@ const topicInputs: readonly Input[] = [
       label: 'Metadata delay',
       help: 'Metadata responses name the old leader for this long after a change. The old leader rejects PRODUCE requests immediately.',
       range: [0, 60_000],
+      isFactor: true,
     },
     0,
   ),
@@ -73,6 +74,7 @@ function callInputs(call: ProduceCall, index: number, calls: readonly ProduceCal
         label: 'Timeout',
         help: 'The argument of close().',
         whenEmpty: 'no timeout',
+        isFactor: true,
       }),
     ]
   if (call.what !== 'send') return [at]
@@ -95,6 +97,7 @@ const callTimeout = sharedInput({
   path: 'world.workload.timeout',
   bounds: fieldBounds.closeTimeout,
   whenEmpty: 'not set',
+  isFactor: true,
   get: ({ world: { workload } }) => ('known' in workload ? workload.timeout : undefined),
   set(scenario, timeout) {
     const { kind, known } = scenario.world.workload as ApiWorkload

@@ -109,7 +109,7 @@ export class EarlyMetadataUpdater {
   }
 
   private update(now: Instant): void {
-    const node = this.leastLoadedNode(now)
+    const node = this.leastLoadedNode()
     if (node !== undefined && this.client.sendable(node)) {
       this.fetchInProgress = true
       this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.tellChoice(node))
@@ -124,14 +124,22 @@ export class EarlyMetadataUpdater {
     }
   }
 
+  leastLoadedNode(): number | undefined {
+    const { client, order } = this
+    const drawn = client.behavior.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
+    this.scanOffset = client.scanOffset(drawn, order.length, this) % Math.max(order.length, 1)
+    // 0.8 keeps the offset of its first scan.
+    this.offset = drawn - (drawn % Math.max(order.length, 1)) + this.scanOffset
+    return this.nodeFrom(this.scanOffset)
+  }
+
   /**
    * A single pass. Returns the first idle connected node, or else the node with the fewest in-flight requests that is
    * not blacked out.
    */
-  leastLoadedNode(now: Instant): number | undefined {
+  nodeFrom(offset: number): number | undefined {
     const { order } = this
-    const offset = this.client.behavior.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
-    this.scanOffset = offset % Math.max(order.length, 1)
+    const { now } = this.client.engine
     let found: number | undefined
     let fewest = Number.POSITIVE_INFINITY
     for (let i = 0; i < order.length; i++) {

@@ -305,7 +305,7 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   leastLoaded(): number | undefined {
-    return this.updater.leastLoadedNode(this.engine.now)
+    return this.updater.leastLoadedNode()
   }
 
   /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */

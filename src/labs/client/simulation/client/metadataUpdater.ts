@@ -167,7 +167,10 @@ export class MetadataUpdater {
 
   /** leastLoadedNode for the client's caller. */
   leastLoaded(): number | undefined {
-    const { node } = this.choose(this.client.engine.now).choice
+    const { client, metadata } = this
+    // A producer polls before it connects for its ID. If its first update is due, that makes the first attempt.
+    const isSecond = !client.world.apiCall && metadata.requested && metadata.lastRefreshAt === LONG_AGO
+    const { node } = this.choose(client.engine.now, !isSecond).choice
     if (node !== undefined) this.choices++
     return node
   }
@@ -180,12 +183,17 @@ export class MetadataUpdater {
     metadata.row = client.tellMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
   }
 
-  private choose(now: Instant): { choice: NodeSelection; offset: number } {
+  private choose(now: Instant, mayBeFirst = true): { choice: NodeSelection; offset: number } {
     const { client } = this
     if (client.behavior.setupTimeout === 'lazy') this.closeLateConnections()
     const { order } = this.metadata
-    const offset = client.random.draw(now, word('offset'), 0, this.choices, order.length, uniformIntBelow, 0)
+    const drawn = client.random.draw(now, word('offset'), 0, this.choices, order.length, uniformIntBelow, 0)
+    const offset = mayBeFirst ? client.scanOffset(drawn, order.length, this) : drawn
     return { choice: leastLoadedNode(client, order, offset, now), offset }
+  }
+
+  nodeFrom(offset: number): number | undefined {
+    return leastLoadedNode(this.client, this.metadata.order, offset, this.client.engine.now).node
   }
 
   /** KIP-601 draft: leastLoadedNode closes timed-out connection attempts. This does not count as a failed update. */

@@ -72,6 +72,9 @@ export type OutgoingRequest = {
   readonly armedBy: number
 }
 
+/** Finds the node that leastLoadedNode would return for an offset. */
+type NodeScan = { nodeFrom(offset: number): number | undefined }
+
 /** A connection at the end of a run. Durations are in ms. */
 export type FinalConnectionState = {
   readonly node: number
@@ -360,6 +363,17 @@ export abstract class PollingClient {
     const order = this.random.order(this.engine.now, word('shuffle'), nodes)
     this.recordDraw('shuffle', NONE, 0, nodes.length, order[0] ?? NONE)
     return order
+  }
+
+  /**
+   * The offset of a node scan. Until the first connection attempt, it is the one with which the scan
+   * finds the world's first node. Kafka could have drawn that offset, so the scan itself needs no other rule.
+   */
+  scanOffset(drawn: number, nodes: number, scan: NodeScan): number {
+    const { firstNode } = this.world.metadata
+    if (firstNode === undefined || this.network.hasAttempts()) return drawn
+    for (let offset = 0; offset < nodes; offset++) if (scan.nodeFrom(offset) === firstNode) return offset
+    return drawn
   }
 
   /** The nodes that the client knows before its first metadata response. */

@@ -96,6 +96,11 @@ export class Selector {
     this.scheduleResets()
   }
 
+  /** Whether any connection attempt has been made. */
+  hasAttempts(): boolean {
+    return this.channels.length > 0
+  }
+
   /** Selector.connect: opens a socket to the node's n-th address. */
   connect(node: number, address: number, setupTimeout: Ms, cause: number): void {
     const { engine, tracing, world } = this

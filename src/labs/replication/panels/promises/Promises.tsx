@@ -1,10 +1,10 @@
+import type { CheckProgress } from '../../promises/search.ts'
 import '../sections.css'
 import './promises.css'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { type BoundOverrides, describeBounds, promiseColumns } from '../../promises/table.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import {
-  type CheckProgress,
   memoryEstimate,
   pauseSearches,
   promiseQueries,

@@ -3,6 +3,7 @@ import { useScreenSize } from '../../../../app/frame/screenSize.ts'
 import { goToElement } from '../../../../app/state/panels.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
+import type { Counterexample, PromiseResult } from '../../promises/promise.ts'
 import { cellsOf, describeBounds, type PromiseCell, type PromiseRow, promiseRows } from '../../promises/table.ts'
 import { counterexampleTitle } from '../../promises/title.ts'
 import { differenceNote } from '../../realBrokers/notes.ts'
@@ -11,14 +12,7 @@ import type { RealRun } from '../../realBrokers/realRun.ts'
 import { scheduleInWords } from '../../scenario/scheduleText.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import { openCounterexample } from '../stepEdits.ts'
-import {
-  type Counterexample,
-  type PromiseQuery,
-  type PromiseResult,
-  resultKey,
-  startSearches,
-  usePromises,
-} from './searchQueue.ts'
+import { type PromiseQuery, resultKey, startSearches, usePromises } from './searchQueue.ts'
 
 /** One table per configuration. Rows are releases, and columns are history classes. */
 export function PromiseTables() {

@@ -1,7 +1,13 @@
-// The state of the promise table: the queue of searches, the workers that run them, and the results. Results are cached
+// The state of the promise table: the queue of searches, their jobs in the pool, and the results. Results are cached
 // in the browser.
 
 import { create } from 'zustand'
+import { errorMessage } from '../../../../core/errorMessage.ts'
+import { pool } from '../../../../worker/pagePool.ts'
+import type { Task } from '../../../../worker/pool.ts'
+import type { PromiseResult } from '../../promises/promise.ts'
+import type { CheckProgress } from '../../promises/search.ts'
+import { maxCheckBytes } from '../../promises/search.ts'
 import {
   type BoundOverrides,
   cellSpec,
@@ -11,16 +17,7 @@ import {
   promiseRows,
 } from '../../promises/table.ts'
 import { type HistoryClass, historyClasses } from '../../scenario/world.ts'
-import {
-  maxConcurrentSearches,
-  maxSearchBytes,
-  type PartitionWorkerClient,
-  startPartitionWorker,
-} from '../../worker/client.ts'
-import type { CheckProgress, PartitionResponse, PromiseInput, PromiseResult } from '../../worker/messages.ts'
 import { loadCachedResults, saveCachedResults } from './cache.ts'
-
-export type { CheckProgress, Counterexample, PromiseResult } from '../../worker/messages.ts'
 
 /** A table cell combined with one history class. */
 export type PromiseQuery = { readonly cell: PromiseCell; readonly history: HistoryClass }
@@ -71,17 +68,16 @@ export const promiseQueries: readonly PromiseQuery[] = ['H1', 'H1R', 'H2', 'H2R'
 )
 
 /** The number of concurrent searches and their maximum total memory, in bytes. */
-export const memoryEstimate = (statesMax: number): { readonly bytes: number; readonly searches: number } => {
-  const searches = maxConcurrentSearches()
-  return { bytes: maxSearchBytes(statesMax) * searches, searches }
-}
+export const memoryEstimate = (statesMax: number): { readonly bytes: number; readonly searches: number } => ({
+  bytes: maxCheckBytes(statesMax) * pool.size,
+  searches: pool.size,
+})
 
-type Worker = { readonly client: PartitionWorkerClient; job: Job | undefined }
-type Job = { readonly id: number; readonly key: string; readonly promised: PromiseQuery; progress: CheckProgress }
+type Job = { readonly promised: PromiseQuery; readonly task: Task<PromiseResult>; progress: CheckProgress }
 
-let workers: Worker[] = []
+let jobs: Job[] = []
 let queue: PromiseQuery[] = []
-let lastId = 0
+let searches = new AbortController()
 
 /** Whether a query already has a result for the current bounds. */
 const isKnown = (query: PromiseQuery): boolean => {
@@ -103,21 +99,18 @@ export function startSearches(first?: PromiseQuery): void {
   }
   setPromises({ phase: 'running', notice: undefined })
   startClock()
-  while (workers.length < maxConcurrentSearches()) workers.push(createWorker())
-  for (const each of workers) {
-    if (each.job) each.client.ask({ kind: 'go on', id: each.job.id })
-    else startNextJob(each)
-  }
+  for (const { task } of jobs) task.setPaused(false)
+  startNextJobs()
 }
 
 const isSame = (a: PromiseQuery, b: PromiseQuery): boolean =>
   a.history === b.history && a.cell.row === b.cell.row && a.cell.column.variant === b.cell.column.variant
 
-const isSearched = (query: PromiseQuery): boolean => workers.some(({ job }) => job && isSame(job.promised, query))
+const isSearched = (query: PromiseQuery): boolean => jobs.some(({ promised }) => isSame(promised, query))
 
 /** Pauses all searches. `startSearches` resumes them. */
 export function pauseSearches(): void {
-  for (const { client, job } of workers) if (job) client.ask({ kind: 'halt', id: job.id })
+  for (const { task } of jobs) task.setPaused(true)
   stopClock()
   setPromises({ phase: 'halted', rate: 0 })
 }
@@ -135,60 +128,51 @@ export function setSearchOptions(to: Partial<Pick<PromisesState, 'extras' | 'sta
 }
 
 function cancelAll(): void {
-  for (const { client } of workers) client.close()
-  workers = []
+  searches.abort()
+  searches = new AbortController()
+  jobs = []
   queue = []
   stopClock()
   setPromises({ searching: [], rate: 0 })
 }
 
-function createWorker(): Worker {
-  const made: Worker = { client: startPartitionWorker((reply) => receive(made, reply)), job: undefined }
-  return made
-}
-
-function startNextJob(worker: Worker): void {
-  const { extras, statesMax } = promises()
-  let query = queue.shift()
-  while (query && isKnown(query)) query = queue.shift()
-  worker.job = query && { id: ++lastId, key: resultKey(query, extras), promised: query, progress: noProgress }
+function startNextJobs(): void {
+  queue = queue.filter((query) => !isKnown(query))
+  for (const query of queue.splice(0, pool.size - jobs.length)) void search(query)
   publishProgress()
-  if (query === undefined) return finishIfIdle()
-  const { cell, history } = query
-  const order: PromiseInput = {
-    question: cellSpec(cell.row, cell.column, history, extras),
-    requirement: history.requirement,
-    statesMax,
-  }
-  worker.client.ask({ kind: 'promise', id: lastId, order })
-}
-
-const noProgress: CheckProgress = { states: 0, transitions: 0, depth: 0, frontier: 0 }
-
-/** Closes all workers to free their memory once the last job is done. */
-function finishIfIdle(): void {
-  if (workers.some(({ job }) => job)) return
+  if (jobs.length > 0) return
   cancelAll()
   setPromises({ phase: 'idle' })
 }
 
-function receive(worker: Worker, reply: PartitionResponse): void {
-  const { job } = worker
-  if (job === undefined || reply.id !== job.id) return
-  if (reply.kind === 'progress') {
-    job.progress = reply.progress
-  } else if (reply.kind === 'promise') {
-    completedStates += reply.verdict.states
-    setPromises({ known: new Map(promises().known).set(job.key, reply.verdict) })
+async function search(promised: PromiseQuery): Promise<void> {
+  const { extras, statesMax } = promises()
+  const { cell, history } = promised
+  const { signal } = searches
+  const input = {
+    question: cellSpec(cell.row, cell.column, history, extras),
+    requirement: history.requirement,
+    statesMax,
+  }
+  const task = pool.start('promise', input, { signal, onProgress: (progress) => Object.assign(job, { progress }) })
+  const job: Job = { promised, task, progress: noProgress }
+  jobs.push(job)
+  try {
+    const result = await task.result
+    completedStates += result.states
+    jobs = jobs.filter((other) => other !== job)
+    setPromises({ known: new Map(promises().known).set(resultKey(promised, extras), result) })
     scheduleSave()
-    worker.job = undefined
     // If the searches were paused in the meantime, the next job waits.
-    if (promises().phase === 'running') startNextJob(worker)
-  } else if (reply.kind === 'failed') {
+    if (promises().phase === 'running') startNextJobs()
+  } catch (error) {
+    if (signal.aborted) return
     cancelAll()
-    setPromises({ phase: 'idle', notice: reply.message })
+    setPromises({ phase: 'idle', notice: errorMessage(error) })
   }
 }
+
+const noProgress: CheckProgress = { states: 0, transitions: 0, depth: 0, frontier: 0 }
 
 /**
  * Saves are batched. At first hundreds of results arrive per second, and rewriting the cache for each would block the
@@ -233,7 +217,7 @@ function stopClock(): void {
 
 function publishProgress(): void {
   setPromises({
-    searching: workers.flatMap(({ job }) => (job ? [{ promised: job.promised, progress: job.progress }] : [])),
+    searching: jobs.map(({ promised, progress }) => ({ promised, progress })),
   })
 }
 

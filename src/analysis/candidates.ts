@@ -1,0 +1,81 @@
+// The inputs that may be the cause of a result. Those that its trace proposes come first.
+
+import type { Trace } from '../core/trace/trace.ts'
+import { armedByOf, causeOf, ruleOf } from '../core/trace/trace.ts'
+import type { Value } from '../kafka/settings/types.ts'
+import type { LabModel } from '../labs/model.ts'
+import type { Input } from '../scenario/inputs/input.ts'
+import type { Change } from './changes.ts'
+import {
+  changesTo,
+  defaultValues,
+  factorsOf,
+  idInForce,
+  removesFault,
+  scaledValues,
+  weakensGuarantee,
+} from './changes.ts'
+import type { Subject } from './subject.ts'
+
+export type Candidates = {
+  /** The ids that the lab's statements and the rules of the trace name. */
+  readonly keys: readonly string[]
+  /** The settings of Kafka and of the kernel for which the lab has words, the best first. */
+  readonly described: readonly Input[]
+  /** All inputs of `keys`, in that order. */
+  readonly proposed: readonly Input[]
+  /** The other settings, and the other inputs. */
+  readonly settings: readonly Input[]
+  readonly inputs: readonly Input[]
+  /** Multiplies numbers by each factor, and gives other inputs each of their choices. */
+  scaled(inputs: readonly Input[], factors: readonly number[]): Change[]
+  /** Gives this value in ms to the inputs that have a much larger one. */
+  shortened(inputs: readonly Input[], ms: number): Change[]
+  /** Returns settings to Kafka's defaults. */
+  reset(inputs: readonly Input[]): Change[]
+}
+
+export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: Subject): Candidates {
+  const inForce = (keys: readonly string[]): string[] => [...new Set(keys)].map((key) => idInForce(scenario, key))
+  const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ about }) => about))
+  const keys = [...stated, ...inForce(keysInTrace(trace, base.readings[measure]?.row ?? -1))]
+  const placeOf = (input: Input): number => keys.indexOf(input.keyIn?.(scenario, 0) ?? input.id)
+  const factors = factorsOf(scenario)
+  const proposed = factors.filter((input) => placeOf(input) >= 0).sort((a, b) => placeOf(a) - placeOf(b))
+  const others = factors.filter((input) => placeOf(input) < 0)
+  // With acks=0, for example, every record succeeds at once. That explains nothing, unless the lab can say how.
+  const isFair = (change: Change): boolean =>
+    (stated.includes(change.id) || !weakensGuarantee(scenario, change)) && !removesFault(scenario, change)
+  const changesOf = (inputs: readonly Input[], valuesOf: (input: Input) => Value[]): Change[] =>
+    inputs.flatMap((input) => changesTo(model, scenario, input, valuesOf(input))).filter(isFair)
+  return {
+    keys,
+    described: proposed.filter((input) => input.keyIn && placeOf(input) < stated.length),
+    proposed,
+    settings: others.filter(({ isFactor }) => !isFactor),
+    inputs: others.filter(({ isFactor }) => isFactor),
+    scaled: (inputs, by) =>
+      inputs.flatMap((input) =>
+        by.flatMap((factor, n) => {
+          const scaledBy = (each: number): Change[] => changesOf([input], () => scaledValues(scenario, input, [each]))
+          const changes = n > 0 && !input.bounds ? [] : scaledBy(factor)
+          // A broker accepts no session timeout of 5 s, but one of 6 s.
+          return changes.every(({ isUnusable }) => isUnusable) && factor === 0.5
+            ? [...changes, ...scaledBy(0.6)]
+            : changes
+        }),
+      ),
+    shortened: (inputs, ms) => changesOf(inputs, (input) => (Number(input.get(scenario, 0)) > 2 * ms ? [ms] : [])),
+    reset: (inputs) => changesOf(inputs, (input) => defaultValues(scenario, input)),
+  }
+}
+
+/** The keys that the rules of a trace name. Those that led to the event in `row` come first, then the latest. */
+function keysInTrace(trace: Trace, row: number): string[] {
+  const chain = new Set(row < 0 ? [] : [row])
+  for (const each of chain)
+    for (const earlier of [armedByOf(trace, each), causeOf(trace, each)]) if (earlier >= 0) chain.add(earlier)
+  const keys = new Set([...chain].map((each) => ruleOf(trace, each).setting))
+  for (let each = trace.rows - 1; each >= 0; each--) keys.add(ruleOf(trace, each).setting)
+  return [...keys].filter((key) => key !== undefined)
+}

@@ -1,0 +1,150 @@
+// Runs changes of a variant, and ranks their effects.
+
+import { labOf } from '../labs/index.ts'
+import { isBad, rankOf } from '../results/measures.ts'
+import type { Experiment, Measurement } from '../results/trial.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Change } from './changes.ts'
+import { faultsOf, withoutFaults } from './changes.ts'
+import { gainOf } from './gain.ts'
+import type { Subject } from './subject.ts'
+import type { Tester } from './tester.ts'
+
+/** A change of 1 input, or of 2 together, and its result. */
+export type Effect = {
+  readonly changes: readonly Change[]
+  readonly after: Measurement
+  /** From -1 to 1. If the seed matters, the largest gains are reduced to what other seeds confirm. */
+  readonly gain: number
+  readonly isConfirmed: boolean
+  /** It is more than a halving or doubling, so it says less about the present value. */
+  readonly isFar: boolean
+}
+
+/** Fractions by which a change improves a result. */
+export const SMALL_GAIN = 0.1
+/** Next to a fault's length, a setting is the cause from this gain on. */
+export const LARGE_GAIN = 0.25
+/** About what halving gives if the result follows the input. */
+export const CLEAR_GAIN = 0.4
+export const FULL_GAIN = 0.9
+/** A tenth of a timeout can cut a wait by 90%, but the problem is still there. */
+const MOST_WHILE_REMAINING = 0.85
+const MAX_CONFIRMED = 4
+
+type Kind = Change['kind'] | 'pair'
+
+export class Search {
+  readonly effects: Effect[] = []
+  /** Other seeds with which the result is as serious. They confirm large gains. Empty if the seed does not matter. */
+  seeds: readonly number[] = []
+
+  private otherSeeds: readonly (Measurement | undefined)[] | undefined
+
+  constructor(
+    private readonly subject: Subject,
+    private readonly tester: Tester,
+  ) {}
+
+  tryEach(changes: readonly Change[], options?: { readonly isFar: boolean }): Experiment<void> {
+    const isNew = ({ label }: Change): boolean =>
+      !this.effects.some(({ changes: [first, second] }) => !second && first.label === label)
+    return this.try(
+      changes.filter(isNew).map((change) => [change]),
+      options,
+    )
+  }
+
+  *try(all: readonly (readonly Change[])[], { isFar = false } = {}): Experiment<void> {
+    const results = yield* this.tester.measure(all.map((changes) => ({ scenario: this.changed(changes) })))
+    const tried = results.flatMap((after, n): Effect[] => {
+      if (!after) return []
+      const { base, measure, repeats } = this.subject
+      // A much longer timeout makes a repeating problem much rarer, which does not make it the cause.
+      const remains =
+        isFar && isBad(after.readings[measure]) && rankOf(after.readings[measure]) >= rankOf(base.readings[measure])
+      const most = remains ? (repeats && !after.isSettled ? CLEAR_GAIN : MOST_WHILE_REMAINING) : 1
+      return [
+        {
+          changes: all[n],
+          after,
+          gain: Math.min(most, this.gain(base, after)),
+          isConfirmed: this.seeds.length === 0,
+          isFar,
+        },
+      ]
+    })
+    const found = yield* this.withoutHarmful(tried)
+    this.effects.push(...found)
+    yield* this.confirmLargest(found)
+  }
+
+  /** Confirms the effects that were tried before there were seeds. */
+  *confirmTried(): Experiment<void> {
+    if (this.seeds.length === 0) return
+    this.effects.splice(0, Infinity, ...this.effects.map((effect) => ({ ...effect, isConfirmed: false })))
+    yield* this.confirmLargest([...this.effects])
+  }
+
+  private *confirmLargest(effects: readonly Effect[]): Experiment<void> {
+    const open = effects.filter(({ gain, isConfirmed }) => gain >= SMALL_GAIN && !isConfirmed)
+    for (const effect of open.sort((a, b) => b.gain - a.gain).slice(0, MAX_CONFIRMED))
+      this.effects[this.effects.indexOf(effect)] = yield* this.confirm(effect)
+  }
+
+  /** The effects with at least this gain. Of about equal ones, the first that was tried comes first. */
+  ranked(least: number): Effect[] {
+    const followsFault = this.effects.some(({ changes, gain }) => changes[0].kind === 'fault' && gain >= LARGE_GAIN)
+    const level = ({ gain, isFar }: Effect): number => (gain >= FULL_GAIN ? 3 : isFar ? 0 : gain >= CLEAR_GAIN ? 2 : 1)
+    return this.effects
+      .filter((effect) => effect.isConfirmed && effect.gain >= least && (level(effect) > 0 || !followsFault))
+      .sort((a, b) => level(b) - level(a))
+  }
+
+  best(kind: Kind, least: number): Effect | undefined {
+    return this.ranked(least).find(({ changes }) => (changes.length > 1 ? 'pair' : changes[0].kind) === kind)
+  }
+
+  /** The best setting of Kafka or of the kernel. */
+  bestLimit(least: number): Effect | undefined {
+    return this.ranked(least).find(({ changes }) => changes.length === 1 && changes[0].input?.keyIn)
+  }
+
+  /** A timeout so short that it expires without a fault can preempt the fault, and would look like an improvement. */
+  private *withoutHarmful(effects: readonly Effect[]): Experiment<readonly Effect[]> {
+    const { scenario } = this.subject
+    const faults = faultsOf(scenario)
+    const shorter = effects.filter(
+      ({ gain, changes: [{ kind, input, value }] }) =>
+        gain >= SMALL_GAIN && kind === 'setting' && Number(value) < Number(input?.get(scenario, 0)),
+    )
+    if (faults.length === 0 || shorter.length === 0) return effects
+    const scenarios = [scenario, ...shorter.map(({ changes }) => this.changed(changes))]
+    const results = yield* this.tester.measure(scenarios.map((each) => ({ scenario: withoutFaults(each, faults) })))
+    const [hasProblem, ...harms] = results.map((result) => Object.values(result?.readings ?? {}).some(isBad))
+    return effects.filter((effect) => hasProblem || !harms[shorter.indexOf(effect)])
+  }
+
+  /** A change also shifts the random timing, so a gain with one seed can be luck. */
+  private *confirm(effect: Effect): Experiment<Effect> {
+    const { seeds, tester } = this
+    this.otherSeeds ??= yield* tester.measure(seeds.map((seed) => ({ scenario: this.subject.scenario, seed })))
+    const scenario = this.changed(effect.changes)
+    const gains = (yield* tester.measure(seeds.map((seed) => ({ scenario, seed })))).flatMap((after, n) => {
+      const before = this.otherSeeds?.[n]
+      return before && after ? this.gain(before, after) : []
+    })
+    // It may help only with those seeds that show the problem, while luck helps as often as it harms.
+    const mean = gains.reduce((sum, gain) => sum + gain, 0) / Math.max(1, gains.length)
+    return { ...effect, gain: Math.min(effect.gain, Math.max(0, 2 * mean)), isConfirmed: gains.length > 0 }
+  }
+
+  private changed(changes: readonly Change[]): Scenario {
+    return changes.reduce((before, { apply }) => apply(before, 0), this.subject.scenario)
+  }
+
+  private gain(before: Measurement, after: Measurement): number {
+    const { scenario, measure } = this.subject
+    return gainOf(labOf(scenario).measures, measure, before, after)
+  }
+}

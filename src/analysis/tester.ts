@@ -1,0 +1,94 @@
+// Runs the trials of one variant within a budget of events, so that an analysis is the same on every machine.
+
+import { labOf } from '../labs/index.ts'
+import type { LabModel } from '../labs/model.ts'
+import type { Experiment, Measurement, Trial } from '../results/trial.ts'
+import type { Plan } from '../scenario/compile.ts'
+import { planOf } from '../scenario/compile.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { seedOf, worldOf } from '../scenario/variantWorld.ts'
+
+/** `until` is in ms. With `extend`, a run goes on while its outcome is open. */
+export type Length = { readonly until: number; readonly extend: boolean }
+
+export type Case = {
+  /** It has 1 variant. */
+  readonly scenario: Scenario
+  /** Replaces the scenario's seed. */
+  readonly seed?: number
+  /** Replaces that of the length. */
+  readonly extend?: boolean
+  readonly withTrace?: boolean
+}
+
+/** The budget is checked between batches, and the page handles input between them. */
+const BATCH_SIZE = 24
+/** A trial may take this many times the events of the variant's own run, or `MIN_TRIAL_EVENTS`. */
+const TRIAL_FACTOR = 4
+const MIN_TRIAL_EVENTS = 20_000
+
+export class Tester {
+  /** The number of trials that were run to their end, and of those that the budget or a limit did not allow. */
+  runs = 0
+  skipped = 0
+
+  constructor(
+    readonly model: LabModel,
+    readonly length: Length,
+    /** The events of the variant's own run. */
+    readonly cost: number,
+    private budget: number,
+  ) {}
+
+  /** Whether the budget allows this many more trials of the usual cost. */
+  allows(trials: number): boolean {
+    return trials * this.cost <= this.budget
+  }
+
+  /** A measurement is undefined if the budget is used up, or if its run reaches a limit. */
+  *measure(cases: readonly Case[]): Experiment<(Measurement | undefined)[]> {
+    const found: (Measurement | undefined)[] = []
+    const maxEvents = Math.max(TRIAL_FACTOR * this.cost, MIN_TRIAL_EVENTS)
+    while (found.length < cases.length && this.allows(1)) {
+      const count = Math.min(BATCH_SIZE, Math.ceil(this.budget / (TRIAL_FACTOR * this.cost)))
+      const batch = cases.slice(found.length, found.length + count)
+      for (const { events, measured } of yield batch.map((each) => trialOf(this.model, each, this.length, maxEvents))) {
+        this.budget -= events
+        found.push(measured)
+      }
+    }
+    const finished = found.filter(Boolean).length
+    this.runs += finished
+    this.skipped += cases.length - finished
+    return cases.map((_, n) => found[n])
+  }
+}
+
+const plans = new WeakMap<Scenario, Plan>()
+
+export function trialOf(
+  model: LabModel,
+  { scenario, seed, extend, withTrace = false }: Case,
+  length: Length,
+  maxEvents: number,
+): Trial {
+  const plan = plans.get(scenario) ?? planOf(model, scenario, { extend: false })
+  plans.set(scenario, plan)
+  const inputs = seed === undefined ? plan.inputs : [{ ...plan.inputs[0], seed }]
+  return { plan: { ...plan, inputs, until: length.until }, extend: extend ?? length.extend, maxEvents, withTrace }
+}
+
+/** A variant as a scenario of its own, without an end. The faults keep their indexes. */
+export function variantAlone(scenario: Scenario, variant: number): Scenario {
+  const { v, lab, title, until } = scenario
+  const { world: _, ...own } = scenario.variants[variant]
+  return {
+    v,
+    lab,
+    title,
+    seed: seedOf(scenario, variant),
+    until: labOf(scenario).steps ? until : 'auto',
+    world: worldOf(scenario, variant),
+    variants: [own],
+  }
+}

@@ -1,0 +1,99 @@
+// The runs that test one variant, in the order in which their results are needed.
+
+import { labOf } from '../labs/index.ts'
+import type { VariantAnalysis } from '../results/analysis.ts'
+import { measureOf, rankOf } from '../results/measures.ts'
+import type { Run } from '../results/run.ts'
+import type { Experiment } from '../results/trial.ts'
+import { together } from '../results/trial.ts'
+import type { Finding } from './cause.ts'
+import { CauseFinder } from './cause.ts'
+import { variationOf } from './chance.ts'
+import { findRemedy, listChanges } from './remedy.ts'
+import type { Sample } from './seeds.ts'
+import { isWide, sampleSeeds, spreadOf } from './seeds.ts'
+import type { Subject } from './subject.ts'
+import { subjectOf } from './subject.ts'
+import { Tester } from './tester.ts'
+
+/** The events that each part may take, if the variant is the only one. */
+const BUDGET = { seeds: 600_000, cause: 800_000, remedy: 400_000 }
+const SEEDS = 50
+/** The first reason rests on this many seeds, if a run has at most `SMALL_RUN` events. */
+const FIRST_SEEDS = 5
+const SMALL_RUN = 2000
+/** The search for the cause chooses the seeds that confirm its results from this many. */
+const SEARCH_SEEDS = 12
+const CONFIRMING_SEEDS = 6
+
+export class VariantTest {
+  samples: readonly Sample[]
+  finding!: Finding
+  readonly testers: { readonly seeds: Tester; readonly cause: Tester }
+  private readonly finder: CauseFinder
+  private isSearched = false
+
+  private constructor(
+    private readonly run: Run,
+    readonly subject: Subject,
+    private readonly share: number,
+  ) {
+    const { scenario, length, cost, base, index } = subject
+    // Other seeds get the length that the user would see with them.
+    const asShown = { until: run.until, extend: run.scenario.until === 'auto' && base.isSettled }
+    this.testers = {
+      seeds: new Tester(run.model, asShown, cost, share * BUDGET.seeds),
+      cause: new Tester(run.model, length, cost, share * BUDGET.cause),
+    }
+    this.finder = new CauseFinder(subject, this.testers.cause)
+    this.samples = [{ seed: scenario.seed, readings: run.readings[index] }]
+  }
+
+  /** Finds the cause, with this share of the budget. Undefined if the variant's run is too large or has no result. */
+  static *begin(run: Run, index: number, share: number): Experiment<VariantTest | undefined> {
+    const subject = yield* subjectOf(run, index, (share * BUDGET.cause) / 4)
+    if (!subject) return undefined
+    const test = new VariantTest(run, subject, share)
+    const [found] = yield* together([test.finder.begin(), test.addSeeds(subject.cost <= SMALL_RUN ? FIRST_SEEDS : 1)])
+    test.finding = found ?? (yield* test.search())
+    return test
+  }
+
+  /** Runs all seeds and all changes. */
+  *complete(): Experiment<void> {
+    if (!this.isSearched) this.finding = yield* this.search()
+    yield* this.addSeeds(SEEDS)
+  }
+
+  /** Looks for a remedy, and sums up. */
+  *finish(): Experiment<VariantAnalysis> {
+    const { run, subject, finding, samples } = this
+    const remedy = yield* findRemedy(
+      subject,
+      finding,
+      new Tester(run.model, subject.length, subject.cost, this.share * BUDGET.remedy),
+    )
+    const main = measureOf(run)
+    return {
+      cause: finding.cause,
+      spread: spreadOf(samples, main),
+      range: variationOf(run.scenario, samples, main)?.range,
+      changes: listChanges(subject, finding, remedy, spreadOf(samples, subject.measure)),
+    }
+  }
+
+  private *search(): Experiment<Finding> {
+    this.isSearched = true
+    yield* this.addSeeds(SEARCH_SEEDS)
+    const { measure } = this.subject
+    const [own, ...others] = this.samples
+    const alike = others.filter(({ readings }) => rankOf(readings[measure]) >= rankOf(own.readings[measure]))
+    const seeds = isWide(this.samples, measure) ? alike.slice(0, CONFIRMING_SEEDS).map(({ seed }) => seed) : []
+    return yield* this.finder.finish(seeds)
+  }
+
+  private *addSeeds(count: number): Experiment<void> {
+    const { scenario } = this.subject
+    if (!labOf(scenario).steps) this.samples = yield* sampleSeeds(scenario, this.testers.seeds, this.samples, count)
+  }
+}

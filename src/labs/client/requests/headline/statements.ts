@@ -1,0 +1,192 @@
+// The words for how a setting or a behavior acts on a record or a call.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
+import type { RichTextPart } from '../../../../core/text/richText.ts'
+import { code } from '../../../../core/text/richText.ts'
+import { rules } from '../../../../core/trace/rules.ts'
+import type { Trace } from '../../../../core/trace/trace.ts'
+import { causeOf, kindOf, restFieldsOf, ruleOf } from '../../../../core/trace/trace.ts'
+import { words } from '../../../../core/trace/words.ts'
+import type { Statement } from '../../../../results/analysis.ts'
+import { statement } from '../../../../results/analysis.ts'
+import { withVariant } from '../../../../results/headline.ts'
+import type { Scenario } from '../../../../scenario/scenario.ts'
+import type { LabModel } from '../../../model.ts'
+import { settingCode, settingInForce } from '../../explain/settingValue.ts'
+import { lacksProducerId } from '../../results/producerId.ts'
+import { aboutFirstBroker, aboutSlowCluster } from '../../results/statements.ts'
+import { COMPLETED } from '../../trace/events.ts'
+import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../trace/producerRules.ts'
+import { describeCallLimit } from '../results/apiCall.ts'
+import type { BlockingCall } from '../results/blockingCalls.ts'
+import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
+import { recordIndexOf } from '../results/recordIndex.ts'
+import { describeWait } from '../results/recordTime.ts'
+import { callIntervalsOf } from '../timeSpent/apiCall.ts'
+import type { WaitInterval } from '../timeSpent/intervals.ts'
+import { recordIntervalsOf, timeSharesOf } from '../timeSpent/record.ts'
+import { worstCaseOf } from '../timeSpent/worstCase.ts'
+import type { Outcome } from './outcome.ts'
+import { outcomeOf } from './outcome.ts'
+import type { Status } from './records.ts'
+import { statusOf } from './records.ts'
+
+const REQUEST_TIMEOUT = 'request.timeout.ms'
+
+/** A run, and the record to explain, which is -1 if there is none. */
+type Explained = Outcome & { readonly scenario: Scenario; readonly trace: Trace }
+
+export const statements: LabModel['statements'] = (trace, scenario, measure) => {
+  const outcome = outcomeOf(scenario, trace)
+  const counted = outcome.records.indexOf(measure as Status)
+  const record = counted < 0 || measure === outcome.status ? outcome.record : counted
+  const run = { ...outcome, record, scenario, trace }
+  const calls = measure === 'blocked' ? outcome.calls.toSorted((a, b) => b.ms - a.ms).slice(0, 1) : []
+  return [
+    ...aboutSlowCluster(scenario),
+    ...calls.flatMap((call) => aboutCall(run, call)),
+    ...aboutEnd(run),
+    ...aboutWaits(run),
+    ...aboutWorstCase(run),
+    ...aboutFirstBroker(trace),
+  ]
+}
+
+const valueIn = ({ scenario }: Explained, key = ''): RichTextPart => settingCode(scenario, 0, key)
+
+function aboutEnd(run: Explained): Statement[] {
+  const { scenario, trace, record, records, apiCall, status } = run
+  if (apiCall)
+    return status === 'ok' ? [] : [statement(describeCallLimit(scenario, trace, 0), 'call.timeout', 'faults')]
+  switch (records[record]) {
+    case undefined:
+      return [statement(['the application sends no record during the run'])]
+    case 'ok': {
+      const { knownAgain, batch } = recordIndexOf(trace)
+      return knownAgain[batch[record]] >= 0
+        ? [statement([valueIn(run, 'enable.idempotence'), ' prevents a duplicate'])]
+        : []
+    }
+    case 'duplicated': {
+      const hasIdempotence = settingInForce(scenario, 0, 'enable.idempotence') !== undefined
+      const [first] = recordIntervalsOf(trace, record).filter(({ what }) => what === 'in flight')
+      const expiry = first?.rule.setting === REQUEST_TIMEOUT ? [valueIn(run, REQUEST_TIMEOUT), ' expires, and '] : []
+      const why = valueIn(run, hasIdempotence ? 'enable.idempotence' : 'retries')
+      return [statement([...expiry, 'a retry writes the record again (', why, ')'], 'retries', 'faults')]
+    }
+    case 'unwritten':
+      return [statement([code('acks=0'), ' does not wait for a response'], 'faults')]
+    default:
+      return [aboutFailure(run)]
+  }
+}
+
+function aboutFailure(run: Explained): Statement {
+  const { scenario, trace, record } = run
+  const { ended, batch, rowsOf, memory } = recordIndexOf(trace)
+  const rule = ended[record] < 0 ? undefined : endRule(trace, ended[record])
+  const end = describeRecordEnd(scenario, trace, 0, record)
+  const errors = responseErrorsOf(trace, rowsOf(batch[record]))
+  const error = errors.at(-1)
+  if (error && rule?.setting === 'delivery.timeout.ms' && errors.length >= attemptCountOf(trace, record) - 1)
+    return {
+      ...statement(
+        [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
+        'faults',
+      ),
+      namesFault: true,
+    }
+  if (rule !== rules[RETRIES_EXHAUSTED])
+    return statement(
+      end,
+      'faults',
+      'producer.batchExpiry',
+      ...(lacksProducerId(trace) ? ['enable.idempotence'] : []),
+      ...(memory[record] >= 0 ? ['buffer.memory'] : []),
+    )
+  // `retries` alone does not say why or when a record fails.
+  if (error) return statement([`the broker returns ${error}, and `, ...end], 'faults')
+  const last = recordIntervalsOf(trace, record).findLast(({ what }) => what === 'in flight')
+  const setting = last?.rule.setting
+  if (setting === undefined) return statement(['the connection fails, and ', ...end], 'faults')
+  const verb =
+    last?.collateralOf !== undefined
+      ? 'cancels all requests on the connection'
+      : setting.endsWith('.ms')
+        ? 'expires'
+        : 'ends the connection'
+  return statement([valueIn(run, setting), ` ${verb}, and `, ...end], 'faults')
+}
+
+/** The errors of the responses that made a batch retry or fail. `rows` are the events of the batch. */
+const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
+  rows.flatMap((row) => {
+    const cause = causeOf(trace, row)
+    const errors = cause >= 0 && kindOf(trace, cause) === COMPLETED ? restFieldsOf(trace, cause) : []
+    return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
+  })
+
+export function intervalsOf(trace: Trace, { apiCall, records }: Outcome, record: number): WaitInterval[] {
+  if (apiCall) return callIntervalsOf(trace, apiCall)
+  return records[record] ? recordIntervalsOf(trace, record) : []
+}
+
+function aboutWaits(run: Explained): Statement[] {
+  const { scenario, trace, record, apiCall } = run
+  const shares = timeSharesOf(intervalsOf(trace, run, record)).sort((a, b) => b.total - a.total)
+  return shares.flatMap((share) => {
+    if (share.rule === rules[HELD_BY_EARLIER_BATCH])
+      return statement([valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'])
+    const wait = describeWait(scenario, 0, share, { withSetting: true })
+    return share.rule.setting
+      ? statement([`the ${apiCall ? 'call' : 'record'} waits ${formatDuration(share.total)} `, ...wait])
+      : []
+  })
+}
+
+function aboutCall(run: Explained, call: BlockingCall): Statement[] {
+  const { scenario, trace, record, records } = run
+  if (call.isForced) {
+    const ids =
+      scenario.world.workload.kind === 'produce'
+        ? scenario.world.workload.calls.map((_, n) => `call.${n + 1}.timeout`)
+        : []
+    return [statement([`the timeout of ${call.name} ends the wait`], ...ids, 'producer.boundedClose', 'faults')]
+  }
+  if (call.name === 'partitionsFor()') {
+    const setting = call.outcome === 'throws' ? ruleOf(trace, call.end).setting : undefined
+    return setting ? [statement([valueIn(run, setting), ' ends the wait'])] : []
+  }
+  const { called, ended } = recordIndexOf(trace)
+  const wasPending = called[record] < call.row && (ended[record] < 0 || ended[record] > call.row)
+  return wasPending && records[record] === (call.outcome === 'blocks' ? 'pending' : 'failed')
+    ? [statement([`${call.name} waits for a record, and `, ...describeRecordEnd(scenario, trace, 0, record)], 'faults')]
+    : []
+}
+
+/** Other timing can give a failure that takes longer than with any seed. */
+function aboutWorstCase({ scenario, status }: Explained): Statement[] {
+  const { ends, total, terms, alone } = worstCaseOf(scenario, 0)
+  if (!ends || alone || terms.length < 2 || status === 'ok') return []
+  return [
+    {
+      about: ['seed'],
+      text: [
+        `in the worst case, a record fails after ${formatDuration(total)} (${terms.map(({ key }) => key).join(' + ')})`,
+      ],
+    },
+  ]
+}
+
+/** Sending a failed record again would duplicate it if it is in the log. */
+export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => {
+  const counts = variants.map(({ index }) => {
+    const { batch, written } = recordIndexOf(traces[index])
+    return batch.filter((each, record) => statusOf(traces[index], record) === 'failed' && written[each] >= 0).length
+  })
+  const most = Math.max(...counts)
+  if (most === 0) return []
+  const where = counts.every((count) => count === most) ? '' : ` ${withVariant(variants[counts.indexOf(most)].name)}`
+  return [[`${formatCount(most, 'failed record')} ${most === 1 ? 'is' : 'are'} in the log${where}.`]]
+}

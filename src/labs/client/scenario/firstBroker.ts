@@ -1,0 +1,48 @@
+// The broker that a scenario makes the client try first, and its input.
+
+import type { Choice, Input } from '../../../scenario/inputs/input.ts'
+import type { Workload, World } from '../../../scenario/scenario.ts'
+
+const RANDOM = 'random'
+
+/** Whether the client starts with the brokers of an earlier metadata response instead of its bootstrap servers. */
+export const knowsBrokers = (workload: Workload): boolean =>
+  workload.kind === 'leader' ||
+  workload.kind === 'refresh' ||
+  ('topicKnown' in workload && workload.topicKnown) ||
+  ('known' in workload && workload.known)
+
+/** Whether the first connection goes to any broker, and not to a leader or to the one that the workload names. */
+export const choosesFirstBroker = (workload: Workload): boolean =>
+  workload.kind === 'produce' ? !workload.topicKnown || workload.newProducer === true : !('node' in workload)
+
+/** The indexes of the brokers that the client knows at the start. */
+export const initialBrokers = ({ nodes, workload }: World): number[] =>
+  nodes.flatMap(({ bootstrap, membership }, index) =>
+    (knowsBrokers(workload) ? membership !== 'joined' : bootstrap) ? index : [],
+  )
+
+/** `world.firstBroker`, unless the client does not know that broker at the start. */
+export const firstBrokerOf = (world: World): number | undefined =>
+  initialBrokers(world).find((index) => index === world.firstBroker)
+
+/** Its values count from 1, like the default names of brokers. */
+export const firstBrokerInput: Input = {
+  id: 'firstBroker',
+  label: 'First broker',
+  help: 'Kafka chooses the first broker at random. This fixes that choice in all variants. It has no effect if the client connects to a leader first.',
+  isShared: true,
+  path: () => 'world.firstBroker',
+  choices: ({ world }) => [
+    ...initialBrokers(world).map((index): Choice => [String(index + 1), world.nodes[index].name]),
+    [RANDOM, RANDOM],
+  ],
+  get({ world }) {
+    const index = firstBrokerOf(world)
+    return index === undefined ? RANDOM : String(index + 1)
+  },
+  set(scenario, _, value) {
+    const { firstBroker: __, ...world } = scenario.world
+    return { ...scenario, world: value === RANDOM ? world : { ...world, firstBroker: Number(value) - 1 } }
+  },
+}

@@ -1,0 +1,170 @@
+// The words for how a timeout, a fault or a behavior acts in a quorum's run.
+
+import { formatMillis } from '../../../core/text/duration.ts'
+import type { RichTextPart } from '../../../core/text/richText.ts'
+import { joinWithAnd } from '../../../core/text/richText.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { timeOfRow } from '../../../core/trace/trace.ts'
+import type { Statement } from '../../../results/analysis.ts'
+import { statement } from '../../../results/analysis.ts'
+import type { LabModel } from '../../model.ts'
+import { raftNodeName } from '../explain/events.ts'
+import { heldSlot } from '../explain/heldRequestSlot.ts'
+import { resetBlockerOf } from '../explain/missingReset.ts'
+import type { SettingName } from '../scenario/settingKeys.ts'
+import { settingCode, settingKeys } from '../scenario/settingKeys.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
+import { delayedFetchOf } from './delayedFetch.ts'
+import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
+import { maxLatency } from './formula.ts'
+import { outageAt, quorumHistory, stateBefore } from './history.ts'
+import { busyLoopDuration } from './metric.ts'
+import { firstTrigger, stopRow } from './result.ts'
+import { quorumWorldOf } from './variantRuns.ts'
+import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
+
+export const statements: LabModel['statements'] = (trace, scenario, measure) => {
+  const world = quorumWorldOf(scenario, 0) as QuorumWorld
+  const value = (name: SettingName): RichTextPart => settingCode(world.config, name)
+  const ofMeasure: { readonly [measure: string]: readonly Statement[] | undefined } = {
+    observer: [
+      statement([
+        'an observer asks random voters for the leader, and each unreachable one costs ',
+        value('requestTimeout'),
+      ]),
+    ],
+    margin: [statement(['the margin is the time left before a follower reaches ', value('fetchTimeout')])],
+    busyLoop:
+      busyLoopDuration(trace) > 0 && world.observers.length === 0
+        ? [
+            statement(
+              [
+                'UpdateRaftVoter is due after ',
+                value('fetchTimeout'),
+                ', but a Fetch is in flight, so the thread polls without waiting',
+              ],
+              'updateVoter',
+            ),
+          ]
+        : [],
+  }
+  return [
+    ...(ofMeasure[measure] ?? []),
+    ...aboutMajority(trace, world),
+    ...aboutTimeouts(trace, world),
+    ...aboutBehavior(trace, world),
+  ]
+}
+
+/** For the longest time without a leader, if no majority of the voters can reach each other in its middle. */
+function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
+  const { voters } = world
+  if (voters.length === 1) return [statement(['the only voter needs no followers, so no timeout applies'])]
+  const [gap] = withoutWorkingLeader(trace, world).toSorted((a, b) => b.to - b.from - (a.to - a.from))
+  if (!gap) return []
+  const history = quorumHistory(trace)
+  const at = gap.to === trace.until ? gap.to - 1 : Math.floor((gap.from + gap.to) / 2)
+  const running = voters.filter((voter) => outageAt(history, voter, at) === undefined)
+  const { length } = running
+  if (2 * length <= voters.length)
+    return [
+      statement(
+        [
+          `${length === 0 ? 'none' : `only ${length}`} of ${voters.length} voters ${length > 1 ? 'run' : 'runs'}, and a leader needs a majority`,
+        ],
+        'faults',
+      ),
+    ]
+  return running.some((voter) => isConnectedToMajority(history, world, voter, at))
+    ? []
+    : [statement(['no voter can reach a majority of the voters'], 'faults')]
+}
+
+function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
+  const { config, voters } = world
+  const value = (name: SettingName): RichTextPart => settingCode(config, name)
+  const roundTrip = (a: number, b: number): number => maxLatency(world, a, b) + maxLatency(world, b, a)
+  const found: Statement[] = []
+  const resigned = unreplacedResignation(trace, world)
+  const trigger = resigned ? { ...resigned, by: 'check-quorum' as const } : firstTrigger(trace, world)
+  const name = trigger ? raftNodeName(trace, trigger.node) : ''
+  const unheard = electionsOf(trace, world).filter(({ isHeard }) => !isHeard)
+  if (world.behavior.preVote === 'none' && 2 * unheard.length > electionsOf(trace, world).length)
+    found.push(
+      statement(
+        [
+          `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
+        ],
+        'faults',
+        settingKeys.electionTimeout,
+        settingKeys.fetchTimeout,
+      ),
+    )
+  const idle = fetchTimeouts(trace).reduce((longest, { node, row }) => {
+    const leader = stateBefore(quorumHistory(trace), node, row)?.leader ?? -1
+    return leader < 0 ? longest : Math.max(longest, config.maxFetchWait + roundTrip(node, leader))
+  }, 0)
+  const short = (['fetchTimeout', 'requestTimeout'] as const).filter(
+    (each) => idle > 0 && idle >= config[each] && (each === 'fetchTimeout' || world.behavior.requestSlots !== 'by id'),
+  )
+  if (short.length > 0)
+    found.push(
+      statement(
+        [
+          `a long-poll Fetch takes ${formatMillis(idle)}, too long for `,
+          ...joinWithAnd(short.map((each) => [value(each)])),
+        ],
+        'latency',
+      ),
+    )
+  if (trigger?.by === 'fetch timer') {
+    const held = heldSlot(trace, config, trigger.row, resetBlockerOf(trace, trigger.row))
+    found.push(statement([`${name} completes no Fetch within `, value('fetchTimeout')]))
+    if (held) found.push(statement([`${name} retries its Fetch only after `, value('requestTimeout')]))
+  }
+  if (trigger?.by === 'check-quorum')
+    found.push(statement([`no majority fetches from ${name} within 1.5 × `, value('fetchTimeout')]))
+  if (trigger?.by === 'resignation')
+    found.push(
+      statement([`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`], 'faults'),
+    )
+  const elections = electionsOf(trace, world)
+  const rounds = world.behavior.preVote === 'asked' ? 'a pre-vote or a vote' : 'a vote'
+  const shortest = Math.min(...voters.flatMap((a) => voters.flatMap((b) => (a < b ? roundTrip(a, b) : []))))
+  if (shortest >= config.electionTimeout && Number.isFinite(shortest))
+    found.push(
+      statement(
+        [`${rounds} takes a round trip of ${formatMillis(shortest)}, too long for `, value('electionTimeout')],
+        'latency',
+      ),
+    )
+  if (trigger?.by === 'election timer')
+    found.push(statement([`${name} finds no leader within `, value('electionTimeout')]))
+  if (elections.some(({ won }) => !won))
+    for (const each of ['electionTimeout', 'electionBackoffMax'] as const)
+      found.push(statement(['an election fails, and ', value(each), ' delays the next one']))
+  return found
+}
+
+/** What the behavior of a newer release does in this run. */
+function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
+  const { preVote, voterFetches, requestSlots, updateVoter } = world.behavior
+  const found: Statement[] = []
+  const hasElection = electionsOf(trace, world).length > 0
+  const prevents =
+    failedPreVotes(trace).length > 0 && `pre-vote prevents ${hasElection ? 'some elections' : 'an election'}`
+  if (preVote === 'asked' && (prevents || hasElection))
+    found.push(statement([prevents || 'a pre-vote round comes before each election'], 'preVote'))
+  if (voterFetches === 'best node' && !hasElection)
+    found.push(statement(['a voter asks a bootstrap node for the leader'], 'voterFetches'))
+  if (requestSlots === 'by node' && fetchTimeouts(trace).length === 0)
+    found.push(statement(['a follower retries its Fetch after the request timeout'], 'requestSlots'))
+  const { update, next } = delayedFetchOf(trace, world)
+  const delay = updateVoter.startsWith('sent') && next >= 0 ? timeOfRow(trace, next) - timeOfRow(trace, update) : 0
+  if (delay > 0 && busyLoopDuration(trace) === 0)
+    found.push(statement([`UpdateRaftVoter delays a Fetch by ${formatMillis(delay)}`], 'updateVoter'))
+  return found
+}
+
+export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) =>
+  variants.some(({ index }) => stopRow(traces[index]) >= 0) ? [['Shorten the run or increase the timeouts.']] : []

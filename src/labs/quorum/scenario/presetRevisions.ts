@@ -1,0 +1,14 @@
+// Revision 2 of quorum presets.
+
+import type { Revisions } from '../../../scenario/preset.ts'
+import { FETCH } from './settingKeys.ts'
+
+export const quorumRevisions: Revisions = {
+  // With this seed, both compared releases are near their median.
+  'leader-cut-off': { seed: 30 },
+  'five-voters': { defaults: [FETCH] },
+  'spinning-follower': {
+    next: 'Set controller.quorum.fetch.timeout.ms=600. The busy loop starts sooner, and still ends when a Fetch response arrives.',
+    defaults: [FETCH],
+  },
+}

@@ -1,0 +1,204 @@
+// The words for how a setting or a behavior acts in a partition's run.
+
+import { formatCount } from '../../../core/text/grammar.ts'
+import { letterOf } from '../../../core/text/letter.ts'
+import { code } from '../../../core/text/richText.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, ruleOf } from '../../../core/trace/trace.ts'
+import type { Statement } from '../../../results/analysis.ts'
+import { statement } from '../../../results/analysis.ts'
+import { stepName, subjectAt } from '../../../results/names.ts'
+import { settingValue } from '../../../results/settingValue.ts'
+import type { LabModel } from '../../model.ts'
+import type { ReplicationBehavior } from '../behavior/behavior.ts'
+import type { PartitionMeasure } from '../measures.ts'
+import { isUncleanElection, lastRowOfKind, lastRowOfRule, removalOf } from '../results/history.ts'
+import { lostRecords, partitionOutcomes, stepAt } from '../results/recordOutcomes.ts'
+import { skippedSteps } from '../results/skippedSteps.ts'
+import { partitionSpecOf } from '../scenario/compile.ts'
+import { replicationOf } from '../scenario/edit.ts'
+import type { PartitionConfig } from '../scenario/world.ts'
+import { effectiveBehavior } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { rowsOf } from './readings.ts'
+
+const MIN_ISR = 'min.insync.replicas'
+const UNCLEAN = 'unclean.leader.election.enable'
+const LAG_MAX = 'replica.lag.max.messages'
+
+type Explained = {
+  readonly trace: Trace
+  /** The values that the simulation used. */
+  readonly config: PartitionConfig
+  readonly behavior: ReplicationBehavior
+  /** `with key=value, text`, or only the text if the release or a switch rules the setting out. */
+  about(key: string, text: string, ...switches: readonly string[]): Statement
+}
+
+export const statements: LabModel['statements'] = (trace, scenario, measure) => {
+  const spec = partitionSpecOf(scenario.variants[0], replicationOf(scenario) ?? { order: 'ABC' })
+  const behavior = effectiveBehavior(spec)
+  const supported: { readonly [key: string]: boolean } = {
+    [MIN_ISR]: behavior.minInsyncReplicas,
+    [UNCLEAN]: behavior.uncleanSetting,
+  }
+  const about: Explained['about'] = (key, text, ...switches) => {
+    const found = supported[key] === false ? undefined : settingValue(scenario, 0, key)
+    return statement(found ? [`${text} (`, code(`${found.key}=${found.value}`), ')'] : [text], key, ...switches)
+  }
+  const run = { trace, config: spec.config, behavior, about }
+  const [row] = rowsOf(trace)[measure as PartitionMeasure]
+  const own = row === undefined ? [] : [...aboutProblem(measure as PartitionMeasure, run, row)]
+  // The first statement also says what happens if no setting is its cause.
+  return [
+    ...own,
+    ...aboutProtections(run),
+    ...own.slice(0, 1).map(({ text }) => ({ about: [], text })),
+    ...aboutAcknowledgments(run),
+  ]
+}
+
+function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): Generator<Statement> {
+  const { trace, about, config } = run
+  switch (measure) {
+    case 'lost':
+      return yield* aboutLoss(run)
+    case 'blocked':
+    case 'paused':
+      return yield* aboutBlockedWrites(run, row)
+    case 'visible':
+      if (isUncleanElection(trace, causeOf(trace, row)))
+        yield about(UNCLEAN, 'an out-of-sync replica is elected without a record that consumers could read')
+      return
+    case 'rejected':
+      return yield about(
+        MIN_ISR,
+        `the leader rejects writes while ${config[MIN_ISR] > REPLICAS ? `it needs more than the ${REPLICAS} replicas` : 'the ISR is too small'}`,
+        'acks',
+      )
+    case 'failed':
+      return yield about(MIN_ISR, 'a write fails if the ISR becomes too small after the append', 'acks')
+    case 'leaderless':
+      return yield statement([`the producer sends a record at step ${stepAt(trace, row)}, when no leader is running`])
+    case 'acked':
+  }
+}
+
+function* aboutLoss({ trace, config, about }: Explained): Generator<Statement> {
+  const [{ id, acked, lost }] = lostRecords(trace)
+  const leader = letterOf(fieldOf(trace, lost, 'leader'))
+  const removal = removalOf(trace, lost, [id])
+  const rule = removal < 0 ? undefined : ruleOf(trace, removal).id
+  const size = formatCount(isrSizeAt(trace, acked), 'replica')
+  const lacks = `the new leader ${leader} ${removal < 0 ? 'never received' : 'no longer has'} m${id}`
+  const isUnclean = isUncleanElection(trace, causeOf(trace, lost))
+  if (rule === 'log-lost')
+    yield statement([`${leader} loses m${id} in a crash before it is flushed to disk, and later becomes the leader`])
+  if (rule === 'cut-to-epoch-end')
+    yield statement(
+      [`${leader} truncates m${id} after a single epoch lookup, and then becomes the leader`],
+      'truncation',
+    )
+  if (rule === 'cut-to-watermark')
+    yield statement([`${leader} truncates to its high watermark and is elected without m${id}`], 'truncation', 'fetch')
+  if (isUnclean) yield about(UNCLEAN, `${leader} becomes the leader although it is out of sync and lacks m${id}`)
+  if (config.acks >= 0) yield about('acks', `${describeAcks(config.acks)}, and ${lacks}`)
+  if (!isUnclean && removal < 0) yield statement([`${leader} is in the ISR without m${id} and is elected`], 'join')
+  if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, acked) >= 0)
+    yield about(LAG_MAX, `the ISR shrinks to ${size} before m${id} is acknowledged, and ${lacks}`, 'lagMaxMessages')
+  if (isrSizeAt(trace, acked) < REPLICAS)
+    yield about(MIN_ISR, `m${id} is acknowledged with only ${size} in the ISR, and ${lacks}`)
+}
+
+function* aboutBlockedWrites({ trace, config, about }: Explained, row: number): Generator<Statement> {
+  const when = stepName(stepAt(trace, row))
+  if (fieldOf(trace, row, 'led') === 1) {
+    const needed = fieldOf(trace, row, config.acks < 0 ? 'minIsr' : 'acks')
+    const available = restFieldsOf(trace, row).length
+    const lack =
+      needed > REPLICAS
+        ? `the partition has only ${REPLICAS} replicas`
+        : `only ${formatCount(available, 'is', 'are')} available at ${when}`
+    return yield about(
+      config.acks < 0 ? MIN_ISR : 'acks',
+      `a write needs ${needed} in-sync replicas, but ${lack}`,
+      'acks',
+    )
+  }
+  if (brokersDownAt(trace, row) === REPLICAS) {
+    yield statement([`all ${REPLICAS} brokers are down at ${when}`])
+    yield about(
+      UNCLEAN,
+      `all ${REPLICAS} brokers are down at ${when}, and only an in-sync replica may be elected afterward`,
+    )
+  } else yield about(UNCLEAN, `all in-sync replicas are down at ${when}, and no other replica may be elected`)
+  if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) >= 0)
+    yield about(
+      LAG_MAX,
+      `lagging followers leave the ISR, and no running replica can be elected at ${when}`,
+      'lagMaxMessages',
+    )
+}
+
+/** What a newer release does differently in this run. */
+function* aboutProtections({ trace, behavior, about }: Explained): Generator<Statement> {
+  const eligible = lastRowOfRule(trace, 'elected-eligible')
+  if (eligible >= 0)
+    yield about(
+      'eligible.leader.replicas.version',
+      `${subjectAt(trace, eligible).name} stays eligible after it leaves the ISR, and becomes the leader`,
+      'eligibleLeaders',
+    )
+  if (lastRowOfRule(trace, 'stays-out-of-epoch') >= 0)
+    yield statement(
+      ['a follower must reach the start of the leader epoch before it joins the ISR (KAFKA-7128)'],
+      'join',
+    )
+  if (behavior.truncation !== 'high watermark')
+    yield statement(
+      [
+        `followers truncate ${behavior.truncation === 'one epoch round' ? 'by leader epoch (KIP-101)' : 'only where the logs diverge (KIP-279)'}`,
+      ],
+      'truncation',
+    )
+  if (behavior.watermarkNeedsMinIsr)
+    yield {
+      about: ['watermarkNeedsMinIsr'],
+      text: ['a record is not committed while the ISR is below ', code(MIN_ISR), ' (KAFKA-15583)'],
+    }
+}
+
+function* aboutAcknowledgments({ trace, config, about }: Explained): Generator<Statement> {
+  if (partitionOutcomes(trace).records.length === 0) yield statement(['the schedule produces no record'])
+  yield { ...about('acks', describeAcks(config.acks)), about: [] }
+}
+
+export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => {
+  const compared = variants.map(({ index }) => traces[index])
+  if (compared.some(({ ended }) => ended !== 'until')) return [['Shorten the schedule.']]
+  // A step that only 1 variant skips is part of the result. One that all skip is likely a mistake.
+  const [skipped] = skippedSteps(compared).filter((step) => step.variants.length === compared.length)
+  return skipped ? [[skipped.description]] : []
+}
+
+function describeAcks(acks: number): string {
+  if (acks === 0) return 'the producer does not wait for a response'
+  if (acks === 1) return 'the leader acknowledges without waiting for followers'
+  return `the leader waits until ${acks < 0 ? 'all' : acks} in-sync replicas have a record`
+}
+
+const REPLICAS = 3
+
+function isrSizeAt(trace: Trace, row: number): number {
+  const change = lastRowOfKind(trace, kind.IN_SYNC, row)
+  return change < 0 ? REPLICAS : restFieldsOf(trace, change).length
+}
+
+function brokersDownAt(trace: Trace, until: number): number {
+  let down = 0
+  for (let row = 0; row < until; row++) {
+    if (kindOf(trace, row) === kind.CRASHED) down++
+    if (kindOf(trace, row) === kind.RESTARTED) down--
+  }
+  return down
+}

@@ -1,0 +1,74 @@
+// What many runs show about a scenario: the cause of each result, the role of chance, and what changes the result.
+
+import type { RichTextParts } from '../core/text/richText.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+
+/**
+ * `fault`: the result follows a fault, and no setting changes it much. `setting`: a Kafka setting decides it.
+ * `input`: another input does, such as a latency or a sysctl. `inputs` has ids, the most important first.
+ */
+export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
+
+/** The values of the main measure over random seeds. */
+export type Spread = { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
+
+/** A change that was run, and its result. */
+export type TestedChange = {
+  /** `Delivery timeout 60 s`. */
+  readonly label: string
+  /** `failed after 60 s`, `no change`. */
+  readonly figure: string
+  /** The value of the measure, relative to the largest one in the list and the variant's own. From 0 to 1. */
+  readonly share: number
+  /** Set for the smallest change that avoids a bad result: how it was verified, and its trade-off. */
+  readonly advice?: string
+  /** Variants cannot have their own value, so it changes all of them. */
+  readonly isShared: boolean
+  apply(scenario: Scenario, variant: number): Scenario
+}
+
+export type VariantAnalysis = {
+  readonly cause: Cause
+  /** Absent if the main measure does not apply to the variant. */
+  readonly spread: Spread | undefined
+  /** The range and the share of bad runs, if the seed matters: `6 ms to 20 s (a failure in 12 of 50)`. */
+  readonly range: string | undefined
+  readonly changes: readonly TestedChange[]
+}
+
+export type Analysis = {
+  /** The cause in the compared variants, and what makes them differ. */
+  readonly reason: RichTextParts
+  /** The rest is absent until all runs are done. */
+  readonly details?: {
+    /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
+    readonly chance: string
+    /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
+    readonly chanceDecides: boolean
+    /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
+    readonly worst: { readonly variant: number; readonly seed: number } | undefined
+    readonly variants: readonly VariantAnalysis[]
+  }
+}
+
+/** What a lab can say about a run, as its trace shows it. A reason uses it only if runs confirm an input of `about`. */
+export type Statement = {
+  /**
+   * The ids of inputs and the names of switches whose effect it describes. `faults` stands for the faults, `chance` for
+   * a random choice, and `seed` for the range over seeds. If it is empty, it says what happens and names no cause.
+   */
+  readonly about: readonly string[]
+  /** A clause without a period. */
+  readonly text: RichTextParts
+  /** It includes the fault, which then needs no sentence of its own. */
+  readonly namesFault?: true
+}
+
+/** A statement about the settings that its text names as code, and about `others`. */
+export const statement = (text: RichTextParts, ...others: readonly string[]): Statement => ({
+  about: [
+    ...text.flatMap((part) => (typeof part !== 'string' && part.as === 'code' ? part.text.split('=')[0] : [])),
+    ...others,
+  ],
+  text,
+})

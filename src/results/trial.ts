@@ -1,0 +1,55 @@
+// A trial is one of the many runs behind an analysis. It has 1 variant, and only its measures are kept.
+
+import type { Readings } from '../core/measure.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import type { Plan } from '../scenario/compile.ts'
+
+export type Trial = {
+  /** It has 1 input, which is compiled without an end, and a length in ms. */
+  readonly plan: Plan & { readonly until: number }
+  /** Whether to run longer if the outcome is open. */
+  readonly extend: boolean
+  /** About the most events that it may take. */
+  readonly maxEvents: number
+  readonly withTrace?: boolean
+}
+
+export type Measurement = {
+  readonly readings: Readings
+  /** The length of the run in ms. */
+  readonly until: number
+  readonly isSettled: boolean
+  readonly trace?: Trace
+}
+
+export type TrialResult = {
+  /** The work that it took, as a number of events. It does not depend on the machine. */
+  readonly events: number
+  /** Absent if the run reached a limit. */
+  readonly measured?: Measurement
+}
+
+/** A computation that needs runs. It yields trials of one lab, and continues with their results in the same order. */
+export type Experiment<Result> = Generator<readonly Trial[], Result, readonly TrialResult[]>
+
+/** Runs an experiment to its end. `runTrials` decides where, and can report progress or throw to stop it. */
+export async function performWith<Result>(
+  experiment: Experiment<Result>,
+  runTrials: (trials: readonly Trial[]) => Promise<readonly TrialResult[]>,
+): Promise<Result> {
+  let step = experiment.next([])
+  while (!step.done) step = experiment.next(await runTrials(step.value))
+  return step.value
+}
+
+/** Runs experiments side by side, so that their trials share batches. They must not depend on each other. */
+export function* together<const Results extends readonly unknown[]>(
+  experiments: { readonly [n in keyof Results]: Experiment<Results[n]> },
+): Experiment<Results> {
+  let steps = experiments.map((experiment) => experiment.next([]))
+  while (steps.some(({ done }) => !done)) {
+    const results = [...(yield steps.flatMap((step) => (step.done ? [] : step.value)))]
+    steps = steps.map((step, n) => (step.done ? step : experiments[n].next(results.splice(0, step.value.length))))
+  }
+  return steps.map(({ value }) => value) as never
+}

@@ -1,0 +1,32 @@
+// The jobs of the pool, and the messages between the pool and its workers. All are plain data.
+
+import type { labJobs } from '../labs/loadEngine.ts'
+import type { Trial, TrialResult } from '../results/trial.ts'
+import type { Outcome } from '../runs/outcome.ts'
+import type { Plan } from '../scenario/compile.ts'
+
+type LabJobs = {
+  [Name in keyof typeof labJobs]: (typeof labJobs)[Name] extends (
+    input: infer Input,
+  ) => Promise<Generator<infer Progress, infer Result>>
+    ? { input: Input; progress: Progress; result: Result }
+    : never
+}
+
+/** By name. */
+export type Jobs = LabJobs & {
+  /** `progress` is the number of finished trials. */
+  trials: { input: readonly Trial[]; progress: number; result: readonly TrialResult[] }
+  /** A whole scenario with its traces. */
+  run: { input: Plan; progress: undefined; result: Outcome }
+}
+
+export type JobName = keyof Jobs
+
+export type JobRequest =
+  | { readonly kind: 'start'; readonly id: number; readonly job: JobName; readonly input: unknown }
+  | { readonly kind: 'pause' | 'resume' | 'cancel'; readonly id: number }
+
+export type JobResponse =
+  | { readonly kind: 'progress' | 'done'; readonly id: number; readonly value: unknown }
+  | { readonly kind: 'failed'; readonly id: number; readonly message: string }

@@ -1,0 +1,36 @@
+// The page's pool. Its workers load the same script as the worker for edits.
+
+import { createWorker } from './client.ts'
+import type { JobResponse } from './jobs.ts'
+import type { Spawn } from './pool.ts'
+import { Pool } from './pool.ts'
+
+const MAX_WORKERS = 4
+
+/** The lab whose engine a new worker loads at once. */
+let expectedLab = ''
+
+const spawn: Spawn = (onResponse, onError) => {
+  let hasResponded = false
+  const worker = createWorker(expectedLab)
+  worker.onmessage = ({ data }: MessageEvent<JobResponse>) => {
+    hasResponded = true
+    onResponse(data)
+  }
+  worker.onerror = ({ message }) => {
+    const likely = hasResponded
+      ? 'The worker stopped. It may have run out of memory.'
+      : 'The worker’s script could not be loaded. Check your network connection.'
+    onError(message || likely)
+  }
+  return { post: (request) => worker.postMessage(request), terminate: () => worker.terminate() }
+}
+
+/** It leaves 1 core for the page and its edits. */
+export const pool = new Pool(spawn, Math.min(Math.max((navigator.hardwareConcurrency || 2) - 1, 1), MAX_WORKERS))
+
+/** Starts a worker that loads the engine of a lab. */
+export function preparePool(lab: string): void {
+  expectedLab = lab
+  pool.prepare()
+}

@@ -1,0 +1,141 @@
+// Scenario files whose cause is easy to get wrong. Each test states facts, and leaves the wording free.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { analyze, fromLink, parse, run } from '../../src/library/index.ts'
+
+const scenarioOf = (name: string) =>
+  parse(readFileSync(new URL(`cases/${name}.json`, import.meta.url)), { onWarning() {} })
+const FETCH = 'controller.quorum.fetch.timeout.ms'
+const REQUEST = 'controller.quorum.request.timeout.ms'
+
+test.each([
+  ['majority-down', /to 31 s.*1 of 3 voters.*majority.*No timeout helps/],
+  ['backoff-blamed-for-outage', /stops from 1 s to 61 s.*length of the fault/],
+  ['timeout-blamed-for-pause', /pauses from 500 ms to 40 s.*length of the fault/],
+])('the length of a fault decides: %s', (name, facts) => {
+  const { reason, variants, chanceDecides } = analyze(scenarioOf(name))
+  expect(variants[0].cause).toMatchObject({ kind: 'fault', inputs: expect.arrayContaining(['fault.1.length']) })
+  expect(reason).toMatch(facts)
+  expect(reason).not.toMatch(/\.ms/)
+  expect(chanceDecides).toBe(false)
+})
+
+test.each([
+  ['request-timeout-below-long-poll', 0, REQUEST, /520 ms, too long for controller.quorum.request.timeout.ms=400/],
+  [
+    'election-timeout-below-round-trip',
+    0,
+    'controller.quorum.election.timeout.ms',
+    /round trip of 300 ms.*election.timeout.ms=100/,
+  ],
+  [
+    'pending-record-wrong-timeout',
+    0,
+    'request.timeout.ms',
+    /longer run, request.timeout.ms=5000 expires, and retries=0/,
+  ],
+  [
+    'min-isr-above-replicas',
+    1,
+    'min.insync.replicas',
+    /A truncates to its high watermark.*only 3 replicas \(min.insync.replicas=4\)/,
+  ],
+  [
+    'fault-hides-slow-fetch',
+    0,
+    FETCH,
+    /^A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\.$/,
+  ],
+  [
+    'not-enough-replicas',
+    0,
+    'delivery.timeout.ms',
+    /^The broker rejects every attempt with NOT_ENOUGH_REPLICAS until delivery.timeout.ms.*only delays/,
+  ],
+  ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*depends on chance.* 9 of 50/],
+])('a setting decides: %s', (name, variant, key, facts) => {
+  const { reason, variants } = analyze(scenarioOf(name))
+  expect(variants[variant].cause.kind).toBe('setting')
+  expect(variants[variant].cause.inputs[0]).toBe(key)
+  expect(reason).toMatch(facts)
+})
+
+test.each([
+  ['lucky-first-broker', /Kafka 2.6, the client tries broker 3 first.*better with Kafka 2.6 in 20 of 50/],
+  ['one-dead-server', /Kafka 2.3, the client tries broker 3 first.*Kafka 2.7, the client tries broker 1 first/],
+  ['pre-vote-blamed-for-chance', /with Kafka 4.4 in 20\.$/],
+])('chance decides: %s', (name, facts) => {
+  const { reason, chanceDecides } = analyze(scenarioOf(name))
+  expect(chanceDecides).toBe(true)
+  expect(reason).toMatch(facts)
+  expect(reason).toContain('Chance decides the difference')
+  expect(reason).not.toMatch(/pre-vote|makes the difference/)
+})
+
+test('the spread is that of plain runs with the seeds 1 to 50', () => {
+  const scenario = scenarioOf('lucky-first-broker')
+  const { variants, chance } = analyze(scenario)
+  const values = Array.from(
+    { length: 50 },
+    (_, n) => run({ ...scenario, seed: n + 1 }).variants[1].measures.metadata.value,
+  ).sort((a, b) => a - b)
+  expect(variants[1].spread).toEqual({ runs: 50, min: values[0], median: values[24], max: values[49] })
+  expect(chance).toMatch(/6 ms to at least 150 s \(a failure in 30 of 50\) with Kafka 2.6, and 6 ms to 20 s/)
+})
+
+test('with the same first broker, the release decides', () => {
+  const scenario = scenarioOf('one-dead-server')
+  const { headline, reason } = analyze({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
+  expect(headline).toMatch(/after 60 s with Kafka 2.3.*after 10 s with Kafka 2.7/)
+  expect(reason).not.toMatch(/chance/i)
+})
+
+test.each([
+  ['unrelated-setting-hides-pre-vote', /Kafka 4.4.*pre-vote prevents an election/],
+  ['changed-default-not-named', /The default of linger.ms makes the difference: 0 with Kafka 3.9 and 5 with Kafka 4.0/],
+  ['rebalance-waits', /With Dynamic, .*wait for consumer 1 to finish its batch/],
+])('the difference that explains the gap is named: %s', (name, facts) => {
+  const { reason, chanceDecides } = analyze(scenarioOf(name))
+  expect(reason).toMatch(facts)
+  expect(chanceDecides).toBe(false)
+})
+
+test('two timeouts that only help together are both named', () => {
+  const config = { [FETCH]: 500, [REQUEST]: 500 }
+  const { reason, variants } = analyze({
+    lab: 'quorum',
+    until: 10_000,
+    world: { latency: 10 },
+    variants: [{ kafka: '3.9.1', config }],
+  })
+  expect(variants[0].cause.inputs.slice(0, 2).sort()).toEqual([FETCH, REQUEST])
+  expect(reason).toMatch(/matter together/)
+})
+
+test('the range and the worst case of a failure are stated', () => {
+  const { chance } = analyze(
+    fromLink(
+      '#c1.e.dead.1&title=My+records&until=90000&partitions=3&topicKnown=no&c1.count=3&faults=2&f1=black-hole,1,0-25000&f2=black-hole,1,0&variants=2&v1.kafka=4.4&v1.delivery.timeout.ms=55000&v1.faults=2-off&v2.kafka=4.4&v2.delivery.timeout.ms=55000&v2.faults=1-off&selected=1,214.301d56f9',
+    ),
+  )
+  expect(chance).toMatch(/55 s to 65 s.*worst case.*115 s/)
+})
+
+test('a large scenario says how much was tested', () => {
+  const { chance, variants } = analyze({
+    lab: 'quorum',
+    until: 1_200_000,
+    world: { latency: 10 },
+    variants: [{ kafka: '3.9.1', config: { [REQUEST]: 400 } }],
+  })
+  expect(chance).toMatch(/only \d+ of \d+ planned runs/)
+  expect(variants[0].spread.runs).toBeLessThan(50)
+})
+
+test('a plain run names no cause', () => {
+  const report = run(scenarioOf('majority-down'))
+  expect(report.reason).toBe('n1 stops from 1 s to 31 s, and so does n2. The cause was not tested.')
+  expect(report).not.toHaveProperty('chanceDecides')
+  expect(report.variants[0]).not.toHaveProperty('cause')
+})

@@ -1,0 +1,180 @@
+// What holds for the analysis of any scenario. Plain runs are the referee.
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { conditionsOf } from '../../src/analysis/conditions.ts'
+import { toPlainText } from '../../src/core/text/richText.ts'
+import { reportOf } from '../../src/export/report.ts'
+import { parse } from '../../src/library/index.ts'
+import { rankOf } from '../../src/results/measures.ts'
+import type { Run } from '../../src/results/run.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
+import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
+import { addFault } from '../../src/scenario/edit/edit.ts'
+import { inputOf } from '../../src/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { analyzed } from '../support/results.ts'
+
+const seconds = (min: number, max: number) => fc.integer({ min: 10 * min, max: 10 * max }).map((tenths) => 100 * tenths)
+const some = <Value>(...values: Value[]) => fc.constantFrom(...values)
+const optional = (values: Record<string, fc.Arbitrary<unknown>>) => fc.record(values, { requiredKeys: [] })
+
+const faultsOf = (kinds: string[], start: fc.Arbitrary<number>, length: fc.Arbitrary<number>) =>
+  fc.array(
+    fc
+      .tuple(some(...kinds), fc.nat(2), start, fc.option(length, { freq: 4 }))
+      .map(([kind, node, at, ms]) => ({ kind, node, at, ...(ms && { until: at + ms }) })),
+    { minLength: 1, maxLength: 2 },
+  )
+
+const brokerFaults = faultsOf(['black hole', 'stop', 'pause', 'mute'], some(0, 0, 1000), seconds(2, 60))
+const scenarioOf = (lab: string, world: fc.Arbitrary<object>, releases: string[], config: fc.Arbitrary<object>) =>
+  fc
+    .record({ world, kafka: some(...releases), config, seed: fc.integer({ min: 1, max: 99 }) })
+    .map(({ world, kafka, config, seed }) =>
+      parse(
+        { lab, seed, ...(lab !== 'replication' && { until: 'auto' }), world, variants: [{ kafka, config }] },
+        { onWarning() {} },
+      ),
+    )
+
+const scenarios = {
+  client: scenarioOf(
+    'client',
+    fc.record({
+      faults: brokerFaults,
+      latency: some(1, 20),
+      jitter: fc.boolean(),
+      workload: some({ kind: 'send' }, { kind: 'leader', node: 0 }),
+      firstBroker: some(0),
+    }),
+    ['2.7', '3.9', '4.4'],
+    optional({ 'socket.connection.setup.timeout.ms': seconds(1, 20), 'max.block.ms': seconds(5, 60) }),
+  ),
+  requests: scenarioOf(
+    'requests',
+    fc.record({
+      faults: brokerFaults,
+      workload: fc
+        .integer({ min: 1, max: 4 })
+        .map((count) => ({ partitions: 3, calls: [{ what: 'send', at: 1100, count, every: 500 }] })),
+    }),
+    ['2.7', '3.9', '4.4'],
+    optional({ 'request.timeout.ms': seconds(2, 20), 'delivery.timeout.ms': seconds(31, 60), retries: some(1, 3) }),
+  ),
+  quorum: scenarioOf(
+    'quorum',
+    fc.record({
+      faults: faultsOf(['stop', 'pause', 'cut link'], seconds(1, 3), seconds(1, 8)),
+      latency: some(5, 50, 200),
+    }),
+    ['3.7', '3.9.1', '4.4'],
+    optional({
+      'controller.quorum.fetch.timeout.ms': seconds(1, 4),
+      'controller.quorum.request.timeout.ms': seconds(1, 3),
+    }),
+  ),
+  replication: scenarioOf(
+    'replication',
+    fc.record({
+      workload: fc
+        .array(some('p', 'p', 'f B', 'f C', 'c A; d A', 'c B; d B'), { minLength: 2, maxLength: 8 })
+        .map((steps) => ({ schedule: steps.join('; ') })),
+    }),
+    ['2.1', '3.9'],
+    optional({
+      acks: some('1', 'all'),
+      'min.insync.replicas': some(1, 2, 3),
+      'unclean.leader.election.enable': some('true', 'false'),
+    }),
+  ),
+  groups: scenarioOf(
+    'groups',
+    fc.record({
+      faults: faultsOf(['crash', 'pause', 'slow batch'], seconds(5, 15), seconds(3, 70)),
+      workload: some({ partitions: 6, recordEvery: 1000 }),
+    }),
+    ['2.8', '4.4'],
+    optional({ 'session.timeout.ms': seconds(7, 45), 'max.poll.interval.ms': seconds(20, 100) }),
+  ),
+}
+
+const NUM_RUNS = Number(process.env.ANALYSIS_RUNS ?? 8)
+
+function analysisIn(scenario: Scenario) {
+  const run = analyzed(runScenario(scenario))
+  expect(toPlainText(run.analysis.reason)).toMatch(/^\S.+[^. ]\.$/)
+  expect(JSON.stringify(reportOf(run))).not.toMatch(/undefined|NaN|Infinity|\[object/)
+  return { run, ...run.analysis.details.variants[0] }
+}
+
+const valuesOf = ({ readings }: Run) =>
+  JSON.stringify(Object.values(readings[0]).map((reading) => [reading?.value, reading?.severity]))
+
+/** The scenario with other values of an input. A fault without an end gets one. */
+function variationsOf(scenario: Scenario, id: string): Scenario[] {
+  const input = inputOf(scenario, id)
+  const now = input.get(scenario, 0)
+  const numbers =
+    now === undefined ? [1, 1000] : [0.5, 2, 0.2, 0.1, 4, 10].map((factor) => Math.max(1, Math.floor(factor * now)))
+  const values = input.choices?.(scenario, 0).map(([value]) => value) ?? numbers
+  return values
+    .map((value) => input.set(scenario, [0], value))
+    .filter((changed) => configRejectionsOf(changed).length === 0)
+}
+
+describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
+  const check = (property: (scenario: Scenario) => void) =>
+    fc.assert(fc.property(anyScenario, property), { numRuns: NUM_RUNS, endOnFailure: true })
+  const timeout = 30_000 * NUM_RUNS
+
+  test('changing the named cause changes the result', { timeout }, () =>
+    check((scenario) => {
+      const { run, cause } = analysisIn(scenario)
+      if (cause.kind === 'none') return
+      // Faults that hide each other only matter together.
+      const ids =
+        cause.kind === 'fault' ? cause.inputs.filter((id) => id.startsWith('fault.')) : cause.inputs.slice(0, 1)
+      const changed = [
+        ...variationsOf(scenario, cause.inputs[0]),
+        ids.reduce((before, id) => variationsOf(before, id)[0] ?? before, scenario),
+      ]
+      expect(changed.some((each) => valuesOf(runScenario(each)) !== valuesOf(run))).toBe(true)
+    }),
+  )
+
+  test('an edit that changes no measure does not change the cause', { timeout }, () =>
+    check((scenario) => {
+      const before = analysisIn(scenario)
+      const id =
+        {
+          quorum: 'controller.quorum.append.linger.ms',
+          replication: 'replica.lag.time.max.ms',
+          groups: 'retry.backoff.ms',
+        }[lab] ?? 'connections.max.idle.ms'
+      const input = inputOf(scenario, id)
+      const withSetting = input.set(scenario, [0], input.get(scenario, 0) + 1)
+      const pause = { kind: 'pause', node: 2, at: 300, until: 301, on: true }
+      for (const edited of lab === 'replication' ? [withSetting] : [withSetting, addFault(scenario, pause)]) {
+        if (valuesOf(runScenario(edited)) !== valuesOf(before.run)) continue
+        const { cause } = analysisIn(edited)
+        expect([cause.kind, cause.inputs[0]]).toEqual([before.cause.kind, before.cause.inputs[0]])
+      }
+    }),
+  )
+
+  test('advice improves the scenario, and makes no tested case worse', { timeout }, () =>
+    check((scenario) => {
+      const { run, changes } = analysisIn(scenario)
+      const advice = changes.find((change) => change.advice !== undefined)
+      if (!advice) return
+      const advised = advice.apply(scenario, 0)
+      const worstIn = ({ readings }: Run) => Math.max(1, ...Object.values(readings[0]).map(rankOf))
+      expect(valuesOf(runScenario(advised))).not.toBe(valuesOf(run))
+      for (const { apply, seed, label } of conditionsOf(run.model, scenario)) {
+        const [before, after] = [scenario, advised].map((each) => runScenario({ ...apply(each), seed }))
+        expect(worstIn(after), `${advice.label} ${label} ${seed}`).toBeLessThanOrEqual(worstIn(before))
+      }
+    }),
+  )
+})
