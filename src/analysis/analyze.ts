@@ -59,7 +59,9 @@ export function* analysisOf(
         sides.flatMap(({ finding }) => finding.keys),
       )
     const gap = judged && { ...judged, differences: (isReal && differences) || [] }
-    for (const side of sides) side.finding = preferring(side.finding, gap?.differences.map(({ id }) => id) ?? [])
+    const ids = gap?.differences.map(({ id }) => id) ?? []
+    for (const [n, side] of sides.entries())
+      side.finding = preferring(side.finding, ids, n === gap?.worse && gap.measure === side.subject.measure)
     const named = variants.map((variant, n) => ({ ...variant, subject: tests[n]?.subject, finding: tests[n]?.finding }))
     return { gap, reason: describeReason(run, named, gap) }
   }

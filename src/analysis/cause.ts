@@ -152,9 +152,11 @@ export class CauseFinder {
 
   private mainEffect(): Effect | undefined {
     const { search, enough, subject, reading } = this
-    // A latency of 1 ms cannot be halved, but it can be doubled.
-    const slowsDown = ({ changes, gain }: Effect): boolean =>
-      !isBad(reading) && changes[0].kind === 'input' && gain <= -LARGE_GAIN
+    // A latency of 1 ms cannot be halved, and half of a timeout may not be enough for the next step. Doubling shows both.
+    const slowsDown = ({ changes: [{ kind, input, value }], gain }: Effect): boolean =>
+      !isBad(reading) &&
+      gain <= -LARGE_GAIN &&
+      (kind === 'input' || value === 2 * Number(input?.get(subject.scenario, 0)))
     const isDueToFault =
       this.faults.length > 0 &&
       !subject.base.isSettled &&
@@ -196,10 +198,13 @@ export function delaysFailure({ base, measure }: Subject, { changes, gain, after
   return changes[0].kind === 'setting' && gain <= -SMALL_GAIN && isSameEnd
 }
 
-/** Makes one of `ids` the cause, if it explains the result about as well. */
-export function preferring(finding: Finding, ids: readonly string[]): Finding {
+/**
+ * Makes one of the settings `ids` the cause, if it explains the result about as well. With `isProven`, other runs have
+ * shown that it avoids the result, so it also replaces a setting that only helps if it is changed a lot.
+ */
+export function preferring(finding: Finding, ids: readonly string[], isProven: boolean): Finding {
   const { cause, main, effects } = finding
-  const least = Math.max(LARGE_GAIN, (main?.gain ?? 0) / 2)
+  const least = isProven && main?.isFar && main.gain < FULL_GAIN ? 0 : Math.max(LARGE_GAIN, (main?.gain ?? 0) / 2)
   const preferred = effects.find(
     ({ changes: [{ id, kind }, second], gain, isConfirmed }) =>
       isConfirmed && !second && kind === 'setting' && ids.includes(id) && gain >= least,

@@ -108,10 +108,13 @@ function limitClause(side: Explained, { changes: [change], gain }: Effect): Clau
       (other) => other.changes[0].id === change.id && Number(other.changes[0].value) > now && other.gain === 0,
     ) &&
     effects.some(({ changes, gain }) => changes[0].kind === 'fault' && gain >= LARGE_GAIN)
-  if (isUnreached)
-    return {
-      text: ['the wait lasts as long as the fault, because ', nameOf(side.subject, change), ' is too long to end it'],
-    }
+  if (isUnreached) {
+    const wait = statementAbout(side, 'faults')
+    const tooLong = [nameOf(side.subject, change), ' is too long to end it']
+    return wait
+      ? { ...wait, text: joinClauses([wait.text, tooLong]) }
+      : { text: ['the wait lasts as long as the fault, because ', ...tooLong] }
+  }
   const isAboutTime = labOf(scenario).measures[measure].unit === 'ms' && !avoids
   const verb =
     avoids && typeof now === 'number'

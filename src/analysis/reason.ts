@@ -90,10 +90,10 @@ function clausesOf(run: Run, sides: readonly Explained[], gap: Gap | undefined):
     if (hasOwnChoice)
       return isSpared ? { text: choices[n] } : withText(clauseOf(side), (text) => joinClauses([choices[n], text]))
     if (sides.some(isRelevant) && (isSpared || !isRelevant(side))) return undefined
-    // What the other variant avoids is best described by the way in which they differ.
-    const [difference, second] = n === gap?.worse && gap.measure === side.subject.measure ? gap.differences : []
+    // If only one variant has the problem, the way in which they differ describes both best.
+    const [difference, second] = gap?.measure === side.subject.measure ? gap.differences : []
     const hasProblem = ({ subject }: Explained): boolean => isBad(subject.base.readings[side.subject.measure])
-    const isAvoided = difference && !second && hasProblem(side) && !hasProblem(sides[1 - n])
+    const isAvoided = difference && !second && hasProblem(side) !== hasProblem(sides[1 - n])
     return (isAvoided && difference.kind !== 'world' && statementAbout(side, difference.id)) || clauseOf(side)
   })
 }

@@ -45,7 +45,7 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /^A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\.$/,
+    /^A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.$/,
   ],
   [
     'not-enough-replicas',
@@ -81,7 +81,9 @@ test('the spread is that of plain runs with the seeds 1 to 50', () => {
     (_, n) => run({ ...scenario, seed: n + 1 }).variants[1].measures.metadata.value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 50, min: values[0], median: values[24], max: values[49] })
-  expect(chance).toMatch(/6 ms to at least 150 s \(a failure in 30 of 50\) with Kafka 2.6, and 6 ms to 20 s/)
+  expect(chance).toMatch(
+    /6 ms to at least 150 s \(send\(\) failed after 60 s in 30 of 50\) with Kafka 2.6, and 6 ms to 20 s/,
+  )
 })
 
 test('with the same first broker, the release decides', () => {

@@ -74,7 +74,10 @@ test('a change becomes a variant with the listed result', async () => {
   open('mute-broker')
   await tested()
   fireEvent.click(screen.getByRole('button', { name: /Delivery timeout 60\ss failed after 60\ss/ }))
-  expect(variantNamesOf(currentScenario()).slice(2)).toEqual(['Kafka 3.9', 'Kafka 3.9, delivery timeout 60 s'])
+  expect(variantNamesOf(currentScenario()).slice(2)).toEqual([
+    'Kafka 3.9, delivery timeout 120 s',
+    'Kafka 3.9, delivery timeout 60 s',
+  ])
   expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/fails after 120 s.*after 60 s/)
 })
 
@@ -85,7 +88,12 @@ test('with 4 variants, it replaces one that is not compared', async () => {
   const button = screen.getByRole('button', { name: /Fetch timeout.*no elections/ })
   expect(button).toHaveAttribute('title', `Adds a variant in place of ${names[2]}`)
   fireEvent.click(button)
-  expect(variantNamesOf(currentScenario())).toEqual([names[0], names[1], `${names[1]}, fetch timeout 4 s`, names[3]])
+  expect(variantNamesOf(currentScenario())).toEqual([
+    names[0],
+    `${names[1]}, fetch timeout 1 s`,
+    `${names[1]}, fetch timeout 4 s`,
+    names[3],
+  ])
   expect(shown().readings[2].elections.value).toBe(0)
 })
 

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
-import { framesLater, headline, openLab, openViewMenu, pictured } from './lab.ts'
+import { framesLater, headline, openLab, openViewMenu, pictured, tested } from './lab.ts'
 import { linkTo } from './link.ts'
 
 // Tall enough to show the lanes of all variants.
@@ -291,6 +291,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   const context = await browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
   const page = await context.newPage()
   await openLab(page)
+  await tested(page)
   await headline(page).tap()
   await expect(page.locator('.timeline-fault').first()).toBeAttached()
   const touch = await context.newCDPSession(page)

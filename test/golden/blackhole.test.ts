@@ -52,8 +52,8 @@ function questionOf({ client, config, brokers, sysctl = {} }: Recorded, until: n
       nodes: brokers.map((_, i) => ({ name: `broker ${i}`, bootstrap: true, addresses: 1 })),
       kernel: {
         release: '6.15',
-        synRetries: sysctl['tcp_syn_retries'] ?? 6,
-        linearTimeouts: sysctl['tcp_syn_linear_timeouts'] ?? 4,
+        synRetries: sysctl.tcp_syn_retries ?? 6,
+        linearTimeouts: sysctl.tcp_syn_linear_timeouts ?? 4,
         wheel: { hz: 250, phase: (seed * 37) % 4096 },
       },
       latency: 0,

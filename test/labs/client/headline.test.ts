@@ -44,13 +44,13 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Broker 1 stops from 5 s to 15 s. The result follows the length of the fault. No timeout changes it much. reconnect.backoff.max.ms makes the difference.',
+    'Broker 1 stops from 5 s to 15 s. The result follows the length of the fault. reconnect.backoff.max.ms makes the difference.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'With Kafka 3.9 (rebootstrap), broker 1 refuses connections, and so does broker 2, and retry.backoff.ms=100 delays the request. With Kafka 4.0 (SYN loss), broker 1 drops all packets, and so does broker 2, and metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. reconnect.backoff.max.ms and the faults make the difference only together.',
+    'With Kafka 3.9 (rebootstrap), broker 1 refuses connections, and so does broker 2, and retry.backoff.max.ms=1000 delays the request. With Kafka 4.0 (SYN loss), broker 1 drops all packets, and so does broker 2, and metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. reconnect.backoff.max.ms and the faults make the difference only together.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -85,7 +85,7 @@ describe('edited scenarios', () => {
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client waits at least 20 s for metadata',
-      'Broker 1 drops all packets. No timeout helps.',
+      'Broker 1 drops all packets. No tested timeout helps.',
     ],
     [
       'only the latency differs',
@@ -97,7 +97,7 @@ describe('edited scenarios', () => {
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'The client waits 7006 ms for metadata in both variants, but send() succeeds after 7006 ms with Kafka 2.6, and fails after 1000 ms with Kafka 3.9 (max block time 1 s)',
-      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. No timeout changes it much. With Kafka 3.9 (max block time 1 s), max.block.ms=1000 ends the wait of send().',
+      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. With Kafka 3.9 (max block time 1 s), max.block.ms=1000 ends the wait of send().',
     ],
     [
       'a broker that does not respond',

@@ -16,6 +16,9 @@ import { analyzeRun } from './analysis.ts'
 import { connectionAttemptsIn } from './connectionAttempts.ts'
 import type { WaitTotals } from './waits.ts'
 
+const IDLE = 'connections.max.idle.ms'
+const RECOVERY = 'metadata.recovery.strategy'
+
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const run = analyzeRun(scenario, [trace], 0)
   const { send, attempts, main, onlyTarget, rebootstrapRow } = run
@@ -32,8 +35,14 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       statement(
         [value(ruleOf(trace, rebootstrapRow).setting), ' makes the client return to its bootstrap servers'],
         'rebootstrap',
+        RECOVERY,
       ),
     )
+  else if (
+    run.setting(RECOVERY)?.value === 'none' &&
+    scenario.world.nodes.some(({ membership }) => membership === 'left')
+  )
+    found.push(statement([value(RECOVERY), ' keeps the client at the brokers that it knows']))
   const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
   if (scenario.world.nodes.some(({ addresses }) => addresses > 1))
     found.push(
@@ -48,6 +57,8 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     found.push(
       statement([`no timeout ends ${attempts.at(-1)?.stalled ? 'the stalled handshake' : 'the wait'}`], 'faults'),
     )
+  if (main.owner === 'client' && attempts.at(-1)?.stalled && run.setting(IDLE))
+    found.push(statement(['only ', value(IDLE), ' ends the stalled handshake']))
   found.push(...aboutFirstBroker(trace))
   for (const wait of run.waits) {
     const key = run.setting(wait.setting ?? '')?.key ?? wait.setting

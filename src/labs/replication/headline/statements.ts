@@ -24,6 +24,7 @@ import { rowsOf } from './readings.ts'
 
 const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
+const ELR = 'eligible.leader.replicas.version'
 const LAG_MAX = 'replica.lag.max.messages'
 
 type Explained = {
@@ -93,7 +94,11 @@ function* aboutLoss({ trace, config, about }: Explained): Generator<Statement> {
   const lacks = `the new leader ${leader} ${removal < 0 ? 'never received' : 'no longer has'} m${id}`
   const isUnclean = isUncleanElection(trace, causeOf(trace, lost))
   if (rule === 'log-lost')
-    yield statement([`${leader} loses m${id} in a crash before it is flushed to disk, and later becomes the leader`])
+    yield statement(
+      [`${leader} loses m${id} in a crash before it is flushed to disk, and later becomes the leader`],
+      ELR,
+      'eligibleLeaders',
+    )
   if (rule === 'cut-to-epoch-end')
     yield statement(
       [`${leader} truncates m${id} after a single epoch lookup, and then becomes the leader`],
@@ -145,7 +150,7 @@ function* aboutProtections({ trace, behavior, about }: Explained): Generator<Sta
   const eligible = lastRowOfRule(trace, 'elected-eligible')
   if (eligible >= 0)
     yield about(
-      'eligible.leader.replicas.version',
+      ELR,
       `${subjectAt(trace, eligible).name} stays eligible after it leaves the ISR, and becomes the leader`,
       'eligibleLeaders',
     )

@@ -80,7 +80,7 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. With 0.8.2, no setting limits the wait. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Request timeout" makes the difference: none with 0.8.2 and oldest request with 0.9.'],
+      'Broker 1 stops responding from 50 ms. With 0.8.2, no setting limits the wait. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
       'Broker 1 drops all packets. With kip-19-draft, no setting limits the wait in the accumulator. With 0.9, request.timeout.ms=1000 expires the queued batch.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),

@@ -73,10 +73,10 @@ describe('the difference names the setting that limits send()', () => {
     ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'The producer fails 2 records (BufferExhaustedException) with block.on.buffer.full=false, and fails no records with block.on.buffer.full=true, where it still waits for 4 records',
       'Broker 1 stops responding from 50 ms. block.on.buffer.full=false makes send() throw.'],
     ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), 'The producer fails 2 records (BufferExhaustedException) in both variants, but send() fails after 400 ms with max block time 400 ms, and after 900 ms with max block time 900 ms',
-      'Broker 1 stops responding from 50 ms. In a longer run, delivery.timeout.ms=120000 ends the wait. No timeout avoids this. With max block time 900 ms, max.block.ms=900 ends the wait for buffer.memory=2000.'],
+      'Broker 1 stops responding from 50 ms. In a longer run, delivery.timeout.ms=120000 ends the wait. With max block time 900 ms, max.block.ms=900 ends the wait for buffer.memory=2000.'],
     ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails 2 records (BufferExhaustedException), and the slowest record is pending for at least 4900 ms', 'Broker 1 stops responding from 50 ms. In a longer run, delivery.timeout.ms=120000 ends the wait. No timeout avoids this.'],
     ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), 'The producer fails 2 records (BufferExhaustedException) with max block time 400 ms, and fails no records with max block time 60,000 ms', 'Broker 1 pauses from 50 ms to 1 s. With max block time 400 ms, max.block.ms=400 ends the wait for buffer.memory=2000.'],
-    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records, and the slowest record is pending for at least 4900 ms', 'Broker 1 stops responding from 50 ms. With 0.8.2, no setting limits the wait. With 3.9, in a longer run, delivery.timeout.ms=120000 ends the wait. No timeout changes it much.'],
+    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records, and the slowest record is pending for at least 4900 ms', 'Broker 1 stops responding from 50 ms. With 0.8.2, block.on.buffer.full=true decides the result. With 3.9, in a longer run, delivery.timeout.ms=120000 ends the wait.'],
   ])('%s', (_, texts, headline, reason) => expect(texts).toEqual([headline, reason]))
 })
 
