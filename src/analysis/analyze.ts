@@ -1,7 +1,6 @@
 // Establishes by running what a result depends on. The work is bounded by a count of events, never by the clock.
 
 import type { RichTextParts } from '../core/text/richText.ts'
-import { labOf } from '../labs/index.ts'
 import type { Analysis, VariantAnalysis } from '../results/analysis.ts'
 import { nameCompared, topicsOf, withWorstVariant } from '../results/headline.ts'
 import type { Compared } from '../results/result.ts'
@@ -13,7 +12,6 @@ import { chanceOf } from './chance.ts'
 import type { Gap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
 import { describeReason } from './reason.ts'
-import { isWide } from './seeds.ts'
 import { Tester } from './tester.ts'
 import { VariantTest } from './variantTest.ts'
 
@@ -45,20 +43,16 @@ export function* analysisOf(
   const cost = Math.max(1, ...sides.map(({ subject }) => subject.cost))
   const gapTester = new Tester(run.model, { until: run.until, extend: false }, cost, GAP_BUDGET)
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
-  let differences: Gap['differences'] | undefined
 
   function* explain(measure: string | undefined): Experiment<{ gap: Gap | undefined; reason: RichTextParts }> {
     const pair = sides.map(({ subject, samples }) => ({ scenario: subject.scenario, samples }))
     const judged = measure === undefined ? undefined : judgeGap(pair, measure)
+    const proposed = sides.flatMap(({ finding }) => finding.keys)
     const isReal = judged && judged.holds !== 'chance'
-    if (isReal)
-      differences ??= yield* explainGap(
-        pair,
-        judged.measure,
-        gapTester,
-        sides.flatMap(({ finding }) => finding.keys),
-      )
-    const gap = judged && { ...judged, differences: (isReal && differences) || [] }
+    const gap = judged && {
+      ...judged,
+      differences: isReal ? yield* explainGap(pair, judged.measure, gapTester, proposed) : [],
+    }
     const ids = gap?.differences.map(({ id }) => id) ?? []
     for (const [n, side] of sides.entries())
       side.finding = preferring(side.finding, ids, n === gap?.worse && gap.measure === side.subject.measure)
@@ -66,10 +60,8 @@ export function* analysisOf(
     return { gap, reason: describeReason(run, named, gap) }
   }
 
-  // If the seed may matter, the difference between the variants has to wait for all seeds.
-  const isSteady = ({ samples }: VariantTest): boolean =>
-    labOf(run.scenario).steps !== undefined || (samples.length > 1 && !isWide(samples, contrasted ?? ''))
-  const first = yield* explain(sides.every(isSteady) ? contrasted : undefined)
+  // The difference between the variants has to wait for all seeds.
+  const first = yield* explain(undefined)
   onReason?.({ reason: first.reason }, false)
   yield* together(sides.map((side) => side.complete()))
   const { gap, reason } = yield* explain(contrasted)

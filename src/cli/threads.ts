@@ -10,6 +10,8 @@ import { Pool } from '../worker/pool.ts'
 
 /** Threads start once the work has taken this many events. Most analyses are done before. */
 const EVENTS_BEFORE_THREADS = 600_000
+/** With 2 cores, the compiler and the garbage collector already use the second one. */
+const MIN_CORES = 3
 const MAX_THREADS = 8
 
 /** The script that calls `serveJobs` in a thread. Undefined if the command does not run from a bundle. */
@@ -43,7 +45,7 @@ export function createTrialRunner(): { run(trials: readonly Trial[]): Promise<re
   let pool: Pool | undefined
   return {
     async run(trials) {
-      if (threadScript && events > EVENTS_BEFORE_THREADS && availableParallelism() > 1)
+      if (threadScript && events > EVENTS_BEFORE_THREADS && availableParallelism() >= MIN_CORES)
         pool ??= createPool(threadScript)
       const results = pool ? await pool.runTrials(trials) : runTrialsHere(trials)
       events += results.reduce((sum, each) => sum + each.events, 0)

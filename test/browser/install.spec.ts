@@ -80,6 +80,14 @@ function expectLibraryExample(folder: string): void {
   }
 }
 
+function expectSameResultWithThreads(folder: string, command: string): void {
+  const [alone, inThreads] = [1, 4].map((cores) => {
+    const setCores = `import os from 'os'; import m from 'module'; os.availableParallelism = () => ${cores}; m.syncBuiltinESMExports()`
+    return output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, 'run', 'rebootstrap')
+  })
+  expect(inThreads).toBe(alone)
+}
+
 test('the packed file has a working command, page and library, and no sources', async ({ folder, page }) => {
   const packed = output(root, 'npm', 'pack', '--json', '--pack-destination', folder)
   const [{ filename, size, files }] = Object.values<{ filename: string; size: number; files: { path: string }[] }>(
@@ -96,6 +104,7 @@ test('the packed file has a working command, page and library, and no sources', 
   expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/react-dom.*\s+MIT License/)
   expect(readFileSync(join(installed, 'lib/licenses.txt'), 'utf8')).toMatch(/fflate.*\s+MIT License/)
   await expectCommandAndPage(folder, join(folder, 'bin/timeout-lab'), page)
+  expectSameResultWithThreads(folder, join(folder, 'bin/timeout-lab'))
   expectLibraryExample(join(folder, 'lib'))
 })
 

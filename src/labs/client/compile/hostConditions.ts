@@ -47,7 +47,7 @@ const kindsByPrecedence = [
 export function faultPrecedence(fault: Fault): number {
   if (drops(fault, 'to broker')) return 0
   if (drops(fault, 'from broker')) return 1
-  const place = kindsByPrecedence.indexOf(fault.kind)
+  const place = (kindsByPrecedence as readonly string[]).indexOf(fault.kind)
   return place < 0 ? Number.POSITIVE_INFINITY : place + 2
 }
 
