@@ -8,6 +8,7 @@ import { usePrinting, useScreenSize } from './frame/screenSize.ts'
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { startOffline } from './offline/register.ts'
 import { Answer } from './results/Answer.tsx'
+import { Reason } from './results/Reason.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/files.ts'
 import { openDialog } from './state/panels.ts'
@@ -34,7 +35,7 @@ export function App() {
       <Header />
       <main id="result" tabIndex={-1}>
         <Notices />
-        <Answer />
+        <Answer hasReason={size !== 'narrow'} />
         <div className="columns">
           {(size === 'wide' || printing) && (
             <div className="card scenario-card">
@@ -42,6 +43,12 @@ export function App() {
             </div>
           )}
           <Timelines />
+          {/* On a phone, the picture needs the first screen. */}
+          {size === 'narrow' && (
+            <div className="answer">
+              <Reason isEditable />
+            </div>
+          )}
           <SidePanel
             tabs={printing ? ['why'] : size === 'middle' ? ['scenario', 'why', 'events'] : ['why', 'events']}
           />

@@ -7,7 +7,7 @@ import { RUN_SUBJECT, ruleOf, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import { formatInstantIn } from '../results/instants.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
-import { sequenceOfLanes } from './sequence/fromLanes.ts'
+import { sequenceOf } from './sequence/fromLanes.ts'
 import { selectMessages, selectNotes, shareLimit } from './sequence/select.ts'
 import type { Snapshot } from './snapshot.ts'
 import { summaryOf } from './summary.ts'
@@ -51,7 +51,7 @@ export function toMermaid(snapshot: Snapshot): string {
 
 function sectionOf({ model, traces, groups, range }: Snapshot, variant: number): Section {
   const trace = traces[variant]
-  const sequence = model.events.sequence?.(trace) ?? sequenceOfLanes(trace, groups[variant])
+  const sequence = sequenceOf(model, trace, groups[variant])
   const isInRange = (at: number): boolean => at >= range.from && at <= Math.min(range.to, trace.until)
   return {
     ...sequence,

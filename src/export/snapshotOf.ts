@@ -1,6 +1,6 @@
 import { clipRange } from '../core/range.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
-import { comparedOf } from '../results/measures.ts'
+import { comparedOf, measureOf } from '../results/measures.ts'
 import { shownLanes, withRevealed } from '../results/shownLanes.ts'
 import type { ShownRun } from '../results/view.ts'
 import { initialEvent, initialRange } from '../results/view.ts'
@@ -28,20 +28,20 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   const selected = event.row < traces[event.variant].rows ? event : undefined
 
   const opened = view.opened && { lane: view.opened[0], first: view.opened[1] }
-  const choice = { compared, allLanes: view.allLanes ?? false, opened, revealed: [] }
+  const choice = { open: compared, measure: measureOf(run), allLanes: view.allLanes ?? false, opened, revealed: [] }
   // A selection that only follows the playhead opens nothing.
-  const revealed = chosen && view.playhead === undefined ? withRevealed(groups[variant], choice, chosen) : []
+  const revealed = chosen && view.playhead === undefined ? withRevealed(groups, choice, chosen) : []
 
   const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
   const range = scenario.view ? stored : initialRange(run, compared)
   return {
     ...run,
     groups,
-    shown: groups.map((group, index) => shownLanes(group, { ...choice, revealed }, index)),
+    shown: shownLanes(groups, { ...choice, revealed }),
     compared,
     overlay: view.overlay,
     range: (range && clipRange(range, until)) ?? { from: 0, to: until },
-    axis: view.axis ?? 'elastic',
+    axis: view.axis ?? 'linear',
     cursor: view.playhead ?? (selected ? timeOfRow(traces[selected.variant], selected.row) : 0),
     selected,
     allMessages: view.allMessages ?? false,

@@ -4,6 +4,7 @@ import type { Snapshot } from '../export/snapshot.ts'
 import { summaryOf } from '../export/summary.ts'
 import { gap, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
+import { clusterBlock } from './cluster.ts'
 import { differencesBlock } from './differences.ts'
 import { headlineBlock } from './headline.ts'
 import { sheetOf } from './sheet.ts'
@@ -23,7 +24,7 @@ const DEFAULT_WIDTH = 1000
 /** Named fonts, because `system-ui` is for browsers. */
 const FONT_FAMILY = "Arial, Helvetica, 'Liberation Sans', sans-serif"
 
-/** Draws the headline, the timeline as it is shown, the legend, the differences between the variants, and the link. */
+/** Draws the headline, the timeline or the cluster as it is shown, the differences between the variants, and the link. */
 export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WIDTH }: SvgOptions = {}): SvgImage {
   const sheet = sheetOf(theme, width)
   const summary = summaryOf(snapshot)
@@ -31,9 +32,9 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
     gap(MARGIN),
     headlineBlock(snapshot, summary, sheet),
     gap(12),
-    timelineBlock(snapshot, summary, sheet),
-    gap(12),
-    legendBlock(snapshot, sheet),
+    ...(snapshot.scenario.view?.tab === 'cluster'
+      ? [clusterBlock(snapshot, summary, sheet)]
+      : [timelineBlock(snapshot, summary, sheet), gap(12), legendBlock(snapshot, sheet)]),
     gap(8),
     paragraph(summary.setup.join(' '), { size: 12, color: sheet.palette.ink2 }, sheet),
     differencesBlock(summary, sheet),

@@ -19,12 +19,14 @@ export const fontOf = (css: string): Font => ({ size: Number(/([\d.]+)px/.exec(c
 export const textWidth = (text: string, { size, isBold }: Font): number =>
   estimateWidth(text, size) * (isBold ? BOLD_FACTOR : 1)
 
-/** One line of text, centered vertically on `y`. */
-export function textElement(text: string, x: number, y: number, style: TextStyle, more: Attributes = {}): string {
-  const { size, isBold, color, anchor } = style
+/** The attributes of a line of text that is centered vertically on `y`. */
+export function textAttributes(x: number, y: number, { size, isBold, color, anchor }: TextStyle): Attributes {
   const font = { 'font-size': size, 'font-weight': isBold ? 'bold' : undefined, 'text-anchor': anchor }
-  return text && element('text', { x, y: y + BASELINE * size, ...font, fill: color, ...more }, escapeXml(text))
+  return { x, y: y + BASELINE * size, ...font, fill: color }
 }
+
+export const textElement = (text: string, x: number, y: number, style: TextStyle, more: Attributes = {}): string =>
+  text && element('text', { ...textAttributes(x, y, style), ...more }, escapeXml(text))
 
 /** A space, except between a number and its unit or the rest of its digits. */
 const BREAK = /(?<!\d) | (?!(?:ms|s|min|h|\d{3})\b)/

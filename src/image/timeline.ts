@@ -4,6 +4,7 @@
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import { labOf } from '../labs/index.ts'
+import { faultLaneOf } from '../results/faultLane.ts'
 import { chainOf } from '../results/view.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
 import { foldsOf } from '../timeline/axis/folds.ts'
@@ -29,19 +30,14 @@ const AXIS_FONT = { size: 12 }
 /** The axis, and the band and the lanes of each variant. */
 export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet): Block {
   const { scenario, until, shown, overlay, selected, allMessages } = snapshot
-  const layout = layoutOf(shown, { overlay })
+  const layout = layoutOf(shown, { overlay, faults: faultLaneOf(snapshot) })
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
   const plotWidth = sheet.width - layout.left - RIGHT_MARGIN
   const axis = axisOf(axisLayoutOf(folds, until), clampView(snapshot.range, until), plotWidth)
   const chain = selected && chainOf(snapshot, selected)
   const groups = withShownMessages(shown, axis, { chain, allMessages })
-  const { steps } = labOf(scenario)
-  const marking = axisLabelsOf(
-    axis,
-    (text) => textWidth(text, AXIS_FONT),
-    [],
-    steps && (steps.labels?.(scenario) ?? []),
-  )
+
+  const marking = axisLabelsOf(axis, (text) => textWidth(text, AXIS_FONT), [], labOf(scenario).steps !== undefined)
   const scene = { groups, layout, marking, top: 0, bottom: layout.height }
   // The reader cannot move the playhead away from a label, so it is behind the lanes.
   const plot = [

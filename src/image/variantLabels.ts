@@ -4,13 +4,13 @@ import type { Lane } from '../core/lanes/lane.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import type { LaneBox, Layout } from '../timeline/layout.ts'
+import { OVERLAY_MARKERS } from '../timeline/layout.ts'
 import { MARGIN, moved, stack, textBlock } from './block.ts'
 import { TONE_COLORS } from './palette.ts'
 import type { Sheet } from './sheet.ts'
 import { type TextStyle, textWidth, wrap, wrapAtMost } from './text.ts'
 import { element } from './xml.ts'
 
-const LETTER_WIDTH = 20
 const GAP = 12
 /** A band has room for this many lines. */
 const BAND_LINES = 2
@@ -23,13 +23,18 @@ export function variantLabels(
 ): string {
   const parts = variants.flatMap((variant, i) => {
     const { top, lanes } = layout.groups[i]
-    const prefix = overlay?.includes(i) ? `${variant.letter}: ` : ''
+    const prefix = overlay?.includes(i) ? `${OVERLAY_MARKERS[overlay.indexOf(i)]} ` : ''
     return [
-      moved(band(variant, layout, sheet), 0, top + (overlay?.[1] === i ? layout.header : 0)),
+      moved(
+        band({ ...variant, name: prefix + variant.name }, layout, sheet),
+        0,
+        top + (overlay?.[1] === i ? layout.header : 0),
+      ),
       ...shown[i].lanes.map(({ name, about }, l) => laneName({ name: prefix + name, about }, lanes[l], sheet)),
     ]
   })
-  return parts.join('\n')
+  const { faults } = layout
+  return [...parts, faults ? laneName(faults.lane, faults.box, sheet) : ''].join('\n')
 }
 
 /** The name is on the left and the figure on the right. The outcome is left out if it does not fit between them. */
@@ -43,12 +48,12 @@ function band(variant: Summary['variants'][number], { header }: Layout, { width,
     return moved(xml, 0, (header - height) / 2)
   }
   const figure = wrapAtMost(variant.figure, figureStyle, width / 2, BAND_LINES)
-  const [left, right] = [MARGIN + LETTER_WIDTH, width - MARGIN - widthOf(figure) - GAP]
+  const [left, right] = [MARGIN, width - MARGIN - widthOf(figure) - GAP]
   const name = wrapAtMost(variant.name, nameStyle, right - left, BAND_LINES)
   const outcome = wrap(variant.outcome, outcomeStyle, right - left - widthOf(name) - GAP)
   return [
     element('rect', { width, height: header, fill: palette.line2 }),
-    centered([variant.letter], nameStyle, MARGIN),
+
     centered(name, nameStyle, left),
     outcome.length > BAND_LINES ? '' : centered(outcome, outcomeStyle, right),
     centered(figure, figureStyle, width - MARGIN),

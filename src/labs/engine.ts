@@ -3,6 +3,7 @@
 import type { Simulation } from '../core/engine/simulation.ts'
 import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
 import type { Progress, Readings } from '../core/measure.ts'
+import type { Range } from '../core/range.ts'
 import type { Trace } from '../core/trace/trace.ts'
 
 /** What `LabModel.compile` returns. Only the lab's own engine reads it. */
@@ -34,4 +35,6 @@ export type InitialView = {
   readonly from: number
   readonly to: number
   readonly rank: number
+  /** The range of all events that the lab's measures count, if there are any. */
+  readonly counted?: Range | undefined
 }

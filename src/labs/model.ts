@@ -5,14 +5,7 @@ import type { RichTextParts } from '../core/text/richText.ts'
 import type { RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { Statement } from '../results/analysis.ts'
-import type {
-  ArmedTimer,
-  CauseLink,
-  ComparedVariant,
-  DecidingFactor,
-  EventRef,
-  VariantResult,
-} from '../results/result.ts'
+import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResult } from '../results/result.ts'
 import type { Sequence } from '../results/sequence.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
 import type { Fault } from '../scenario/faults.ts'
@@ -88,8 +81,7 @@ export type LabEvents = {
   ruleText(trace: Trace, row: number): RuleText
   /** The labels for a wait that no setting and no kernel decides. */
   readonly deciders: { readonly world: string; readonly client: string }
-  /** The timers that are running at an instant, earliest deadline first. */
-  timers?(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
+
   /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
   readonly topics: readonly string[]
   topicOf(kind: number): string

@@ -1,7 +1,6 @@
 // A lab as the page loads it: its model and its React panels, in one value.
 
 import type { ComponentType, ReactNode } from 'react'
-import type { Run } from '../results/run.ts'
 import type { SwitchTexts } from './lab.ts'
 import type { LabModel } from './model.ts'
 
@@ -18,8 +17,6 @@ export type LabPage = {
   /** The lab's sections below the timeline. They are closed at first. */
   readonly sections: readonly Section[]
   readonly help: LabHelp
-  /** The state at the cursor, shown next to the running timers. */
-  readonly AtCursor?: ComponentType<{ readonly run: Run }>
 }
 
 export type Section = {

@@ -3,6 +3,8 @@
 export type SequenceMessage = {
   /** In ms. */
   readonly at: number
+  /** When it arrives or would have arrived, if the trace says so. */
+  readonly endsAt?: number
   readonly row: number
   readonly from: number
   readonly to: number

@@ -2,7 +2,10 @@
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Range } from '../core/range.ts'
+import { clipRange } from '../core/range.ts'
 import type { InitialView } from '../labs/engine.ts'
+import { labOf } from '../labs/index.ts'
+import { isFaultEnabledIn } from '../scenario/faultTexts.ts'
 import { nameCompared } from './headline.ts'
 import { measureOf } from './measures.ts'
 import type { Compared, EventRef } from './result.ts'
@@ -33,22 +36,44 @@ function topRankedVariants({ variants }: ShownRun, compared: Compared): RankedVa
 }
 
 /**
- * The initial visible range. It covers the suggested views of all top-ranked variants if they fit, else the first one.
- * Undefined means the whole run.
+ * The initial visible range: the starts of the faults and all that the headline counts. If the event that a duration is
+ * about would be too small in it, only that event. Undefined means the whole run.
  */
 export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
-  const { until } = run
-  const [first, ...others] = topRankedVariants(run, compared).map(({ opens }) => opens)
-  if (first === undefined) return undefined
-  const all = [first, ...others]
-  const from = Math.min(...all.map((opens) => opens.from))
-  const to = Math.max(...all.map((opens) => opens.to))
-  const part = to - from < until * MAX_INITIAL_FRACTION ? { from, to } : { from: first.from, to: first.to }
-  return part.to - part.from < until * MAX_INITIAL_FRACTION ? part : undefined
+  const { until, scenario, variants, progress } = run
+  const { steps, measures } = labOf(scenario)
+  if (steps) return undefined
+  const starts = scenario.world.faults.flatMap((fault, index) =>
+    fault.at <= until && scenario.variants.some((variant) => isFaultEnabledIn(variant, index, fault)) ? fault.at : [],
+  )
+  const focus = topRankedVariants(run, compared).map(({ opens }) => opens)
+  const isCount = measures[measureOf(run)].unit === 'count'
+  const parts = variants.flatMap(({ opens }, variant): Range[] => {
+    if (opens) return isCount ? [opens, opens.counted ?? opens] : compared.includes(variant) ? [opens] : []
+    const own = progress[variant]
+    return focus.length > 0 ? [] : [{ from: 0, to: 'settledAt' in own ? LABEL_ROOM * own.settledAt : until }]
+  })
+  const all = spanning([...parts, ...starts.map((at) => ({ from: at, to: at }))])
+  const least = MIN_FOCUS_FRACTION * lengthOf(all)
+  const { from, to } = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
+  const margin = Math.ceil(MARGIN * (to - from))
+  const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
+  return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
 }
 
-/** An initial range must be shorter than this fraction of the run. */
-const MAX_INITIAL_FRACTION = 0.6
+/** Fractions of the range: its margins, the least for the event in focus, and the most of the run. */
+const MARGIN = 0.02
+const MIN_FOCUS_FRACTION = 0.02
+const MAX_INITIAL_FRACTION = 0.75
+/** The last result has a label to its right. */
+const LABEL_ROOM = 1.25
+
+const lengthOf = ({ from, to }: Range): number => to - from
+
+const spanning = (ranges: readonly Range[]): Range => ({
+  from: Math.min(...ranges.map(({ from }) => from)),
+  to: Math.max(...ranges.map(({ to }) => to)),
+})
 
 /** The rows of an event and its causes. The run must have the event. */
 export function chainOf(

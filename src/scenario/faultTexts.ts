@@ -47,15 +47,18 @@ export function faultDetails(fault: Fault, lab: string): string {
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
+/** A fault without its times, such as `broker 2 pauses`. */
+export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
+  if (fault.kind === 'lose message') return describeLoss(fault, nodes, lab)
+  const host = faultWordingOf({ lab }, fault.kind)?.target ? 'the' : hostName(fault.node, nodes, lab)
+  return `${host} ${faultLabel(fault.kind)}${faultDetails(fault, lab)}`
+}
+
 /** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   const wording = faultWordingOf({ lab }, fault.kind)
   if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
-  const what =
-    fault.kind === 'lose message'
-      ? describeLoss(fault, nodes, lab)
-      : `${hostName(fault.node, nodes, lab)} ${faultLabel(fault.kind)}${faultDetails(fault, lab)}`
-  return what + formatFaultInterval(fault, lab)
+  return nameFault(fault, nodes, lab) + formatFaultInterval(fault, lab)
 }
 
 /** A label for screen readers. It always says when the fault starts, because the arrow keys change that. */

@@ -140,6 +140,12 @@ export type View = {
   readonly allLanes?: boolean
   /** The timeline also draws the messages outside the selected chain of causes. */
   readonly allMessages?: boolean
+  /** The cluster is shown instead of the timeline. */
+  readonly tab?: 'cluster'
+  /** The name of the node that is selected in the cluster. */
+  readonly node?: string
+  /** The cluster leaves out routine heartbeats and fetches. */
+  readonly hideRoutine?: boolean
   /** Two variants drawn in one group of lanes. */
   readonly overlay?: readonly [first: number, second: number]
   /** The event list shows only the differences between the compared variants. */

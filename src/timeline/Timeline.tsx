@@ -1,6 +1,8 @@
 // The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
 // TimelineRenderer draws the rest.
 
+import type { LayoutOptions } from './layout.ts'
+import { OVERLAY_MARKERS } from './layout.ts'
 import './timeline.css'
 import {
   type KeyboardEvent,
@@ -27,10 +29,9 @@ import { type TimelineContent, TimelineRenderer, type ViewStateSource } from './
 
 export type TimelineGroup = {
   readonly name: string
-  /** The letter that identifies the variant on the page. */
-  readonly letter: string
+
   readonly group: LaneGroup
-  /** Fills the band above the lanes, instead of the letter and the name. */
+  /** Fills the band above the lanes, instead of the name. */
   readonly header?: ReactNode
 }
 
@@ -45,12 +46,9 @@ export type TimelineHandle = {
   readonly join: (make: LayerFactory) => () => void
 }
 
-export type TimelineProps = {
+export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'> & {
   readonly groups: readonly TimelineGroup[]
-  /** The indexes of the groups from top to bottom. */
-  readonly order?: readonly number[] | undefined
-  /** What happens in each step, from step 1 on, for an axis that counts steps. */
-  readonly stepLabels?: readonly string[] | undefined
+
   /** The indexes of two groups that are overlaid. */
   readonly overlay?: readonly [first: number, second: number] | undefined
   /** Renders a control next to the name of a lane. */
@@ -75,15 +73,15 @@ export type TimelineProps = {
 const BOTTOM_BAR_HEIGHT = 112
 
 export function Timeline(props: TimelineProps) {
-  const { groups, live, overlay, order } = props
+  const { groups, live, overlay, faults, isCompact, room } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
   const axis = useRef<HTMLDivElement>(null)
   const { narrow, scale } = useTimelineSize(axis)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
   const layout = useMemo(
-    () => layoutOf(laneGroups, { narrow, scale, overlay, order }),
-    [laneGroups, narrow, scale, overlay, order],
+    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, isCompact, room }),
+    [laneGroups, narrow, scale, overlay, faults, isCompact, room],
   )
   const content: TimelineContent = { ...props, groups: laneGroups, layout }
 
@@ -111,13 +109,20 @@ export function Timeline(props: TimelineProps) {
             aria-label="Chart of the run. The Events tab lists the same events as text."
           />
         </div>
-        {(order ?? [...groups.keys()]).map((i) => (
+        {faults && (
+          <p className="timeline-name" style={{ top: 0, width: layout.left }}>
+            <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
+            <span className="unseen">: {faults.labels.join(', ')}</span>
+          </p>
+        )}
+        {groups.map((group, i) => (
           <LaneNames
             key={i}
-            group={groups[i] as TimelineGroup}
+            group={group}
             box={layout.groups[i] as GroupBox}
             left={layout.left}
             half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
+            hasHeader={!isCompact}
             tool={props.tool}
           />
         ))}
@@ -149,21 +154,29 @@ type LaneNamesProps = {
   readonly left: number
   /** The position of the group in an overlay. */
   readonly half: 'upper' | 'lower' | undefined
+  readonly hasHeader: boolean
 } & Pick<TimelineProps, 'tool'>
 
 /** The header of a group and the names of its lanes, next to or above the lanes. */
-const LaneNames = memo(function Names({ group, box, left, half, tool }: LaneNamesProps) {
+const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool }: LaneNamesProps) {
+  const marker = half && <b className="timeline-marker">{OVERLAY_MARKERS[Number(half === 'lower')]}</b>
   return (
     <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
-      <div className="timeline-header">{group.header ?? <h3>{`${group.letter} ${group.name}`}</h3>}</div>
+      {hasHeader && (
+        <div className="timeline-header">
+          {marker}
+          {group.header ?? <h3>{group.name}</h3>}
+        </div>
+      )}
       <ul>
         {group.group.lanes.map((lane, i) => {
+          if (!lane.name) return null
           const { top, states, isNameAbove } = box.lanes[i] as LaneBox
           const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
           return (
             <li key={lane.id} className={isNameAbove ? 'timeline-name above' : 'timeline-name'} style={style}>
               <span>
-                {half && <b className="timeline-letter">{group.letter}</b>}
+                {marker}
                 {lane.name}
               </span>
               {lane.about && <small>{lane.about}</small>}

@@ -14,9 +14,10 @@ import { stackedMarkAt } from './marks/stacks.ts'
 const DISTANCE_PENALTY: Record<Mark, number> = {
   dot: 0,
   message: 1,
-  fuse: 2,
+  bracket: 2,
   span: 3,
   density: 3,
+  curve: 3,
   saw: 4,
   arrow: 1,
   band: 1000,
@@ -61,7 +62,7 @@ function nearestMark(
   let best: MarkRef | undefined
   let least = Number.POSITIVE_INFINITY
   for (const [track, columns] of tracks.entries()) {
-    if (columns.mark === 'arrow') continue
+    if (columns.mark === 'arrow' || columns.mark === 'curve') continue
     if (!within(boxes[track] as Box, y, SOLID.has(columns.mark) ? 0 : 3)) continue
     const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track] as Box, axis.at(x), y) : undefined
     for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {

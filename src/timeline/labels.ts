@@ -2,11 +2,12 @@
 // are never clipped and never overlap. A label that fits nowhere is dropped, since the tooltip has the same
 // information. Outside of spans, a lane shows each text once.
 
+import type { Range } from '../core/range.ts'
+
 /**
- * Label priorities, highest first: a chip, inside a span, for an instantaneous event, next to a mark, for a background
- * condition.
+ * Label priorities, highest first: a chip, inside a span, for an instantaneous event, next to a mark, for a minor message.
  */
-export const LABEL_RANK = { chip: 0, inside: 1, moment: 2, beside: 3, standing: 4 } as const
+export const LABEL_RANK = { chip: 0, inside: 1, moment: 2, beside: 3, last: 4 } as const
 export type LabelRank = (typeof LABEL_RANK)[keyof typeof LABEL_RANK]
 
 /** A candidate position for a label: a horizontal range at one y position, with an alignment. */
@@ -25,6 +26,10 @@ export type LabelSlot = {
   readonly rank: LabelRank
   readonly ink: string
   readonly texts: readonly string[]
+  /** Of the labels with one key, only the first is shown. By default, it is the shortest text. */
+  readonly key?: string
+  /** The range that a click on the label zooms to. */
+  readonly zoom?: Range
   /** Replaces the font of the request. */
   readonly font?: string
 }
@@ -43,6 +48,7 @@ export type PlacedLabel = {
   /** Whether the label overlaps a line. */
   readonly isOver: boolean
   readonly isChip: boolean
+  readonly zoom: Range | undefined
 }
 
 export type WidthOf = (text: string, font: string) => number
@@ -88,17 +94,15 @@ export class LabelPlacer {
   }
 
   /**
-   * Places the labels by rank, and in request order within a rank. Returns those that fit. `conditions` holds the
-   * background conditions that are already named, and is shared by the same lane of all variants.
+   * Places the labels by rank, and in request order within a rank. Returns those that fit.
    */
-  placeAll(widthOf: WidthOf, conditions = new Set<string>()): PlacedLabel[] {
+  placeAll(widthOf: WidthOf): PlacedLabel[] {
     const found: PlacedLabel[] = []
-    const texts = new Set<string>()
+    const shown = new Set<string>()
     let waiting: readonly LabelRequest[] = this.requests
     for (const rank of Object.values(LABEL_RANK)) {
-      const shown = rank === LABEL_RANK.standing ? conditions : texts
       waiting = waiting.filter((request) => {
-        const shortest = request.slots[0]?.texts.at(-1) ?? ''
+        const shortest = request.slots[0]?.key ?? request.slots[0]?.texts.at(-1) ?? ''
         if (!shortest || (rank > LABEL_RANK.inside && shown.has(shortest))) return false
         const place = this.placeOf(request, rank, widthOf)
         if (!place) return true
@@ -115,13 +119,13 @@ export class LabelPlacer {
   private placeOf(request: LabelRequest, rank: LabelRank, widthOf: WidthOf): PlacedLabel | undefined {
     for (const slot of request.slots) {
       if (slot.rank !== rank) continue
-      const { y, ink, font = request.font } = slot
+      const { y, ink, zoom, font = request.font } = slot
       const isChip = rank === LABEL_RANK.chip
       for (const text of slot.texts) {
         const width = widthOf(text, font)
         const x = this.freeStartIn(slot, width)
         if (x === undefined) continue
-        return { text, x, y, font, ink, isChip, isOver: this.obstacleIn(this.lines, y, x, width) !== undefined }
+        return { text, x, y, font, ink, zoom, isChip, isOver: this.obstacleIn(this.lines, y, x, width) !== undefined }
       }
     }
     return undefined
@@ -162,7 +166,8 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 }
 
 /** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
-const KEY_WORD = /^follower(?= of )|^nobody(?= reads)|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$/
+const KEY_WORD =
+  /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
 
 const formsCache = new Map<string, readonly string[]>()
 

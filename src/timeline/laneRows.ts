@@ -1,8 +1,8 @@
 // The rows of one lane, from top to bottom. A lane has only the rows that its tracks need.
 //
+//   ┌─────────────┐          timeouts, the outer one first
 //   ████ state ████ ▓▓▓      the state row
 //   ▒▒ waiting ▒▒            a smaller row for each further track of spans
-//   ◣▁▁▁▁▁●                  timers, with a dot where they expire
 //    ╲  ✕  ✕  label          messages and labels
 
 import type { Lane, Track } from '../core/lanes/lane.ts'
@@ -19,7 +19,7 @@ export type LaneRows = {
 }
 
 /** In pixels, at the default font size. */
-const HEIGHT = { span: 24, smallSpan: 18, density: 40, wedge: 6, sawtooth: 12, words: 15 } as const
+const HEIGHT = { span: 24, smallSpan: 18, density: 40, bracket: 18, baseline: 6, sawtooth: 12, words: 15 } as const
 const ROW_GAP = 2
 
 /** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
@@ -31,33 +31,30 @@ export function laneRowsOf({ tracks }: Lane, top: number, scale: number, isLast:
     return box
   }
   const has = (...marks: Track['mark'][]): boolean => tracks.some(({ mark }) => marks.includes(mark))
-  const addWedgeRow = (apart?: true): Box | undefined =>
-    tracks.some((track) => track.mark === 'fuse' && track.apart === apart) ? addRow(HEIGHT.wedge) : undefined
+  const addBracketRow = (apart?: true): Box | undefined =>
+    tracks.some((track) => track.mark === 'bracket' && track.apart === apart) ? addRow(HEIGHT.bracket) : undefined
 
-  const states = addRow(has('density') ? HEIGHT.density : HEIGHT.span)
+  const [outer, inner] = [addBracketRow(true), addBracketRow()]
+  const bars = tracks.filter(({ mark, chip }) => mark === 'span' && !chip)
+  const states = addRow(has('density', 'curve') ? HEIGHT.density : bars[0]?.within ? HEIGHT.smallSpan : HEIGHT.span)
   // A sawtooth belongs to the state, so it comes directly below it.
   const sawtooth = has('saw') ? addRow(HEIGHT.sawtooth) : undefined
-  const further = tracks.filter(({ mark, chip }) => mark === 'span' && !chip).slice(has('density') ? 0 : 1)
+  const further = bars.slice(has('density') ? 0 : 1)
   const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
-  const timers = sawtooth ?? addWedgeRow()
-  const longTimers = addWedgeRow(true)
-  const hasFaultLabel = tracks.some(({ mark, refers }) => mark === 'band' && !refers)
   // Arrows are labeled between lanes, so they need no row below the last.
-  const words =
-    has('message', 'saw', 'dot') || (has('arrow') && !isLast) || (hasFaultLabel && has('span'))
-      ? addRow(HEIGHT.words)
-      : undefined
+  const needsWords = has('message', 'saw') || (has('dot') && has('span', 'density')) || (has('arrow') && !isLast)
+  const words = needsWords ? addRow(HEIGHT.words) : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.
   const dots = further.length > 0 || has('density') ? words : states
 
   const boxOf = (track: Track): Box | undefined => {
-    const timer = (track.apart && longTimers) || timers
-    if (track.mark === 'fuse' || track.mark === 'saw') return timer
-    if (track.mark === 'dot') return timer ? baselineOf(timer) : dots
+    if (track.mark === 'bracket') return track.apart ? outer : inner
+    if (track.mark === 'saw') return sawtooth
+    if (track.mark === 'dot') return sawtooth ? baselineOf(sawtooth) : dots
     return track.mark === 'message' ? words : spans.get(track)
   }
   return { states, words, bottom, tracks: tracks.map((track) => boxOf(track) ?? states) }
 }
 
-/** The bottom of a timer row, where its wedges end. */
-const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - HEIGHT.wedge, height: HEIGHT.wedge })
+/** The bottom of a sawtooth, where its timer expires. */
+const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - HEIGHT.baseline, height: HEIGHT.baseline })

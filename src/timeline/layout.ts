@@ -30,6 +30,8 @@ export type Layout = {
   readonly header: number
   /** Indexed like the groups, whatever their order on the screen. */
   readonly groups: readonly GroupBox[]
+  /** The lane above the groups. */
+  readonly faults: { readonly lane: Lane; readonly box: LaneBox } | undefined
   readonly height: number
 }
 
@@ -38,8 +40,13 @@ export type LayoutOptions = {
   readonly scale?: number
   /** Two groups that are both drawn at the position of the first. */
   readonly overlay?: readonly [upper: number, lower: number] | undefined
-  /** The indexes of the groups from top to bottom. */
-  readonly order?: readonly number[] | undefined
+
+  /** A lane above the groups. */
+  readonly faults?: Lane | undefined
+  /** The groups have no header band. */
+  readonly isCompact?: boolean | undefined
+  /** The height that is available. Arrows between lanes get what is left of it. */
+  readonly room?: number | undefined
 }
 
 /** The margin to the right of the plot. */
@@ -47,30 +54,46 @@ export const RIGHT_MARGIN = 16
 // The following sizes are in pixels at the default font size.
 const HEADER_HEIGHT = 44
 const NARROW_LEFT_MARGIN = 16
-/** In an overlay, each name starts with its variant's letter. */
-const LETTER_WIDTH = 16
-/** The space above and below the rows of a lane. The line of a fault is drawn in the space above. */
+/** In an overlay, each name starts with a marker for its variant. */
+const MARKER_WIDTH = 16
+/** The most space that is added between 2 lanes for arrows. */
+const MAX_ARROW_SPACE = 32
+/** The space above and below the rows of a lane. */
 const LANE_PADDING = 6
 /** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
 const GROUP_PADDING = 2
 /** A name and a subtitle need 2 lines. */
 const MIN_HEIGHT_WITH_SUBTITLE = 42
 
+/** In an overlay, the markers of the upper and the lower variant. */
+export const OVERLAY_MARKERS = ['●', '○'] as const
+
+const hasArrows = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark === 'arrow')
+
 export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
-  const { narrow = false, scale = 1, overlay, order = [...groups.keys()] } = options
-  const header = HEADER_HEIGHT * scale
+  const tight = layoutWith(groups, options, 0)
+  const gaps = groups.flatMap(({ lanes }) => lanes.slice(0, -1).filter(hasArrows)).length
+  const space = Math.min(Math.floor(((options.room ?? 0) - tight.height) / gaps), MAX_ARROW_SPACE)
+  return gaps > 0 && space > 0 ? layoutWith(groups, options, space) : tight
+}
+
+function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowSpace: number): Layout {
+  const { narrow = false, scale = 1, overlay, faults: lane } = options
+  const header = options.isCompact ? 0 : HEADER_HEIGHT * scale
   const boxes: GroupBox[] = []
-  let bottom = 0
-  for (const first of order) {
+  // Its labels say what the lane is, so it needs no name above it.
+  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace }) }
+  let bottom = faults?.box.height ?? 0
+  for (const first of groups.keys()) {
     if (first === overlay?.[1]) continue
     const members = first === overlay?.[0] ? overlay : [first]
     const entries = interleave(members.map((i) => groups[i]?.lanes ?? []))
-    const padding = narrow ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
+    const padding = narrow && entries.length > 0 ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
     const lanes = members.map((): LaneBox[] => [])
     const top = bottom
     bottom += Math.ceil(members.length * header) + padding
     for (const { member, index, lane } of entries) {
-      const box = laneBox(lane, bottom, { narrow, scale, isLast: lane === entries.at(-1)?.lane })
+      const box = laneBox(lane, bottom, { narrow, scale, arrowSpace, isLast: lane === entries.at(-1)?.lane })
       const own = lanes[member] as LaneBox[]
       own[index] = box
       bottom += box.height
@@ -78,8 +101,8 @@ export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = 
     bottom += padding
     for (const [member, i] of members.entries()) boxes[i] = { top, height: bottom - top, lanes: lanes[member] ?? [] }
   }
-  const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? LETTER_WIDTH : 0)
-  return { narrow, scale, header, left: Math.ceil(left * scale), groups: boxes, height: bottom }
+  const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
+  return { narrow, scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
 }
 
 type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }
@@ -91,9 +114,14 @@ function interleave(members: readonly (readonly Lane[])[]): LaneEntry[] {
   return entries.sort((a, b) => ids.indexOf(a.lane.id) - ids.indexOf(b.lane.id))
 }
 
-type LaneOptions = { readonly narrow: boolean; readonly scale: number; readonly isLast: boolean }
+type LaneOptions = {
+  readonly narrow: boolean
+  readonly scale: number
+  readonly isLast: boolean
+  readonly arrowSpace: number
+}
 
-function laneBox(lane: Lane, top: number, { narrow, scale, isLast }: LaneOptions): LaneBox {
+function laneBox(lane: Lane, top: number, { narrow, scale, isLast, arrowSpace }: LaneOptions): LaneBox {
   const above = nameHeightAbove(lane, narrow)
   const { states, words, tracks, bottom } = laneRowsOf(
     lane,
@@ -103,7 +131,8 @@ function laneBox(lane: Lane, top: number, { narrow, scale, isLast }: LaneOptions
   )
   // The label row is mostly empty, so it also separates two lanes unless it holds messages.
   const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
-  const height = Math.ceil(Math.max(bottom + padding - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
+  const space = hasArrows(lane) && !isLast ? arrowSpace : 0
+  const height = Math.ceil(Math.max(bottom + padding + space - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
   return {
     top,
     height,

@@ -10,11 +10,14 @@ import { AxisTransition } from './axis/transition.ts'
 import { clampView } from './axis/view.ts'
 import { CanvasSurface } from './canvas.ts'
 import { attachGestures, type DragHandler, type GestureTarget, type Point } from './gestures.ts'
+import { LINE_HEIGHT } from './labels.ts'
 import { RIGHT_MARGIN } from './layout.ts'
+import { zoomRangeOf } from './marks/span.ts'
 import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
 import type { Layer, LayerFactory, LayerHost } from './overlay/layer.ts'
 import { renderAxis } from './overlay/overlay.ts'
 import { placePlayhead } from './overlay/playhead.ts'
+import type { ZoomLabel } from './scene.ts'
 import { drawScene } from './scene.ts'
 import { type MessageChoice, withShownMessages } from './shownMessages.ts'
 
@@ -37,7 +40,6 @@ export type ViewStateSource = {
 
 /** The data and callbacks that change with the run. */
 export type TimelineContent = SelectableContent & {
-  readonly stepLabels?: readonly string[] | undefined
   readonly until: number
   /** Describes the playhead position for screen readers, such as `12.4 s, broker 2 stopped`. */
   readonly spoken: (at: number) => string
@@ -116,6 +118,7 @@ export class TimelineRenderer {
   private shownGroups: readonly LaneGroup[] = []
   /** The inputs of the last paint. Hovering and playing do not change them. */
   private painted: readonly unknown[] = []
+  private zoomLabels: readonly ZoomLabel[] = []
   private hasNewRun = true
   /** True during a drag. The folds of the axis must not change until it ends. */
   private isDragging = false
@@ -235,6 +238,7 @@ export class TimelineRenderer {
       onView: (view) => this.content.onView(view),
       onClick: (point, event) => this.onClick(point, event),
       onHover: (point) => {
+        this.parts.root.classList.toggle('zooms', point !== undefined && this.zoomLabelAt(point) !== undefined)
         this.highlighter.hover(point)
         this.schedule()
       },
@@ -299,11 +303,23 @@ export class TimelineRenderer {
     return Math.round(Math.min(Math.max(at, 0), this.content.until))
   }
 
-  /** A click on a mark selects it. A click on the background moves the playhead. */
+  private zoomLabelAt(point: Point): ZoomLabel | undefined {
+    const reach = (LINE_HEIGHT * this.content.layout.scale) / 2
+    return this.zoomLabels.find(
+      ({ x, y, width }) => point.x >= x && point.x <= x + width && Math.abs(point.y - y) <= reach,
+    )
+  }
+
+  /** A click on a mark selects it, and zooms in if it is too short to see. A click on the background moves the playhead. */
   private onClick(point: Point, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
+    const label = this.zoomLabelAt(point)
+    if (label) return this.content.onView(label.zoom)
     const axis = this.axis()
-    const spot = this.highlighter.click(this.selectableContent(axis), axis, point)
+    const content = this.selectableContent(axis)
+    const spot = this.highlighter.click(content, axis, point)
+    const zoom = spot && zoomRangeOf(content.groups[spot.group].lanes[spot.lane].tracks[spot.track], spot.index, axis)
+    if (zoom) this.content.onView(zoom)
     this.schedule()
     if (spot) this.content.onSelect(spot.group, spot.row)
     else if (point.x >= 0 && point.x <= axis.width) this.content.onCursor(this.wholeInstant(axis.at(point.x)))
@@ -358,18 +374,22 @@ export class TimelineRenderer {
   /** Draws the canvas and the axis, unless they would look the same as before. */
   private paint(axis: Axis, { groups, layout }: SelectableContent, { top, bottom }: VerticalRange): void {
     const { surface } = this
-    const { stepLabels } = this.content
+
     const covered = [...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])
-    const geometry = JSON.stringify([axis.pieces, covered, stepLabels, top, bottom])
+    const geometry = JSON.stringify([axis.pieces, covered, top, bottom])
     const inputs = [groups, layout, surface.theme, geometry]
     if (areSame(inputs, this.painted)) return
     this.painted = inputs
     const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
-    const steps = groups.some(({ step }) => step !== undefined) ? (stepLabels ?? []) : undefined
-    const marking = axisLabelsOf(axis, widthOf, covered, steps)
-    surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) =>
-      drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf),
+    const marking = axisLabelsOf(
+      axis,
+      widthOf,
+      covered,
+      groups.some(({ step }) => step !== undefined),
     )
+    surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) => {
+      this.zoomLabels = drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf)
+    })
     renderAxis(this.parts.strip, marking)
   }
 }

@@ -1,19 +1,21 @@
 // Draws everything on the timeline canvas: gridlines, and lanes with their marks and labels.
 
 import type { Lane, LaneGroup, Mark } from '../core/lanes/lane.ts'
+import type { Range } from '../core/range.ts'
 import type { AxisLabels } from './axis/ticks.ts'
 import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type PlacedLabel, type WidthOf } from './labels.ts'
 import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
 import type { GroupDrawing } from './marks/arrow.ts'
 import { drawArrows } from './marks/arrow.ts'
 import { drawBands } from './marks/band.ts'
+import { drawBrackets } from './marks/bracket.ts'
+import { drawCurve } from './marks/curve.ts'
 import { drawDensity } from './marks/density.ts'
 import { drawDots } from './marks/dot.ts'
 import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
 import { drawMessages } from './marks/message.ts'
 import { drawSawtooth } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
-import { drawTimerWedges } from './marks/timerWedge.ts'
 
 export type Scene = {
   readonly groups: readonly LaneGroup[]
@@ -27,7 +29,8 @@ export type Scene = {
 const drawByMark = {
   band: drawBands,
   span: drawSpans,
-  fuse: drawTimerWedges,
+  bracket: drawBrackets,
+  curve: drawCurve,
   message: drawMessages,
   dot: drawDots,
   density: drawDensity,
@@ -40,27 +43,36 @@ const PADDING = 4
 const HALO = 4
 
 /** The marks drawn under and over the arrows between lanes, from back to front. */
-const UNDER_ARROWS = ['band', 'saw'] as const
-const OVER_ARROWS = ['density', 'span', 'fuse', 'message', 'dot'] as const
+const UNDER_ARROWS = ['band', 'saw', 'curve'] as const
+const OVER_ARROWS = ['density', 'span', 'bracket', 'message', 'dot'] as const
+
+/** A label that zooms to a range when it is clicked. `y` is its center. */
+export type ZoomLabel = { readonly x: number; readonly y: number; readonly width: number; readonly zoom: Range }
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
-export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): void {
+export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): ZoomLabel[] {
+  const { groups, faults, scale } = scene.layout
   drawGridlines(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
-  const drawings = scene.layout.groups.flatMap((box, g) =>
-    shows(box) ? [drawingOf(scene.groups[g]?.lanes ?? [], box, scene.layout.scale, shows)] : [],
-  )
+  const drawings = [
+    ...groups.flatMap((box, g) => (shows(box) ? drawingOf(scene.groups[g]?.lanes ?? [], box, scale, shows) : [])),
+    ...(faults ? [drawingOf([faults.lane], { ...faults.box, lanes: [faults.box] }, scale, shows)] : []),
+  ]
   drawGroups(paint, drawings)
-  const conditions = new Map<string, Set<string>>()
-  for (const { lanes, sayings } of drawings.sort((a, b) => a.box.top - b.box.top))
+  const zoomLabels: ZoomLabel[] = []
+  for (const { lanes, sayings } of drawings)
     for (const [l, lane] of lanes.entries()) {
       const labels = sayings[l]
       if (!labels) continue
-      if (!conditions.has(lane.id)) conditions.set(lane.id, new Set())
       if (lane.placeholder) requestPlaceholder(paint, labels, lane.placeholder)
-      for (const label of labels.words.placeAll(widthOf, conditions.get(lane.id)))
-        drawLabel(paint, label, widthOf(label.text, label.font), LINE_HEIGHT * scene.layout.scale)
+      for (const label of labels.words.placeAll(widthOf)) {
+        const { x, y, zoom } = label
+        const width = widthOf(label.text, label.font)
+        drawLabel(paint, label, width, LINE_HEIGHT * scale)
+        if (zoom) zoomLabels.push({ x, y, width, zoom })
+      }
     }
+  return zoomLabels
 }
 
 function drawGridlines(paint: DrawContext, { marking, top, bottom }: Scene): void {

@@ -126,6 +126,8 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
       })
       return { ...plain('backoff', 'ink'), fill }
     }
+    case 'pending':
+      return plain('backoff', 'ink', 'edge')
     case 'healthy':
       return plain('ready', 'ready-ink')
     case 'leads':

@@ -77,8 +77,8 @@ describe('a lane of a node', () => {
     const [saw] = laneGroupOf(['', '', ['span', [0, 1]]]).lanes[0]?.tracks ?? []
     const lane = node('n1', [[2, [0, 1]]])
     const parked: Track = { ...(saw as Track), within: true }
-    const fuse: Track = { ...(saw as Track), mark: 'fuse' }
-    const tracks = [...lane.tracks, fuse, parked, { ...parked }, { ...(saw as Track), mark: 'saw' as const }]
+    const bracket: Track = { ...(saw as Track), mark: 'bracket' }
+    const tracks = [...lane.tracks, bracket, parked, { ...parked }, { ...(saw as Track), mark: 'saw' as const }]
     for (const narrow of [false, true]) {
       const [first] = layoutOf([{ lanes: [{ ...lane, tracks }, node('n2', [])] }], { narrow }).groups[0]?.lanes ?? []
       const [states, , timer, one, two, left] = first?.tracks ?? []

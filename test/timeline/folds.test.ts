@@ -50,11 +50,11 @@ describe('a silence', () => {
     expect(foldsOf([laneGroupOf(['poll loop', '', ['span', ...looks]])], RUN)).toHaveLength(2)
   })
 
-  test('is broken by a fuse, a dot and a fault', () => {
+  test('is broken by a bracket, a dot and a fault', () => {
     const group = laneGroupOf([
       'broker',
       '',
-      ['fuse', [0, 30_000]],
+      ['bracket', [0, 30_000]],
       ['dot', [55_000, 55_000]],
       ['band', [80_000, Number.POSITIVE_INFINITY]],
     ])

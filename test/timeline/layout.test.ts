@@ -10,7 +10,7 @@ const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [
   '',
   ...marks.map((mark) => [mark, [0, 1]] as const),
 ]
-const broker = lane('broker', 'band', 'span', 'fuse', 'message', 'dot')
+const broker = lane('broker', 'band', 'span', 'bracket', 'message', 'dot')
 
 describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
   const groups = [
@@ -37,15 +37,15 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
 
   test('keeps every row within its lane, and rows of different kinds apart', () => {
     const boxes = layout.groups[0]?.lanes[1]
-    const [band, span, fuse, message, dot] = boxes?.tracks ?? []
+    const [band, span, bracket, message, dot] = boxes?.tracks ?? []
     for (const box of boxes?.tracks ?? []) {
       expect(box.top).toBeGreaterThanOrEqual(boxes?.top ?? 0)
       expect(box.top + box.height).toBeLessThanOrEqual((boxes?.top ?? 0) + (boxes?.height ?? 0))
     }
     expect(band?.top).toBe(boxes?.top)
-    expect(fuse?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
-    expect(message?.top).toBeGreaterThanOrEqual((fuse?.top ?? 0) + (fuse?.height ?? 0))
-    expect(dot).toEqual(fuse)
+    expect(bracket?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
+    expect(message?.top).toBeGreaterThanOrEqual((bracket?.top ?? 0) + (bracket?.height ?? 0))
+    expect(dot).toEqual(bracket)
   })
 
   test('gives a second track of states a row of its own', () => {
@@ -55,17 +55,17 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
 })
 
 describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
-  const [batch] = laneGroupOf(lane('batch 0', 'span', 'fuse', 'fuse', 'dot', 'dot')).lanes
+  const [batch] = laneGroupOf(lane('batch 0', 'span', 'bracket', 'bracket', 'dot', 'dot')).lanes
   const tracks = (batch?.tracks ?? []).map((track, i) =>
     i === 2 || i === 4 ? { ...track, apart: true as const } : track,
   )
   const boxes = layoutOf([{ lanes: [{ ...(batch as Lane), tracks }] }], { narrow }).groups[0]?.lanes[0]
-  const [span, fuse, over, dot, end] = boxes?.tracks ?? []
+  const [span, bracket, over, dot, end] = boxes?.tracks ?? []
 
   test('has a row of its own for the timer that runs over all attempts, and its dot there', () => {
-    expect(fuse?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
-    expect(over?.top).toBeGreaterThanOrEqual((fuse?.top ?? 0) + (fuse?.height ?? 0))
-    expect(dot).toEqual(fuse)
+    expect(bracket?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
+    expect(over?.top).toBeGreaterThanOrEqual((bracket?.top ?? 0) + (bracket?.height ?? 0))
+    expect(dot).toEqual(bracket)
     expect(end).toEqual(over)
     expect((over?.top ?? 0) + (over?.height ?? 0)).toBeLessThanOrEqual((boxes?.top ?? 0) + (boxes?.height ?? 0))
   })
@@ -118,7 +118,7 @@ test('groups keep their indexes in another order', () => {
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
   const upper = laneGroupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
-  const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'fuse'))
+  const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'bracket'))
   const [first, second] = layoutOf([upper, lower], { narrow, overlay: [0, 1] }).groups
 
   test('cover the same area, below both headers', () => {

@@ -2,8 +2,7 @@ import { useEffect } from 'react'
 import { Notices } from '../frame/Notices.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { useAppState } from '../state/state.ts'
-import { RunTimeline } from '../timeline/Timelines.tsx'
-import { Legend } from '../timeline/Toolbar.tsx'
+import { RunView } from '../timeline/Timelines.tsx'
 import './embed.css'
 
 /** The page for an iframe (`?embed`): the headline and the timeline. Nothing in it edits the scenario or the URL. */
@@ -26,8 +25,7 @@ export default function Embed() {
       {run && (
         <section className="timelines" aria-label="Timeline">
           <h2 className="unseen">Timeline</h2>
-          <Legend run={run} />
-          <RunTimeline run={run} isEmbedded />
+          <RunView run={run} isEmbedded />
         </section>
       )}
     </main>

@@ -12,7 +12,9 @@ export function Header() {
   const hasHistory = useAppState(({ past, future }) => past.length + future.length > 0)
   return (
     <header className="header">
-      <p className="product">Timeout Lab</p>
+      <p className="product">
+        Timeout Lab<span> simulates Apache Kafka</span>
+      </p>
       <LabTabs />
       <div className="actions">
         {hasHistory && <UndoButtons />}
@@ -29,7 +31,6 @@ export function Header() {
 }
 
 function MainMenu({ close }: { readonly close: () => void }) {
-  const lab = useAppState((state) => state.draft.scenario.lab)
   const own = useAppState((state) => state.draft.page.sections)
   const theme = useAppState((state) => state.theme)
   const item = (title: string, open: () => void) => (
@@ -49,7 +50,7 @@ function MainMenu({ close }: { readonly close: () => void }) {
       {item('Check my configuration', () => openDialog('doctor'))}
       {item('Search scenarios and sections', () => openDialog('presets'))}
       <hr />
-      {destinationsOf(lab, own).map(({ title, open }) => item(title, open))}
+      {destinationsOf(own).map(({ title, open }) => item(title, open))}
       <hr />
       {item(theme === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme)}
     </>

@@ -1,5 +1,6 @@
-import { Activity, type KeyboardEvent, lazy, useEffect, useState } from 'react'
+import { Activity, lazy, useEffect, useState } from 'react'
 import { Lazy } from '../controls/Lazy.tsx'
+import { Tabs } from '../controls/Tabs.tsx'
 import { Why } from '../results/Why.tsx'
 import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
 import type { SideTab } from '../state/panels.ts'
@@ -24,32 +25,17 @@ export function SidePanel({ tabs }: { readonly tabs: readonly SideTab[] }) {
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
   useEffect(followSelection, [])
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
-    if (step === 0) return
-    event.preventDefault()
-    const tab = tabs.at((tabs.indexOf(current) + step) % tabs.length)
-    usePanels.setState({ tab })
-    document.getElementById(`tab-${tab}`)?.focus()
-  }
+
   return (
     <div className="card side-card">
-      <div className="tabs" role="tablist" aria-label="Side panel" onKeyDown={onKeyDown}>
-        {tabs.map((tab) => (
-          <button
-            key={tab}
-            type="button"
-            role="tab"
-            id={`tab-${tab}`}
-            aria-selected={tab === current}
-            aria-controls="side-panel"
-            tabIndex={tab === current ? 0 : -1}
-            onClick={() => usePanels.setState({ tab })}
-          >
-            {titles[tab]}
-          </button>
-        ))}
-      </div>
+      <Tabs
+        label="Side panel"
+        titles={titles}
+        tabs={tabs}
+        current={current}
+        panel="side-panel"
+        onChange={(tab) => usePanels.setState({ tab })}
+      />
       <div role="tabpanel" id="side-panel" aria-labelledby={`tab-${current}`} className="side-panel">
         {current === 'scenario' && <ScenarioPanel />}
         {current === 'why' && <Why />}

@@ -77,7 +77,7 @@ function presetEntries({ name, title: lab, blank }: Lab): Entry[] {
 
 const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): Entry[] =>
   ordered.flatMap((lab) =>
-    destinationsOf(lab.name, pages[lab.name]?.sections ?? []).map(({ title, keywords, open }) => ({
+    destinationsOf(pages[lab.name]?.sections ?? []).map(({ title, keywords, open }) => ({
       heading: 'Sections',
       lab: '',
       title,

@@ -11,7 +11,7 @@ import { useHeadline } from './useHeadline.ts'
 import './answer.css'
 
 /** The top of the page: the scenario's title, the headline of the run, and what decides. */
-export function Answer({ top }: { readonly top?: ReactNode }) {
+export function Answer({ top, hasReason = true }: { readonly top?: ReactNode; readonly hasReason?: boolean }) {
   const headline = useHeadline()
   return (
     <div className="answer">
@@ -27,7 +27,7 @@ export function Answer({ top }: { readonly top?: ReactNode }) {
           ),
         ) ?? 'No result'}
       </h1>
-      <Reason isEditable={top === undefined} />
+      {hasReason && <Reason isEditable={top === undefined} />}
       <RunLengthNote isEditable={top === undefined} />
     </div>
   )

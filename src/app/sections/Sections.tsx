@@ -14,7 +14,7 @@ export function Sections() {
   const opened = usePanels((state) => state.sections)
   return (
     <div className="card sections">
-      {sectionsOf(lab, own).map(({ id, title, Contents }) => {
+      {sectionsOf(own).map(({ id, title, Contents }) => {
         const open = opened.includes(id)
         return (
           <section key={id} id={id} aria-label={title}>

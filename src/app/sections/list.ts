@@ -1,10 +1,10 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
-import { labOf } from '../../labs/index.ts'
 import type { Section } from '../../labs/page.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'
+import { setAppState } from '../state/state.ts'
 
 const general: readonly Section[] = [
   {
@@ -21,27 +21,18 @@ const general: readonly Section[] = [
   },
 ]
 
-/** A lab that counts steps has no timers . */
-const timed: readonly Section[] = [
-  {
-    id: 'timers',
-    title: 'Timers at the cursor',
-    keywords: 'running armed deadline node states state machine',
-    Contents: lazy(() => import('./Timers.tsx')),
-  },
-]
-
-export const sectionsOf = (lab: string, own: readonly Section[]): readonly Section[] => [
-  ...general,
-  ...own,
-  ...(labOf({ lab }).steps ? [] : timed),
-]
+export const sectionsOf = (own: readonly Section[]): readonly Section[] => [...general, ...own]
 
 type Destination = Pick<Section, 'title' | 'keywords'> & { readonly open: () => void }
 
 /** Everything in a lab that is closed at first. */
-export const destinationsOf = (lab: string, own: readonly Section[]): readonly Destination[] => [
-  ...sectionsOf(lab, own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
+export const destinationsOf = (own: readonly Section[]): readonly Destination[] => [
+  {
+    title: 'Cluster',
+    keywords: 'running timers deadline node states state machine messages',
+    open: () => setAppState({ tab: 'cluster' }),
+  },
+  ...sectionsOf(own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
     title: 'What is modeled',
     keywords: 'modelled simplified left out recordings sources',

@@ -1,4 +1,5 @@
 import { escapeXml } from '../../image/xml.ts'
+import { faultLaneOf } from '../../results/faultLane.ts'
 import { layoutOf } from '../../timeline/layout.ts'
 import type { AppState } from '../state/state.ts'
 import { activeOverlay } from '../state/view/view.ts'
@@ -7,11 +8,17 @@ import { urlOf } from './link.ts'
 
 /** The room for title, headline, legend, axis and zoom history in a frame that is 800 px wide, in pixels. */
 const HEIGHT_AROUND_LANES = 250
+/** The bands above the cluster, and the lanes below it. */
+const HEIGHT_OF_STRIP = 150
 
 /** The HTML that shows a link in another page. */
 export function embedCode(state: AppState, link: string): string {
   const src = escapeXml(urlOf(link, '?embed'))
   const title = escapeXml(`Timeout Lab: ${state.draft.scenario.title || 'Untitled scenario'}`)
-  const height = layoutOf(visibleLaneGroups(state), { overlay: activeOverlay(state) }).height + HEIGHT_AROUND_LANES
+  const options = { overlay: activeOverlay(state), faults: state.run && faultLaneOf(state.run) }
+  const picture = state.tab ? document.querySelector('.cluster-picture')?.clientHeight : undefined
+  const height =
+    HEIGHT_AROUND_LANES +
+    (picture ? picture + HEIGHT_OF_STRIP : layoutOf(visibleLaneGroups({ ...state, room: undefined }), options).height)
   return `<iframe src="${src}" title="${title}" width="100%" height="${height}" style="border:0" loading="lazy"></iframe>`
 }

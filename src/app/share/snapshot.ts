@@ -19,7 +19,7 @@ export function currentSnapshot(): Snapshot {
     analysis: useAnalysis.getState().analysis,
     scenario: scenarioWithView(state),
     groups: allLanesOf(run),
-    shown: visibleLaneGroups(state),
+    shown: visibleLaneGroups({ ...state, room: undefined }),
     compared: comparedIn(run, state.compared),
     overlay: activeOverlay(state),
     range: visibleRange(state),

@@ -43,6 +43,7 @@ function rangeForLink(range: AppState['range'], opens: AppState['opens'], until:
 /** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
 function viewOf(state: AppState): View | undefined {
   const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
+  const { tab, node, hideRoutine } = state
   const [first = 0, second] = state.compared ?? []
   const { variants } = draft.scenario
   const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
@@ -53,13 +54,14 @@ function viewOf(state: AppState): View | undefined {
     ...(marked && { brush: [marked.from, marked.to] as const }),
     ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
     ...(selected && selected.variant < variants.length && { selected: [selected.variant, selected.row] as const }),
-    ...(axis === 'linear' && { axis }),
+    ...(axis === 'elastic' && { axis }),
     ...(overlay?.every((variant) => variant < variants.length) && { overlay }),
     ...(only && { only }),
     ...(opened && { opened: [opened.lane, opened.first] as const }),
     ...(hasPair && { compared: [first, second] as const }),
     ...(allLanes && { allLanes }),
     ...(allMessages && { allMessages }),
+    ...(tab && { tab, ...(node && { node }), ...(hideRoutine && { hideRoutine }) }),
   }
   // Only a link without a view gets the automatic range, so any other link must store it.
   const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
@@ -96,10 +98,13 @@ function applyView(scenario: Scenario): Scenario {
     brush,
     playhead: view?.playhead,
     selected: view?.selected && { variant: view.selected[0], row: view.selected[1] },
-    axis: view?.axis ?? 'elastic',
+    axis: view?.axis ?? 'linear',
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     allLanes: view?.allLanes ?? false,
     allMessages: view?.allMessages ?? false,
+    tab: view?.tab,
+    node: view?.node,
+    hideRoutine: view?.hideRoutine ?? false,
     revealed: [],
     minimap: undefined,
     newFault: undefined,
@@ -295,6 +300,9 @@ const sameView = (a: AppState, b: AppState): boolean =>
   a.compared === b.compared &&
   a.allLanes === b.allLanes &&
   a.allMessages === b.allMessages &&
+  a.tab === b.tab &&
+  a.node === b.node &&
+  a.hideRoutine === b.hideRoutine &&
   a.only === b.only &&
   a.opened === b.opened &&
   a.playing === b.playing

@@ -82,6 +82,8 @@ export type AppState = {
   /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
+  /** The height in pixels that the lanes have on the first screen. On a phone it is 0, and variants are closed at first. */
+  readonly room: number | undefined
   /** The variants that the user chose to compare. Undefined means the run's default. */
   readonly compared: Compared | undefined
   /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
@@ -99,9 +101,16 @@ export type AppState = {
   readonly opened: ExpandedLane | undefined
   /** Limits the event list to differences between the compared variants. */
   readonly only: 'differences' | undefined
+  /** The cluster is shown instead of the timeline. */
+  readonly tab: 'cluster' | undefined
+  /** The name of the node that is selected in the cluster. */
+  readonly node: string | undefined
+  readonly hideRoutine: boolean
   readonly playing: boolean
-  /** Real milliseconds per simulated second. */
-  readonly pace: number
+  /** During playback: the time of the cursor in ms, with its fraction. */
+  readonly playedTo: number
+  /** Real milliseconds per simulated second. Undefined means the automatic speed. */
+  readonly pace: number | undefined
   readonly theme: 'light' | 'dark'
   /** Whether single-letter shortcuts are enabled. Speech input can trigger them by accident. */
   readonly letters: boolean
@@ -126,7 +135,8 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   brush: undefined,
   playhead: undefined,
   selected: undefined,
-  axis: 'elastic',
+  axis: 'linear',
+  room: undefined,
   compared: undefined,
   allLanes: false,
   allMessages: false,
@@ -136,8 +146,12 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   overlay: undefined,
   opened: undefined,
   only: undefined,
+  tab: undefined,
+  node: undefined,
+  hideRoutine: false,
   playing: false,
-  pace: 200,
+  playedTo: 0,
+  pace: undefined,
   theme: 'light',
   letters: true,
 }

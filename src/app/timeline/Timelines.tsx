@@ -1,15 +1,15 @@
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { lazy, type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import type { Lane } from '../../core/lanes/lane.ts'
-import { letterOf } from '../../core/text/letter.ts'
-import { labOf } from '../../labs/index.ts'
+import { faultLaneOf } from '../../results/faultLane.ts'
 import { variantName } from '../../results/variantNames.ts'
-import { Timeline, type TimelineHandle } from '../../timeline/Timeline.tsx'
+import { Timeline, type TimelineHandle, type TimelineProps } from '../../timeline/Timeline.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { registerShortcuts } from '../frame/shortcuts.ts'
 import { showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
-import { type Run, useAppState } from '../state/state.ts'
+import { type Run, setAppState, useAppState } from '../state/state.ts'
 import { followVariants } from '../state/view/compared.ts'
 import { activeOverlay, seek, selectEvent, setVisibleRange } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
@@ -20,69 +20,86 @@ import { Footer } from './Footer.tsx'
 import LaneOpener from './LaneOpener.tsx'
 import { liveView } from './liveView.ts'
 import { rangeShortcuts } from './rangeShortcuts.ts'
-import { Toolbar } from './Toolbar.tsx'
+import { Legend, Toolbar } from './Toolbar.tsx'
 import { tooltipOf } from './tooltip.ts'
 import { VariantBand } from './VariantBand.tsx'
 import { registerTimeline } from './zoom.ts'
 import './timelines.css'
 
+const ClusterView = lazy(() => import('../cluster/ClusterView.tsx'))
+
 /** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {
   const run = useAppState((state) => state.run)
   useEffect(followVariants, [])
+  useRoom()
   return (
     <section className="card timelines" id="timeline" aria-label="Timeline">
       <h2 className="unseen">Timeline</h2>
       <div className="timelines-top">{run && <Toolbar run={run} />}</div>
-      {run && <RunTimeline run={run} />}
+      {run && <RunView run={run} />}
     </section>
   )
 }
 
-/** The lanes and their footer. An embedded timeline has no Why panel and no tools that edit. */
-export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly isEmbedded?: boolean }) {
-  const { scenario } = run
+/** The page above the lanes takes about this many pixels. */
+const AROUND_LANES = 290
+
+/** Keeps the room for the lanes in the state. It does not follow a resize, so that no variant closes meanwhile. */
+function useRoom(): void {
+  const isNarrow = useScreenSize() === 'narrow'
+  useLayoutEffect(() => setAppState({ room: isNarrow ? 0 : Math.max(innerHeight - AROUND_LANES, 1) }), [isNarrow])
+}
+
+type Props = { readonly run: Run; readonly isEmbedded?: boolean | undefined }
+
+/** The lanes or the cluster. An embedded view has no Why panel and no tools that edit. */
+export function RunView({ run, isEmbedded }: Props) {
+  const tab = useAppState((state) => state.tab ?? 'timeline')
+  const panel = isEmbedded ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
+  return (
+    <div className="timelines-view" id="picture" {...panel}>
+      {tab === 'timeline' ? (
+        <AllLanes run={run} isEmbedded={isEmbedded} />
+      ) : (
+        <Lazy>
+          <ClusterView run={run} isEditable={!isEmbedded}>
+            <Strip run={run} />
+          </ClusterView>
+        </Lazy>
+      )}
+    </div>
+  )
+}
+
+function AllLanes({ run, isEmbedded }: Props) {
   const timeline = useRef<TimelineHandle>(null)
-  useEffect(() => (timeline.current ? connect(timeline.current) : undefined), [])
   const narrow = useScreenSize() === 'narrow'
   const lanes = useAppState(visibleLaneGroups)
   const overlay = useAppState(activeOverlay)
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const room = useAppState((state) => state.room)
   const groups = useMemo(
     () =>
       lanes.map((group, variant) => ({
         name: variantName(run.scenario, variant),
-        letter: letterOf(variant),
         group,
         header: <VariantBand run={run} variant={variant} />,
       })),
     [run, lanes],
   )
-  const comparedFirst = useMemo(
-    () => [...lanes.keys()].sort((a, b) => Number(compared.includes(b)) - Number(compared.includes(a))),
-    [lanes, compared],
-  )
-  const stepLabels = useMemo(() => labOf(scenario).steps?.labels(scenario), [scenario])
   return (
     <>
-      <div className="timelines-lanes" id="picture">
-        <Timeline
-          ref={timeline}
+      <div className="timelines-lanes">
+        <RunTimeline
+          run={run}
+          timeline={timeline}
           groups={groups}
-          order={narrow ? comparedFirst : undefined}
           overlay={overlay}
-          stepLabels={stepLabels}
-          until={run.until}
-          live={liveView}
-          tooltip={(group, row) => tooltipOf(run, group, row)}
-          spoken={describeCursor}
-          onView={setVisibleRange}
-          onCursor={seek}
-          onSelect={selectEvent}
-          onDrawn={() => reportDrawn(run)}
+          room={room}
           tool={openerOf}
           onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
+        <Legend run={run} />
       </div>
       {isEmbedded ? (
         <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
@@ -90,6 +107,52 @@ export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly i
         <Footer run={run} timeline={timeline} />
       )}
     </>
+  )
+}
+
+/** One row for each compared variant, below the cluster. */
+function Strip({ run }: Props) {
+  const timeline = useRef<TimelineHandle>(null)
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const groups = useMemo(
+    () =>
+      run.variants.map(({ group }, variant) => {
+        const name = variantName(run.scenario, variant)
+        const lanes = compared.includes(variant) ? group.lanes.filter(({ role }) => role === 'summary') : []
+        return { name, group: { ...group, lanes: lanes.map((lane) => asStrip(lane, name)) } }
+      }),
+    [run, compared],
+  )
+  return <RunTimeline run={run} timeline={timeline} groups={groups} isCompact />
+}
+
+function asStrip(lane: Lane, name: string): Lane {
+  const track = lane.tracks.find(({ mark }) => ['span', 'density', 'curve'].includes(mark))
+  return { ...lane, name, about: '', tracks: track ? [track] : lane.tracks }
+}
+
+type RunTimelineProps = Pick<TimelineProps, 'groups' | 'overlay' | 'room' | 'tool' | 'onWhy' | 'isCompact'> & {
+  readonly run: Run
+  readonly timeline: RefObject<TimelineHandle | null>
+}
+
+function RunTimeline({ run, timeline, ...rest }: RunTimelineProps) {
+  useEffect(() => (timeline.current ? connect(timeline.current) : undefined), [timeline])
+  const faults = useMemo(() => (rest.isCompact ? undefined : faultLaneOf(run)), [run, rest.isCompact])
+  return (
+    <Timeline
+      {...rest}
+      ref={timeline}
+      faults={faults}
+      until={run.until}
+      live={liveView}
+      tooltip={(group, row) => tooltipOf(run, group, row)}
+      spoken={describeCursor}
+      onView={setVisibleRange}
+      onCursor={seek}
+      onSelect={selectEvent}
+      onDrawn={() => reportDrawn(run)}
+    />
   )
 }
 

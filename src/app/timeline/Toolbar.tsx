@@ -4,8 +4,9 @@ import { legendOf } from '../../results/legend.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
+import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference } from '../state/panels.ts'
-import { type Run, useAppState } from '../state/state.ts'
+import { type Run, setAppState, useAppState } from '../state/state.ts'
 import { playOrPause } from '../state/view/playback.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { formatClockInstant, isStepBased } from './cursor/instantText.ts'
@@ -14,13 +15,24 @@ import { zoomIn, zoomOut } from './zoom.ts'
 
 const ViewOptions = lazy(() => import('./ViewOptions.tsx').then((module) => ({ default: module.ViewOptions })))
 
-/** The row above the axis: playback, the legend, zoom and the View menu. */
+const titles = { timeline: 'Timeline', cluster: 'Cluster' }
+
+/** The row above the axis: the tabs, playback, zoom and the View menu. */
 export function Toolbar({ run }: { readonly run: Run }) {
   const playing = useAppState((state) => state.playing)
   const play = useAppState((state) => (state.brush ? 'Play the marked range in a loop' : 'Play'))
+  const tab = useAppState((state) => state.tab)
   const foundDifference = useFoundDifference()
   return (
     <div className="timelines-toolbar">
+      <Tabs
+        label="View of the run"
+        titles={titles}
+        tabs={['timeline', 'cluster']}
+        current={tab ?? 'timeline'}
+        panel="picture"
+        onChange={(chosen) => setAppState({ tab: chosen === 'cluster' ? chosen : undefined })}
+      />
       <IconButton
         icon={playing ? 'pause' : 'play'}
         label={playing ? 'Pause' : play}
@@ -28,7 +40,7 @@ export function Toolbar({ run }: { readonly run: Run }) {
         onClick={playOrPause}
       />
       <Clock run={run} />
-      <Legend run={run} />
+
       <span className="timelines-zoom">
         <IconButton icon="zoomOut" label="Zoom out" shortcut="-" onClick={zoomOut} />
         <IconButton icon="zoomIn" label="Zoom in" shortcut="+" onClick={zoomIn} />

@@ -1,15 +1,15 @@
 import type { MouseEvent } from 'react'
 import { flushSync } from 'react-dom'
-import { letterOf } from '../../core/text/letter.ts'
 import { measureOf } from '../../results/measures.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useChanges } from '../results/useChanges.ts'
 import { bandResultsOf, comparedIn } from '../state/results.ts'
-import { type Run, useAppState } from '../state/state.ts'
+import { appState, type Run, setAppState, useAppState } from '../state/state.ts'
 import { includeInCompared } from '../state/view/compared.ts'
 import { selectEvent } from '../state/view/view.ts'
+import { isVariantOpen } from '../state/view/visibleLanes.ts'
 import './variantBand.css'
 
 /** With more characters than this, a narrow band uses a smaller font. */
@@ -21,13 +21,18 @@ const withCountsJoined = (name: string): string => name.replace(/ (\d+) /g, ' $1
 /** The band above a variant's lanes: its name and its result. */
 export function VariantBand({ run, variant }: { readonly run: Run; readonly variant: number }) {
   const compared = useAppState((state) => comparedIn(run, state.compared).includes(variant))
+  const isOpen = useAppState((state) => state.tab !== undefined || isVariantOpen(state, variant))
   const name = variantName(run.scenario, variant)
   const { outcome, figure, tone } = bandResultsOf(run)[variant]
   const previous = useChanges()?.results[variant]
   const isLong = name.length + Math.max(figure.length, previous?.length ?? 0) > LONG_TEXT
   const onClick = ({ currentTarget }: MouseEvent): void => {
-    if (compared) return selectResult(run, variant)
-    flushSync(() => includeInCompared(variant))
+    if (compared && isOpen) return selectResult(run, variant)
+    flushSync(() => {
+      includeInCompared(variant)
+      if (!isVariantOpen(appState(), variant))
+        setAppState(({ revealed }) => ({ revealed: [...revealed, { variant, lanes: [] }] }))
+    })
     // The band moves when another variant closes.
     currentTarget.scrollIntoView?.({ block: 'nearest' })
   }
@@ -35,11 +40,10 @@ export function VariantBand({ run, variant }: { readonly run: Run; readonly vari
     <h3 className={`band tone-${tone}${isLong ? ' band-long' : ''}`}>
       <button
         type="button"
-        title={compared ? 'Show the event behind this result' : 'Open and compare this variant'}
+        title={compared && isOpen ? 'Show the event behind this result' : 'Open and compare this variant'}
         onClick={onClick}
       >
-        <span>{letterOf(variant)}</span> <span className="band-name">{withCountsJoined(name)}</span>{' '}
-        {!compared && <Icon name="down" />}
+        <span className="band-name">{withCountsJoined(name)}</span> {!isOpen && <Icon name="down" />}
         <span className="band-outcome">{withNonBreakingSpaces(outcome)}</span>{' '}
         <span className="band-result">
           <strong>{withNonBreakingSpaces(figure)}</strong> {previous && <small>{previous}</small>}

@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { formatDuration } from '../../core/text/duration.ts'
-import { letterOf } from '../../core/text/letter.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { goToFirstDifference, useComparison } from '../results/differences.ts'
@@ -18,24 +18,40 @@ type Props = { readonly run: Run; readonly close: () => void }
 /** The contents of the View menu. It stays open for switches, and for commands that are usually repeated. */
 export function ViewOptions({ run, close }: Props) {
   const zoomed = useAppState((state) => state.range !== undefined)
+  const isCluster = useAppState((state) => state.tab === 'cluster')
   const marked = useAppState((state) => markedRange(state) !== undefined)
   const revealed = useAppState((state) => state.revealed.length > 0)
   const scenario = useAppState((state) => state.draft.scenario)
   return (
     <>
-      <Switch
-        label="All lanes"
-        isOn={(state) => state.allLanes}
-        onChange={(allLanes) => setAppState({ allLanes, revealed: [] })}
-      />
-      <Switch
-        label="All messages"
-        isOn={(state) => state.allMessages}
-        onChange={(allMessages) => setAppState({ allMessages })}
-      />
-      <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => setAppState({ minimap })} />
+      {isCluster ? (
+        <Switch
+          label="Routine heartbeats and fetches"
+          isOn={(state) => !state.hideRoutine}
+          onChange={(isOn) => setAppState({ hideRoutine: !isOn })}
+        />
+      ) : (
+        <>
+          <Switch
+            label="All lanes"
+            isOn={(state) => state.allLanes}
+            onChange={(allLanes) => setAppState({ allLanes, revealed: [] })}
+          />
+          <Switch
+            label="All messages"
+            isOn={(state) => state.allMessages}
+            onChange={(allMessages) => setAppState({ allMessages })}
+          />
+          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => setAppState({ minimap })} />
+        </>
+      )}
       {!isStepBased(run.scenario) && (
-        <Switch label="Linear time axis" shortcut="L" isOn={(state) => state.axis === 'linear'} onChange={toggleAxis} />
+        <Switch
+          label="Compress idle time"
+          shortcut="L"
+          isOn={(state) => state.axis === 'elastic'}
+          onChange={toggleAxis}
+        />
       )}
       <ComparisonOptions run={run} close={close} />
       <hr />
@@ -68,19 +84,19 @@ export function ViewOptions({ run, close }: Props) {
 }
 
 /** A keyboard click has no pointer to drag with, so it adds the fault at the cursor. */
-const startFault = ({ detail }: MouseEvent): void => setAppState({ newFault: detail === 0 ? 'cursor' : 'drag' })
+const startFault = ({ detail }: MouseEvent): void =>
+  setAppState({ tab: undefined, newFault: detail === 0 ? 'cursor' : 'drag' })
 
 /** The selection is reset too, because it would keep its lane open. */
 const hideRevealed = (): void => setAppState({ revealed: [], selected: undefined, playhead: undefined })
-
-const lettersOf = (pair: readonly number[]): string => pair.map(letterOf).join(' and ')
 
 function ComparisonOptions({ run, close }: Props) {
   const comparison = useComparison(run)
   if (!comparison) return null
   const variants = [...run.variants.keys()]
   const pairs = variants.flatMap((first) => variants.slice(first + 1).map((second) => [first, second] as const))
-  const letters = lettersOf(comparison.pair)
+  const namesOf = (pair: readonly number[]): string =>
+    pair.map((variant) => variantName(run.scenario, variant)).join(' and ')
   const equal = comparison.isDone && !comparison.firstDifference
   return (
     <>
@@ -88,20 +104,23 @@ function ComparisonOptions({ run, close }: Props) {
       {pairs.length > 1 && (
         <label>
           Compare
-          <select value={letters} onChange={({ target }) => compareVariants(...pairs[target.selectedIndex])}>
-            {pairs.map(lettersOf).map((text) => (
+          <select
+            value={namesOf(comparison.pair)}
+            onChange={({ target }) => compareVariants(...pairs[target.selectedIndex])}
+          >
+            {pairs.map(namesOf).map((text) => (
               <option key={text}>{text}</option>
             ))}
           </select>
         </label>
       )}
       <Switch
-        label={`Overlay ${letters}`}
+        label="Overlay the compared variants"
         isOn={(state) => activeOverlay(state) !== undefined}
         onChange={toggleOverlay}
       />
       <Command
-        label={equal ? `${letters} do not differ` : 'Go to the first difference'}
+        label={equal ? 'The compared variants do not differ' : 'Go to the first difference'}
         shortcut="X"
         act={goToFirstDifference}
         close={close}
@@ -115,11 +134,12 @@ function Speed({ unit }: { readonly unit: string }) {
   const pace = useAppState((state) => state.pace)
   return (
     <label>
-      Play 1 {unit} in
-      <select value={pace} onChange={({ target }) => setPace(Number(target.value))}>
+      Speed
+      <select value={pace ?? ''} onChange={({ target }) => setPace(Number(target.value) || undefined)}>
+        <option value="">automatic</option>
         {paces.map((each) => (
           <option key={each} value={each}>
-            {formatDuration(each)}
+            1 {unit} in {formatDuration(each)}
           </option>
         ))}
       </select>

@@ -155,8 +155,15 @@ export class TrackColumns {
     this.columns.row[i] = row
     this.columns.lost[i] = 0
     if (this.mark === 'arrow') this.arrival[i] = -1
-    else if (this.mark === 'fuse') this.deadline[i] = to
+    else if (this.mark === 'bracket') this.deadline[i] = to
     return this.length++
+  }
+
+  /** Adds a bracket that lasts until `shortenTo` ends it, even beyond its deadline. */
+  startTimer(from: number, deadline: number, tone: Tone, label: string, row: number): number {
+    const i = this.push(from, deadline, tone, label, row)
+    this.setEnd(i, Number.POSITIVE_INFINITY)
+    return i
   }
 
   startOf(i: number): number {
@@ -236,7 +243,7 @@ export class TrackColumns {
     const { from, to, row, label, tone, lost } = copyColumns(this.columns, n, n)
     // An arrow that is still in flight is not clipped, so that it keeps its slope.
     if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if ((to[i] as number) > until) to[i] = until
-    return {
+    const track: Track = {
       mark: this.mark,
       from,
       to,
@@ -247,9 +254,10 @@ export class TrackColumns {
       ...(this.way && { way: this.way }),
       ...this.traits,
       ...(this.isDetail && { detail: true }),
-      ...(this.mark === 'fuse' && { deadline: this.deadline.slice(0, n) }),
+      ...(this.mark === 'bracket' && { deadline: this.deadline.slice(0, n) }),
       ...(this.mark === 'arrow' && { arrival: this.arrival.slice(0, n) }),
     }
+    return this.mark !== 'bracket' || from.some((_, i) => isMostlyUsed(track, i)) ? track : { ...track, detail: true }
   }
 
   private sort(): void {
@@ -265,7 +273,7 @@ export class TrackColumns {
     }
     for (const column of Object.values(columns)) arranged(column)
     if (this.mark === 'arrow') arranged(this.arrival)
-    if (this.mark === 'fuse') arranged(this.deadline)
+    if (this.mark === 'bracket') arranged(this.deadline)
     this.sorted = true
   }
 
@@ -274,9 +282,13 @@ export class TrackColumns {
     const n = length === 0 ? INITIAL_CAPACITY : Math.max(2 * length, GROWN_CAPACITY)
     this.columns = length === 0 ? shortColumns(n) : copyColumns(this.columns, length, n)
     if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
-    if (this.mark === 'fuse') this.deadline = copyInto(new Float64Array(n), this.deadline)
+    if (this.mark === 'bracket') this.deadline = copyInto(new Float64Array(n), this.deadline)
   }
 }
+
+/** Whether a timer has run for at least half of its time. The others play no part in a result. */
+export const isMostlyUsed = ({ from, to, deadline = to }: Track, i: number): boolean =>
+  2 * (to[i] - from[i]) >= deadline[i] - from[i]
 
 /** Finishes and returns the tracks that are not empty. */
 export const finishTracks = (tracks: readonly TrackColumns[], until: number): Track[] =>

@@ -5,16 +5,18 @@
 export type Mark =
   /** A filled bar with a label, for a state or a wait. */
   | 'span'
-  /** A timer: a thin wedge under a span. `to` is the deadline, or earlier if the timer ended before it. */
-  | 'fuse'
+  /** A timeout, above what it limits. `to` is when it ended, which can be before or after its deadline. */
+  | 'bracket'
   /** A slanted arrow from the send time to the arrival time. A lost message is a cross. */
   | 'message'
   /** A message between lanes, from this lane to the track's `other` lane. */
   | 'arrow'
   /** A sawtooth area that shows the time left until a deadline. It rises again each time the timer is reset. */
   | 'saw'
-  /** A fault: a thin line above the spans. */
+  /** A fault: a tint behind the lane. The lane of the faults names it. */
   | 'band'
+  /** A quantity over time. Each mark lasts from one sample to the next. */
+  | 'curve'
   /** A single instant, such as a timer firing. `from` equals `to`. */
   | 'dot'
   /** The number of active marks at each instant, stacked by tone. Used when there are too many to draw individually. */
@@ -35,6 +37,7 @@ export const tones = [
   'collateral',
   'leads',
   'seeks',
+  'pending',
 ] as const
 export type Tone = (typeof tones)[number]
 
@@ -44,8 +47,8 @@ export type Track = {
   /** message: the direction, from the client or back to it. */
   readonly way?: 'out' | 'back'
   /**
-   * Timer wedges and their dots get a separate row below the others, for a timer that covers several spans. The dots of
-   * a sawtooth are drawn on its baseline.
+   * Brackets get a separate row above the others, for a timeout that covers several spans. The dots of a sawtooth are
+   * drawn on its baseline.
    */
   readonly apart?: true
   /** span: a wait within a state, drawn in a separate row below the state. */
@@ -56,7 +59,7 @@ export type Track = {
   readonly idle?: string
   /** arrow: the index of the destination lane in the group. */
   readonly other?: number
-  /** saw: the time left, in ms, that corresponds to the full height. */
+  /** saw, curve: the time left in ms, or the value, that corresponds to the full height. */
   readonly full?: number
   /** The marks link to events that belong to another lane. */
   readonly refers?: true
@@ -74,8 +77,10 @@ export type Track = {
   readonly row: Int32Array
   /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
   readonly lost: Uint8Array
-  /** fuse, saw: the deadline of each timer. */
+  /** bracket, saw: the deadline of each timer. */
   readonly deadline?: Float64Array
+  /** curve: the value at the start of each mark. */
+  readonly value?: Float64Array
   /** arrow: the trace row of the arrival or the loss, which a click on the arrowhead selects, or -1. */
   readonly arrival?: Int32Array
 }
@@ -90,11 +95,11 @@ export type Lane = {
   readonly placeholder?: string
   /**
    * When the lane is drawn. A `summary` lane is also drawn in a closed variant, and each group has one. A
-   * `detail` lane is drawn on demand. Other lanes are drawn in open variants.
+   * `minor` lane is drawn if there is room, and a `detail` lane on demand. Other lanes are drawn in open variants.
    */
-  readonly role?: 'summary' | 'detail'
-  /** A summary that only repeats the main lanes, and is left out among them. */
-  readonly redundant?: boolean
+  readonly role?: 'summary' | 'minor' | 'detail'
+  /** The ids of the measures that it draws. For those, it comes first and takes the place of the summary lane. */
+  readonly measures?: readonly string[]
   /** A label can be shortened at each ` · `, which is drawn as a comma. */
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]

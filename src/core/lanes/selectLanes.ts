@@ -2,23 +2,15 @@
 
 import type { Lane, LaneGroup, Track } from './lane.ts'
 
-/** `summary` is for a closed variant and `main` for an open one. `all` adds the detail lanes and tracks. */
-export type LaneLevel = 'summary' | 'main' | 'all'
-
 /**
- * The lanes of a level. The lanes in `keepLaneIds` are included at any level, with all their tracks. Arrows to a lane
- * that is left out are left out too.
+ * The lanes with these ids, in that order. Only those of `detailed` keep their detail tracks. Arrows to a lane that is
+ * left out are left out too.
  */
-export function selectLanes(group: LaneGroup, level: LaneLevel, keepLaneIds: Iterable<string> = []): LaneGroup {
-  if (level === 'all') return group
-  const kept = new Set(keepLaneIds)
-  const lanes = group.lanes.filter(
-    ({ id, role, redundant }) =>
-      kept.has(id) || (level === 'main' ? role !== 'detail' && !redundant : role === 'summary'),
-  )
+export function selectLanes(group: LaneGroup, ids: readonly string[], detailed: readonly string[] = []): LaneGroup {
+  const lanes = [...new Set(ids)].flatMap((id) => group.lanes.find((lane) => lane.id === id) ?? [])
   const tracksOf = (lane: Lane): Track[] =>
     lane.tracks.flatMap((track) => {
-      if (track.detail && !kept.has(lane.id)) return []
+      if (track.detail && !detailed.includes(lane.id)) return []
       if (track.other === undefined) return [track]
       const other = lanes.indexOf(group.lanes[track.other] as Lane)
       if (other < 0) return []

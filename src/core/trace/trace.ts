@@ -70,6 +70,8 @@ export type Trace = {
   readonly ended: RunEndReason
   /** Figures that the simulation counts without events. They are not part of the digest. */
   readonly totals?: { readonly [name: string]: number }
+  /** Lists of numbers that are only drawn, and not part of the digest either. */
+  readonly series?: { readonly [name: string]: readonly number[] }
   /** FNV-1a 32 over the columns in little-endian order, the pool and the words. */
   readonly digest: number
 }

@@ -3,14 +3,19 @@
 import { type Lane, type LaneGroup, type Track, tones } from '../../core/lanes/lane.ts'
 import { FAULT, HEALED, LIMIT } from '../../core/trace/eventKinds.ts'
 import { kindOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
+import type { LabModel } from '../../labs/model.ts'
 import { subjectAt } from '../../results/names.ts'
 import { notableRows } from '../../results/notableEvents.ts'
 import type { Sequence, SequenceMessage } from '../../results/sequence.ts'
 
 const NOTED_KINDS = [FAULT, HEALED, LIMIT]
 
+/** The lab's own sequence, or else that of the lanes. `group` has all lanes. */
+export const sequenceOf = ({ events }: LabModel, trace: Trace, group: LaneGroup): Sequence =>
+  events.sequence?.(trace) ?? sequenceOfLanes(trace, group)
+
 /** The notes are the faults, the dots that the timeline shows by default, and each new leader. */
-export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
+function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
   const client = trace.subjects.findIndex(({ kind }) => kind === 'client')
   const rows = new Set([
     ...notableRows(trace).filter((row) => NOTED_KINDS.includes(kindOf(trace, row))),
@@ -39,7 +44,8 @@ export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
   }
 }
 
-function notedRows(trace: Trace, { role }: Lane, { mark, detail, row, tone }: Track): number[] {
+function notedRows(trace: Trace, { role, measures }: Lane, { mark, detail, refers, row, tone }: Track): number[] {
+  if (measures && refers) return []
   // The success of each batch would only repeat its response.
   if (mark === 'dot' && !detail)
     return [...row].filter((each, i) => tones[tone[i]] !== 'healthy' || subjectAt(trace, each).kind !== 'partition')
@@ -50,5 +56,5 @@ const messagesOf = (track: Track, labels: Lane['labels'], [from, to]: readonly [
   Array.from(track.row, (row, i) => {
     const text = labels[track.label[i]]
     const isResponse = track.way === 'back' || text.includes(' response')
-    return { at: track.from[i], row, from, to, text, isResponse, isLost: track.lost[i] > 0 }
+    return { at: track.from[i], endsAt: track.to[i], row, from, to, text, isResponse, isLost: track.lost[i] > 0 }
   })

@@ -5,6 +5,7 @@ import { instant } from '../../core/time.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../engine.ts'
 import type { ClientInput, ClientWorld } from './compile/world.ts'
+import type { Network } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 import { simulate } from './simulation/simulation.ts'
@@ -15,12 +16,14 @@ export const engine: LabEngine = {
   measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
   progress: (trace, { world }: ClientInput, faultsEndAt) =>
     progressOf(trace, world, readingsOf(trace, leaderOf(world)), faultsEndAt),
-  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, latencyOf(world)) }),
+  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, networkOf(world)) }),
 }
 
-/** The one-way latency in ms. It is the same for every broker without a slow link. */
-export const latencyOf = ({ hosts }: ClientWorld): number =>
-  Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
+/** The latency is the same for every broker without a slow link. */
+export const networkOf = ({ hosts }: ClientWorld): Network => ({
+  latency: Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0)),
+  addresses: hosts.map(({ conditions }) => conditions.length),
+})
 
 /** The name of the leader that the caller needs a connection to. Undefined if the caller waits for metadata. */
 const leaderOf = ({ caller, hosts }: ClientWorld): string | undefined =>

@@ -8,7 +8,6 @@ import { decidingSettingOf } from './explain/decidingSetting.ts'
 import { notable, notableOf } from './explain/notable.ts'
 import { describeClientEvent } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
-import { armedTimersInVariant } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { transcript } from './explain/transcript.ts'
 import { releaseNotes } from './releaseNotes.ts'
@@ -28,7 +27,7 @@ const events: LabEvents = {
     world: 'The network or the broker decides, not a timeout',
     client: 'The client continues without waiting for a timeout',
   },
-  timers: armedTimersInVariant,
+
   topics: topics.filter((topic) => topic !== 'batches'),
   topicOf,
   notable,

@@ -10,7 +10,6 @@ import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
 import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
-import { quorumTimersAt } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { causes, decided } from './explain/why.ts'
 import { releaseNotes } from './releaseNotes.ts'
@@ -46,10 +45,7 @@ const events: LabEvents = {
     },
   },
   isMet: faultHadEffect,
-  timers(trace, at, scenario, variant) {
-    const world = quorumWorldOf(scenario, variant)
-    return world ? quorumTimersAt(trace, at, world.config.requestTimeout) : []
-  },
+
   topics,
   topicOf,
   notable: [['fault starts', 'faults start']],

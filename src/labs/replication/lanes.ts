@@ -39,9 +39,15 @@ class SpanTrack {
     this.track.push(at, FOREVER, tone, label, row)
   }
 
+  /** Adds a span for 1 step. */
+  mark(at: number, tone: Tone, label: string, row: number): void {
+    this.begin(at, tone, label, row)
+    this.end(at + STEP_MS)
+  }
+
   private end(at: number): void {
     const last = this.track.length - 1
-    if (last >= 0) this.track.setEnd(last, at)
+    if (last >= 0) this.track.shortenTo(last, at)
   }
 }
 
@@ -86,7 +92,7 @@ class PartitionLanePass implements RowPass {
   private readonly producer = new Labels()
   /** The latest change to any record or write. */
   private readonly summary = new SpanTrack(this.producer)
-  private readonly blockages = new TrackColumns('band', this.producer)
+  private readonly blockages = new TrackColumns('span', this.producer, undefined, { within: true })
   private readonly controller = new Labels()
   private readonly decided = new SpanTrack(this.controller)
   private readonly detections = new TrackColumns('dot', this.controller)
@@ -147,7 +153,7 @@ class PartitionLanePass implements RowPass {
           role: 'summary',
           about: '',
           labels: producer.texts,
-          tracks: finishTracks([blockages, summary.track, ...strips], until),
+          tracks: finishTracks([summary.track, blockages, ...strips], until),
         },
         {
           id: 'controller',
@@ -192,13 +198,13 @@ class PartitionLanePass implements RowPass {
         for (const id of restFieldsOf(trace, row)) this.change(id, { lost: false, row })
         break
       case kind.SKIPPED:
-        if (ruleOf(trace, row).id === 'no-leader-found') summary.begin(at, 'setting', 'no leader', row)
+        if (ruleOf(trace, row).id === 'no-leader-found') summary.mark(at, 'setting', 'no leader', row)
         break
       case kind.WRITE_REFUSED:
-        summary.begin(at, 'failed', 'rejected', row)
+        summary.mark(at, 'failed', 'rejected', row)
         break
       case kind.WRITES_BLOCKED:
-        this.blockages.push(at, FOREVER, 'fault', 'writes blocked', row)
+        this.blockages.push(at, FOREVER, 'failed', 'writes blocked', row)
         break
       case kind.WRITES_GO_ON:
         this.blockages.setEnd(this.blockages.length - 1, at)

@@ -12,6 +12,7 @@
 //   kernel.wheel=250-17  kernel.keepalive=7200000-75000-9  v1.kernel.rtoMax=60000
 //   n2.membership=left  f1.address=2  f1.message=SYN  f1.nth=2  f1.resets=yes  v1.faults=1-off,2-on
 //   brush=100,200  overlay=1,2  only=differences  opened=partition+0,51  compared=2,4  allLanes=yes  allMessages=yes
+//   tab=cluster  node=broker+2  hideRoutine=yes
 //   lab=requests  workload=produce  partitions=3  recordsPerBatch=2  topicKnown=no  metadataLag=500
 //   calls=3  c1=send,0  c1.partition=2  c1.count=10  c1.every=100  c2=flush,5000  c3=close,6000  c3.timeout=100
 //   v1.knob.producer.retryBackoff=constant
@@ -127,6 +128,9 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
   put('compared', view?.compared?.map((variant) => variant + 1).join(','))
   put('allLanes', view?.allLanes === undefined ? undefined : yesNo(view.allLanes))
   put('allMessages', view?.allMessages === undefined ? undefined : yesNo(view.allMessages))
+  put('tab', view?.tab)
+  put('node', view?.node)
+  put('hideRoutine', view?.hideRoutine === undefined ? undefined : yesNo(view.hideRoutine))
   return pieces
 }
 
@@ -294,6 +298,9 @@ export function inputFromParams(pieces: LinkParams): { readonly input: unknown; 
     compared: numbersIn(take('compared'))?.map(toZeroBased),
     allLanes: parseYesNo(take('allLanes')),
     allMessages: parseYesNo(take('allMessages')),
+    tab: take('tab'),
+    node: take('node'),
+    hideRoutine: parseYesNo(take('hideRoutine')),
   })
   const head = {
     v: 1,

@@ -17,6 +17,9 @@ const viewFields = [
   'compared',
   'allLanes',
   'allMessages',
+  'tab',
+  'node',
+  'hideRoutine',
 ]
 
 /** Returns undefined if the view has no valid fields. */
@@ -49,6 +52,9 @@ export function readView(
     ...optionalField(fields, path, 'compared', pair),
     ...optionalField(fields, path, 'allLanes', flag),
     ...optionalField(fields, path, 'allMessages', flag),
+    ...optionalField(fields, path, 'tab', (value, where) => reader.oneOf(value, where, ['cluster'] as const)),
+    ...optionalField(fields, path, 'node', (value, where) => reader.text(value, where, limits.nameLength, '')),
+    ...optionalField(fields, path, 'hideRoutine', flag),
   }
   return Object.keys(view).length > 0 ? view : undefined
 }

@@ -18,6 +18,9 @@ const fields: { readonly [field in keyof View]-?: Schema } = {
   overlay: pair('The indexes of 2 variants that are drawn in the same lanes.', variant),
   allLanes: flag('Whether the timeline shows the detail lanes.'),
   allMessages: flag('Whether the timeline shows all messages.'),
+  tab: choice('Shows the cluster instead of the timeline.', ['cluster']),
+  node: text('The name of the node that is selected in the cluster.', limits.nameLength),
+  hideRoutine: flag('Whether the cluster leaves out routine heartbeats and fetches.'),
   only: choice('Limits the event list to the differences between the compared variants.', ['differences']),
   opened: pair(
     'The expanded lane and the index of its first visible batch.',

@@ -99,7 +99,7 @@ function prefixSums(values: readonly number[]): number[] {
 type Interpolator = (value: number) => number
 
 /** Linear interpolation between ascending breakpoints. It extrapolates beyond both ends. */
-function piecewiseLinear(from: readonly number[], to: readonly number[]): Interpolator {
+export function piecewiseLinear(from: readonly number[], to: readonly number[]): Interpolator {
   return (value) => {
     const i = Math.max(upperBound(from, value, 1, from.length - 1) - 1, 0)
     const [x0, x1] = [from[i] as number, from[i + 1] as number]

@@ -50,15 +50,15 @@ const formatInUnit = (length: number, unit: Unit, decimals: number): string =>
 
 /**
  * The gridlines and labels of an axis, in one row. `widthOf` measures a label in pixels. `covered` lists the ranges that
- * other elements occupy. If `steps` is given, the axis counts steps, and `steps` says what happens from step 1 on.
+ * other elements occupy. With `countsSteps`, the labels are the numbers of steps.
  */
 export function axisLabelsOf(
   axis: Axis,
   widthOf: WidthOf,
   covered: readonly CoveredRange[] = [],
-  steps?: readonly string[],
+  countsSteps = false,
 ): AxisLabels {
-  const unit = steps ? 'step' : unitOf(axis.view.to - axis.view.from)
+  const unit = countsSteps ? 'step' : unitOf(axis.view.to - axis.view.from)
   const folds = axis.pieces.flatMap((piece) => (piece.cut ? [foldLabelOf(piece, piece.cut, widthOf, covered)] : []))
   // The longest fold is labeled before the ticks, and the others only where the ticks leave plenty of room.
   const [longest] = folds.filter(({ text }) => text).sort((a, b) => b.length - a.length)
@@ -66,8 +66,8 @@ export function axisLabelsOf(
   const take = (x: number, text: string) => taken.push({ from: x - GAP, to: x + widthOf(text) + GAP })
   if (longest) take(longest.textX, longest.text)
   const kept: Tick[] = []
-  const labels = steps
-    ? stepLabelsOf(axis, steps, widthOf)
+  const labels = countsSteps
+    ? stepLabelsOf(axis, widthOf)
     : axis.pieces.flatMap((piece) => labelsOf(piece, unit, widthOf))
   for (const { at, text } of labels) {
     const x = axis.x(at)
@@ -75,7 +75,7 @@ export function axisLabelsOf(
     const fits = (left: number) =>
       left >= (kept.at(-1)?.textX ?? -INSET) && left + width <= axis.width + INSET && isClear(taken, left, left + width)
     // To the left of its gridline, the label of a step would name the wrong step.
-    const textX = (steps ? [x + INSET] : [x + INSET, x - width / 2, x - INSET - width]).find(fits)
+    const textX = (countsSteps ? [x + INSET] : [x + INSET, x - width / 2, x - INSET - width]).find(fits)
     if (textX === undefined) continue
     take(textX, text)
     kept.push({ at, x, text, textX })
@@ -86,18 +86,15 @@ export function axisLabelsOf(
   return { unit, ticks: kept, cuts }
 }
 
-/** Each step has its number, and also what happens in it if that fits. If the numbers do not fit, only round ones. */
-function stepLabelsOf({ view, width, x }: Axis, steps: readonly string[], widthOf: WidthOf): Label[] {
+/** Each step has its number. If the numbers do not fit, only round ones. */
+function stepLabelsOf({ view, width }: Axis, widthOf: WidthOf): Label[] {
   const [from, to] = [view.from / UNIT_LENGTH.step, view.to / UNIT_LENGTH.step]
   const each = width / (to - from)
   const numberWidth = widthOf(String(Math.ceil(to))) + GAP + INSET
   const stride = each >= numberWidth ? 1 : Math.max(tickStep(from, to, width / MIN_TICK_DISTANCE), 2)
   const labels: Label[] = []
-  for (let step = Math.ceil(from / stride) * stride; step < to; step += stride) {
-    const at = step * UNIT_LENGTH.step
-    const full = step === 0 ? 'start' : `${step} ${steps[step - 1] ?? ''}`.trim()
-    labels.push({ at, text: widthOf(full) + GAP < Math.min(each, width - x(at)) ? full : String(step) })
-  }
+  for (let step = Math.ceil(from / stride) * stride; step < to; step += stride)
+    labels.push({ at: step * UNIT_LENGTH.step, text: String(step) })
   return labels
 }
 

@@ -194,7 +194,7 @@ function drawArrowTrack(
     }
     wishes.push(() =>
       requestLabel(crossing, ends, labelOf(lane, track, i), {
-        rank: track.crossOnly?.[i] ? LABEL_RANK.standing : rankOf(tone, lost),
+        rank: track.crossOnly?.[i] ? LABEL_RANK.last : rankOf(tone, lost),
         tone,
         lost: lost > 0,
         theme,
@@ -231,7 +231,7 @@ const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, SEEKS, LEADS, FA
 
 /** Lost and failed messages are labeled first, and messages that change nothing last. */
 const rankOf = (tone: number, lost: number): LabelRank =>
-  lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.standing : LABEL_RANK.beside
+  lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.last : LABEL_RANK.beside
 
 /** Records the arrow as an obstacle for labels in the lanes that it crosses. */
 function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry): void {

@@ -20,6 +20,7 @@ const SMALL_RADIUS = 3
 const HEALTHY = tones.indexOf('healthy')
 const PLAIN = tones.indexOf('plain')
 const SETTING = tones.indexOf('setting')
+const SEEKS = tones.indexOf('seeks')
 const COLLATERAL = tones.indexOf('collateral')
 
 export const drawDots: DrawMark = (paint, lane, track, box, saying) => {
@@ -105,7 +106,8 @@ const addDiamond: Shape = (canvas, x, y, radius) => {
   canvas.closePath()
 }
 
-function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
+function colorOf({ good, act, ink2, fail, warn }: Theme, tone: number): string {
+  if (tone === SEEKS) return warn
   if (tone === HEALTHY) return good
   return tone === SETTING ? act : tone === PLAIN ? ink2 : fail
 }

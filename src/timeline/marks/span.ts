@@ -1,6 +1,11 @@
 // Draws a state or a wait as a filled bar with a label.
 
-import type { Track } from '../../core/lanes/lane.ts'
+import type { Tone, Track } from '../../core/lanes/lane.ts'
+import { tones } from '../../core/lanes/lane.ts'
+import type { Range } from '../../core/range.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import type { Axis } from '../axis/axis.ts'
+import { clampView } from '../axis/view.ts'
 import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
@@ -13,6 +18,8 @@ import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 const MIN_WIDTH = 2
 /** A span up to this width is drawn as plain pixel columns. */
 const TINY_WIDTH = 6
+/** Short spans of these tones are routine, and get no label below them. */
+const ROUTINE_TONES: readonly Tone[] = ['plain', 'healthy', 'pending']
 const RADIUS = 5
 const INSET = 8
 /** The minimum space after a label. */
@@ -35,9 +42,9 @@ const requestChips: DrawMark = (paint, lane, track, box, { words }) => {
   })
 }
 
-const drawBars: DrawMark = (paint, lane, track, box, { words, states }) => {
+const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) => {
   const { canvas, axis, theme, piles } = paint
-  const font = box === states ? theme.strongFont : theme.smallFont
+  const font = box === states && !track.within ? theme.strongFont : theme.smallFont
   let drawnTo = Number.NEGATIVE_INFINITY
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
@@ -56,7 +63,20 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states }) => {
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
       else fillSpan(paint, track, i, look, { left, right, ...box })
       words.addSpan(centerY(box), left, right)
-      requestLabel(paint, words, box, { left, right, text, font, room: nextSpanX(paint, track, i), ink: look.ink })
+      const below = track.refers || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
+      const label = {
+        left,
+        right,
+        text,
+        font,
+        room: nextSpanX(paint, track, i),
+        ink: look.ink,
+        isInFaultLane: lane.id === 'faults',
+      }
+      const zoom = zoomRangeOf(track, i, axis)
+      if (zoom && below !== undefined)
+        requestZoomLabel(paint, words, { ...label, y: below, zoom, length: track.to[i] - track.from[i] })
+      else requestLabel(paint, words, box, label)
     },
     pile: (first, end, x) => {
       piles.add(x, (theme.looks[topPriorityTone(track, first, end)] as ToneStyle).pile)
@@ -64,6 +84,32 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states }) => {
     },
   })
   piles.draw(canvas, box)
+}
+
+/** The range that shows a span well, if it is too short to see. */
+export function zoomRangeOf({ mark, from, to, chip }: Track, i: number, { x, stretch }: Axis): Range | undefined {
+  const length = to[i] - from[i]
+  if (mark !== 'span' || chip || length === 0 || x(to[i]) - x(from[i]) > TINY_WIDTH) return undefined
+  return clampView({ from: from[i] - 2 * length, to: to[i] + 2 * length }, stretch.until)
+}
+
+function requestZoomLabel(
+  { axis, theme }: DrawContext,
+  words: LabelPlacer,
+  { left, text, y, zoom, length }: SpanLabel & { y: number; zoom: Range; length: number },
+): void {
+  const name = text.split(' · ')[0]
+  const style = { y, zoom, ink: theme.ink2, rank: LABEL_RANK.beside, key: name }
+  words.request(theme.quietFont, [
+    {
+      ...style,
+      from: Math.max(left - END_INSET, 0),
+      to: axis.width,
+      align: 'start',
+      texts: [`↑ ${name} ${formatDuration(length)}`],
+    },
+    { ...style, from: 0, to: left + END_INSET, align: 'end', texts: [`${name} ${formatDuration(length)} ↑`] },
+  ])
 }
 
 function fillColumns(piles: Piles, left: number, right: number, color: string): void {
@@ -106,16 +152,24 @@ function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
   return next === undefined ? axis.width : Math.min(axis.x(next), axis.width)
 }
 
-type SpanLabel = { left: number; right: number; text: string; room: number; font: string; ink: string }
+type SpanLabel = {
+  left: number
+  right: number
+  text: string
+  room: number
+  font: string
+  ink: string
+  isInFaultLane: boolean
+}
 
 /** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
 function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
   box: Box,
-  { left, right, text, room, font, ink }: SpanLabel,
+  { left, right, text, room, font, ink, isInFaultLane }: SpanLabel,
 ): void {
-  if (!text || Math.max(room - right, right - left) < MIN_LABEL_WIDTH) return
+  if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane)) return
   const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text) } as const
   const inside = {
     ...common,
@@ -127,5 +181,15 @@ function requestLabel(
   }
   const beside = { ...common, from: right + INSET, to: room - INSET, ink: theme.ink2, rank: LABEL_RANK.beside }
   const tight = { ...inside, from: Math.max(left, 0) + END_INSET, font: theme.quietFont }
-  words.request(font, [inside, tight, { ...beside, font: theme.quietFont }])
+  const before = {
+    ...beside,
+    from: 0,
+    to: left - INSET,
+    align: 'end',
+    onGround: true,
+    texts: common.texts.slice(0, 1),
+  } as const
+  // The label of the last fault or step must not be lost at the right edge.
+  const sides = isInFaultLane && room === axis.width ? [{ ...beside, texts: before.texts }, before, beside] : [beside]
+  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont }))])
 }

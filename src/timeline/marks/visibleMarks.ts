@@ -120,6 +120,7 @@ const TONE_PRIORITY = [
   'backoff',
   'leads',
   'healthy',
+  'pending',
   'plain',
 ] as const
 const rank = Uint8Array.from(tones, (tone) => TONE_PRIORITY.indexOf(tone))

@@ -96,8 +96,8 @@ describe('a connection', () => {
   ])('%s', (_, scenario, spans) => expect(marks(scenario, 'broker 1', 'span')).toEqual(spans))
 
   test('carries no request timeout in 0.8.2', () => {
-    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'fuse')).toEqual(['101-103 kernel kernel timeout 131 s'])
-    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'fuse')).toContain('202-300 setting request timeout 30 s')
+    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'bracket')).toEqual(['101-103 kernel kernel timeout 131 s'])
+    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'bracket')).toContain('202-300 setting request timeout 30 s')
   })
 
   test('of the KIP-601 draft is timed out by the kernel if its timeout is not checked', () => {
@@ -146,7 +146,7 @@ describe('marks beside a connection', () => {
   })
 
   test('the setup timeout is a wedge up to its deadline, and a dot where it is detected', () => {
-    expect(marks(scenario, 'broker 1', 'fuse')).toEqual(['0-10000 setting setup timeout 10 s'])
+    expect(marks(scenario, 'broker 1', 'bracket')).toEqual(['0-10000 setting setup timeout 10 s'])
     expect(marks(scenario, 'broker 1', 'dot')).toEqual(['10047-10047 failed setup timeout'])
   })
 
@@ -160,7 +160,7 @@ describe('marks beside a connection', () => {
       '3-4 plain ApiVersions response',
       '5-6 plain Metadata response',
     ])
-    expect(marks(healthy, 'broker 1', 'fuse').at(-1)).toBe('4-6 setting request timeout 30 s')
+    expect(marks(healthy, 'broker 1', 'bracket').at(-1)).toBe('4-6 setting request timeout 30 s')
   })
 
   test('a lost response is a cross', () => {
@@ -197,7 +197,7 @@ test('an instantaneous fault has a dot', () => {
 
 test('a timer that is stopped early keeps its deadline', () => {
   const { tracks } = laneOf(lanesOf(traceOf(clientScenario(1, 50, [['2.6']]))), 'caller')
-  const timer = tracks.find(({ mark }) => mark === 'fuse')
+  const timer = tracks.find(({ mark }) => mark === 'bracket')
   expect([timer?.to[0], timer?.deadline?.[0]]).toEqual([6, 60_000])
 })
 

@@ -126,6 +126,6 @@ describe('consumer lanes', () => {
     [400_000, 300_000],
   ])('in a batch of %i ms the poll timer runs for %i ms', (takes, runs) => {
     const { group } = draw(worldOf([fault('slow batch', 10_000, 10_000 + takes)]))
-    expect(marksOf(group, 'consumer 2', 'fuse').map(({ from, to }) => to - from)).toEqual([runs])
+    expect(marksOf(group, 'consumer 2', 'bracket').map(({ from, to }) => to - from)).toEqual([runs])
   })
 })

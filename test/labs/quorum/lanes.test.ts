@@ -127,7 +127,7 @@ describe('one lost response at the defaults of 3.9.0', () => {
   })
 
   test('shows the check-quorum timer under the leader', () => {
-    expect(marks(group, 'node 1', 'fuse')[0]).toBe('0-10 setting check-quorum 3000 ms · a majority must fetch')
+    expect(marks(group, 'node 1', 'bracket')[0]).toBe('0-10 setting check-quorum 3000 ms · a majority must fetch')
   })
 })
 
@@ -178,7 +178,7 @@ test.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
 
 test('a thread spins until it waits again, whatever comes in between', () => {
   const { group } = drawn(presetScenario('spinning-follower'), 1)
-  expect(marks(group, 'node 2', 'fuse')).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
+  expect(marks(group, 'node 2', 'bracket')).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
 })
 
 test('a paused or stopped node says so in place of its role', () => {

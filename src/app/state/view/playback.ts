@@ -1,13 +1,16 @@
 // Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
 
+import { STILL } from '../../../cluster/state.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
+import { reportLoadError } from '../addressBar.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
+import type { Advance } from './automaticPace.ts'
 import { cursorTime, lastEvent, markedRange, seek } from './view.ts'
 
 /** The selectable paces, in real milliseconds per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
 
-export const setPace = (pace: number): void => setAppState({ pace })
+export const setPace = (pace: number | undefined): void => setAppState({ pace })
 
 /** Starts or pauses playback. Rewinds first if the user has not placed the cursor, or if it is at the end of the range to play, or outside it. */
 export function playOrPause(): void {
@@ -19,36 +22,49 @@ export function playOrPause(): void {
   // Until the user has moved the cursor, it is at the result.
   const isUnmoved = appState().playhead === undefined && appState().selected === undefined
   if (isUnmoved || cursor < from || cursor >= to) seek(from)
-  setAppState({ playing: true })
-  requestAnimationFrame((now) =>
-    playFrame({ frameAt: now, at: cursorTime(appState()), shown: cursorTime(appState()) }, now),
+  setAppState({ playing: true, playedTo: cursorTime(appState()) })
+  import('./automaticPace.ts').then(
+    ({ advanceAutomatically }) =>
+      requestAnimationFrame((now) => playFrame(advanceAutomatically, ++lastPlayback, now, now)),
+    (error) => {
+      setAppState({ playing: false })
+      reportLoadError(error)
+    },
   )
 }
 
-const rangeToPlay = (state: AppState, run: Run): Range => markedRange(state) ?? { from: 0, to: run.until }
+/** Unless a range is marked, the automatic speed plays what the first view shows. */
+function rangeToPlay(state: AppState, run: Run): Range {
+  const { opens, range, pace } = state
+  const to = pace === undefined && range === opens ? range?.to : undefined
+  return markedRange(state) ?? { from: 0, to: Math.min(Math.ceil(to ?? run.until), run.until) }
+}
 
-/** The previous frame: its timestamp, the playback time including fractions, and the time that the cursor showed. */
-type Tick = { readonly frameAt: number; readonly at: number; readonly shown: number }
+/** The number of the playback that may draw frames. */
+let lastPlayback = 0
 
-function playFrame(before: Tick, now: number): void {
-  const { playing, pace, run } = appState()
-  if (!playing || run === undefined) return
-  const cursor = cursorTime(appState())
+function playFrame(advanceAutomatically: Advance, playback: number, before: number, now: number): void {
+  const state = appState()
+  const { playing, pace, run, playedTo, playhead } = state
+  if (!playing || run === undefined || playback !== lastPlayback) return
+  const range = rangeToPlay(state, run)
   // If the user moved the cursor since the last frame, continue from there.
-  const from = cursor === before.shown ? before.at : cursor
-  const { at, back } = wrapped(from, from + ((now - before.frameAt) * 1000) / pace, markedRange(appState()))
-  const over = at >= run.until
-  seek(over || !prefersReducedMotion() ? at : Math.max(lastEventTime(run, at), back ?? cursor))
-  if (over) return setAppState({ playing: false })
-  const shown = cursorTime(appState())
-  requestAnimationFrame((later) => playFrame({ frameAt: now, at, shown }, later))
+  const from = playhead === shownAt(run, playedTo, range) ? playedTo : cursorTime(state)
+  const next =
+    pace === undefined ? advanceAutomatically(state, range, from, now - before) : from + ((now - before) * 1000) / pace
+  const isOver = next >= range.to && !state.brush
+  const at = next < range.to ? next : isOver ? range.to : range.from
+  seek(isOver ? at : shownAt(run, at, range))
+  setAppState({ playedTo: at, playing: !isOver })
+  requestAnimationFrame((later) => playFrame(advanceAutomatically, playback, now, later))
 }
 
-/** Wraps the playback time at the end of the marked range. After a wrap, `back` is the start of the range. */
-function wrapped(from: number, at: number, loop: Range | undefined): { at: number; back?: number } {
-  if (loop === undefined || from > loop.to || at < loop.to) return { at }
-  return { at: loop.from + ((at - loop.to) % (loop.to - loop.from)), back: loop.from }
-}
+const shownAt = (run: Run, at: number, { from }: Range): number =>
+  prefersReducedMotion() ? Math.max(lastEventTime(run, at), from) : Math.floor(at)
+
+/** The time of the cursor in ms, with a fraction that places the messages on their links. */
+export const exactCursor = (state: AppState): number =>
+  state.playing && !prefersReducedMotion() ? state.playedTo : cursorTime(state) + STILL
 
 /** With reduced motion, the cursor jumps from event to event. */
 const prefersReducedMotion = (): boolean => window.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false

@@ -108,6 +108,6 @@ export const showsMinimap = ({ minimap, range, opens }: AppState): boolean =>
   minimap ?? (range !== undefined && range !== opens)
 
 /** Adds a fault at the cursor, as soon as the timeline's tools are loaded. */
-export const addFaultAtCursor = (): void => setAppState({ newFault: 'cursor' })
+export const addFaultAtCursor = (): void => setAppState({ tab: undefined, newFault: 'cursor' })
 
 export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })

@@ -1,37 +1,72 @@
 // The lanes that the page draws, cached per run.
 
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
-import { type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
+import { faultLaneOf } from '../../../results/faultLane.ts'
+import { measureOf } from '../../../results/measures.ts'
+import type { LaneChoice } from '../../../results/shownLanes.ts'
+import { mainLaneIds, type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
+import { layoutOf } from '../../../timeline/layout.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
 
+/** Less room than this, in pixels, is for the compared variants alone. */
+const LARGE_ROOM = 700
+
+function choiceOf(run: Run, state: AppState): LaneChoice {
+  const { room, allLanes, opened, revealed } = state
+  const open = room === 0 && !allLanes && !state.overlay ? [] : comparedIn(run, state.compared)
+  const choice = { open, measure: measureOf(run), allLanes, opened, revealed }
+  if (room === undefined || room === 0) return choice
+  const fits = (each: LaneChoice): boolean => {
+    const shown = shownLanes(lanesFor(run, each), each)
+    return layoutOf(shown, { faults: faultLaneOf(run) }).height <= room
+  }
+  // What the user has opened must not fold other lanes.
+  const plain = { ...choice, allLanes: false, revealed: [], opened: undefined }
+  const all = [...run.variants.keys()]
+  if (room >= LARGE_ROOM && fits({ ...plain, open: all })) return { ...choice, open: all }
+  return { ...choice, isTight: !fits(plain) }
+}
+
+/** The lanes from the worker, unless they lack one that is shown. */
+function lanesFor(run: Run, choice: LaneChoice): readonly LaneGroup[] {
+  const groups = run.variants.map(({ group }) => group)
+  const main = mainLaneIds(groups, choice)
+  const lacksOne = ({ isPartial, lanes }: LaneGroup, variant: number): boolean =>
+    isPartial === true && choice.open.includes(variant) && main.some((id) => lanes.every((lane) => lane.id !== id))
+  return choice.allLanes || choice.revealed.length > 0 || groups.some(lacksOne) ? allLanesOf(run) : groups
+}
+
 /** What must be open to show an event. Returns `state.revealed` itself if nothing is hidden. */
 export function revealedFor(state: AppState, event: EventRef): readonly Revealed[] {
-  const { run, compared, revealed } = state
-  const group = run && allLanesOf(run)[event.variant]
-  return group ? withRevealed(group, { ...state, compared: comparedIn(run, compared) }, event) : revealed
+  const { run, revealed } = state
+  return run?.variants[event.variant] ? withRevealed(allLanesOf(run), choiceOf(run, state), event) : revealed
 }
 
-type CacheEntry = { readonly inputs: readonly unknown[]; readonly key: string; readonly groups: readonly LaneGroup[] }
+type Shown = { readonly groups: readonly LaneGroup[]; readonly open: readonly (number | undefined)[] }
+type CacheEntry = Shown & { readonly inputs: readonly unknown[]; readonly key: string }
 
 const cache = new WeakMap<Run, CacheEntry>()
+const nothing: Shown = { groups: [], open: [] }
 
-const noGroups: readonly LaneGroup[] = []
+function shownIn(state: AppState): Shown {
+  const { run, compared, allLanes, opened, room, overlay } = state
+  if (run === undefined) return nothing
+  // A selection can also come from a link. One that only follows the cursor opens nothing.
+  const selected = state.playhead === undefined && room !== 0 ? state.selected : undefined
+  const inputs = [compared, allLanes, opened, state.revealed, selected, room, overlay]
+  const found = cache.get(run)
+  if (found?.inputs.every((input, i) => input === inputs[i])) return found
+  const choice = { ...choiceOf(run, state), revealed: selected ? revealedFor(state, selected) : state.revealed }
+  const key = JSON.stringify(choice)
+  const groups = found?.key === key ? found.groups : shownLanes(lanesFor(run, choice), choice)
+  const entry = { inputs, key, groups, open: [...choice.open, ...choice.revealed.map(({ variant }) => variant)] }
+  cache.set(run, entry)
+  return entry
+}
 
 /** A lane group per variant. Returns the same object until the lanes change. */
-export function visibleLaneGroups(state: AppState): readonly LaneGroup[] {
-  const { run, compared, allLanes, opened } = state
-  if (run === undefined) return noGroups
-  // A selection can also come from a link. One that only follows the cursor opens nothing.
-  const selected = state.playhead === undefined ? state.selected : undefined
-  const inputs = [compared, allLanes, opened, state.revealed, selected]
-  const found = cache.get(run)
-  if (found?.inputs.every((input, i) => input === inputs[i])) return found.groups
-  const revealed = selected ? revealedFor(state, selected) : state.revealed
-  const key = JSON.stringify([compared, allLanes, opened, revealed])
-  const choice = { compared: comparedIn(run, compared), allLanes, opened, revealed }
-  const built = allLanes || revealed.length > 0 ? allLanesOf(run) : run.variants.map(({ group }) => group)
-  const groups = found?.key === key ? found.groups : built.map((group, variant) => shownLanes(group, choice, variant))
-  cache.set(run, { inputs, key, groups })
-  return groups
-}
+export const visibleLaneGroups = (state: AppState): readonly LaneGroup[] => shownIn(state).groups
+
+/** Whether a variant shows more than its summary. */
+export const isVariantOpen = (state: AppState, variant: number): boolean => shownIn(state).open.includes(variant)

@@ -3,6 +3,7 @@ import { labOf } from '../../../labs/index.ts'
 import { faultKindsIn } from '../../../scenario/faultFields.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { appState, setAppState, useAppState } from '../../state/state.ts'
+import { visibleLaneGroups } from '../../state/view/visibleLanes.ts'
 import { attachFaultLayer, type FaultLayerHandle } from './faultsOnTimeline.ts'
 import '../../../timeline/faults/faults.css'
 
@@ -19,13 +20,17 @@ export function FaultTool({ timeline }: { readonly timeline: TimelineHandle }) {
     return layer.current?.leave
   }, [timeline, hasFaults])
   useEffect(() => {
+    const hasHostLane = visibleLaneGroups(appState()).some(({ lanes }) =>
+      lanes.some(({ id }) => id.startsWith(`${host} `)),
+    )
+    if (newFault && !hasHostLane) setAppState({ allLanes: true })
     // Read from the store, so that a repeated effect does not add a second fault.
     if (appState().newFault === 'cursor') {
       setDrawing(false)
       layer.current?.addAtCursor()
     }
     layer.current?.setDrawing(newFault === 'drag')
-  }, [newFault])
+  }, [newFault, host])
   if (newFault !== 'drag') return null
   return (
     <p className="fault-hint">

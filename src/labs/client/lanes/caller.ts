@@ -21,7 +21,8 @@ const outcomeLabels: { readonly [outcome in Word]?: string } = {
 
 const KERNEL = tones.indexOf('kernel')
 
-const waitLabelOf = (call: Word): string => (call === 'send()' ? 'waits for metadata' : 'waits for the result')
+const waitLabelOf = (call: Word): string =>
+  `${call} blocks · waits for ${call === 'send()' ? 'metadata' : 'the result'}`
 
 /** The time between `start` and `end` that was spent in connection attempts whose length the kernel decided. */
 function kernelTimeIn(brokers: readonly Lane[], start: number, end: number): number {
@@ -35,16 +36,16 @@ function kernelTimeIn(brokers: readonly Lane[], start: number, end: number): num
 export class CallerLane {
   private readonly labels = new Labels()
   private readonly spans = new TrackColumns('span', this.labels)
-  private readonly timerWedges = new TrackColumns('fuse', this.labels, undefined, { detail: true })
+  private readonly brackets = new TrackColumns('bracket', this.labels)
   private readonly dots = new TrackColumns('dot', this.labels)
   /** The outcomes of requests that also have the span of an attempt. */
   private readonly attemptDots = new TrackColumns('dot', this.labels, undefined, { detail: true })
   private readonly callAttempts = this.attemptsTrack()
   private readonly metadataAttempts = this.attemptsTrack()
-  private readonly backoffs = new TrackColumns('fuse', this.labels, undefined, { detail: true })
+  private readonly backoffs = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
   private blockedSpan = -1
-  private blockedWedge = -1
-  /** The call that blocks the caller, and the span in which send() waits. */
+  private blockedBracket = -1
+  /** The call that blocks the caller, and the span in which the client lacks metadata after send() has failed. */
   private call: Word | undefined
   private metadataSpan = -1
   /** The node that the caller is waiting for, and the span of that wait. */
@@ -54,8 +55,7 @@ export class CallerLane {
   onBlocked(at: number, row: number, what: Word, deadline: number, setting: string): void {
     this.call = what
     this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', waitLabelOf(what), row)
-    if (what === 'send()') this.metadataSpan = this.blockedSpan
-    this.blockedWedge = this.timerWedges.push(
+    this.blockedBracket = this.brackets.startTimer(
       at,
       deadline,
       'setting',
@@ -68,8 +68,9 @@ export class CallerLane {
     const failed = outcome === 'TimeoutException'
     if (this.blockedSpan >= 0) {
       this.spans.setEnd(this.blockedSpan, at)
-      this.timerWedges.shortenTo(this.blockedWedge, at)
-      if (failed) this.spans.setToneAndLabel(this.blockedSpan, 'failed', waitLabelOf(what))
+      this.brackets.shortenTo(this.blockedBracket, at)
+      if (failed && what === 'send()')
+        this.metadataSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', 'no metadata yet', row)
     }
     const success = what === 'send()' ? 'metadata received' : 'succeeded'
     this.dots.push(at, at, failed ? 'failed' : 'healthy', failed ? outcome : success, row)
@@ -78,11 +79,18 @@ export class CallerLane {
     for (const { spans, open } of [this.callAttempts, this.metadataAttempts]) if (open >= 0) spans.shortenTo(open, at)
   }
 
+  onMetadata(at: number, row: number): void {
+    const { spans, metadataSpan } = this
+    if (metadataSpan < 0 || spans.endOf(metadataSpan) < at) return
+    spans.setEnd(metadataSpan, at)
+    this.dots.push(at, at, 'healthy', 'metadata received', row)
+  }
+
   /** Handles an ATTEMPT row. `nth` is the attempt number and `name` is the target node. */
   onAttemptStart(at: number, row: number, what: Word, nth: number, name: string): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
     attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth} · ${name}`
-    attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'plain', attempts.text, row)
+    attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'pending', attempts.text, row)
   }
 
   /** Handles an ATTEMPTED row. */
@@ -100,7 +108,7 @@ export class CallerLane {
     }
     attempts.open = -1
     if (Number.isFinite(retryAt) && retryAt > at)
-      this.backoffs.push(at, retryAt, 'setting', `retry.backoff.ms ${formatDuration(retryAt - at)}`, row)
+      this.backoffs.push(at, retryAt, 'backoff', 'backoff · retry.backoff.ms', row)
   }
 
   private attemptsTrack(): AttemptTrack {
@@ -112,7 +120,7 @@ export class CallerLane {
     // For an API call, the attempt spans already show this wait.
     if (this.wanted >= 0 || (this.call && this.call !== 'send()')) return
     this.wanted = node
-    this.wantedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'plain', `waits for ${name}`, row)
+    this.wantedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', `waits for ${name}`, row)
   }
 
   onNodeReady(at: number, row: number, node: number, name: string): void {
@@ -146,9 +154,9 @@ export class CallerLane {
 
   finish(until: number, brokers: readonly Lane[]): Lane {
     for (const span of [this.metadataSpan, this.wantedSpan]) if (span >= 0) this.colorByKernel(span, until, brokers)
-    const { labels, call, spans, timerWedges, dots, callAttempts, metadataAttempts, backoffs } = this
+    const { labels, call, spans, brackets, dots, callAttempts, metadataAttempts, backoffs } = this
     const tracks = finishTracks(
-      [spans, timerWedges, callAttempts.spans, metadataAttempts.spans, backoffs, dots, this.attemptDots],
+      [spans, brackets, callAttempts.spans, metadataAttempts.spans, backoffs, dots, this.attemptDots],
       until,
     )
     return {

@@ -25,6 +25,8 @@ const detectedTimeoutLabels = new Map<number, string>([
   [rule.REBOOTSTRAP_TRIGGERED, 'rebootstrap trigger'],
 ])
 
+export type Network = { readonly latency: number; readonly addresses: readonly number[] }
+
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
 export type ProducerLanes = {
   row(row: number, at: number, kind: number, rule: number): void
@@ -36,17 +38,17 @@ export type ProducerLanes = {
 
 /**
  * The lanes of one run, top to bottom.
- * @param latency the one-way latency in ms, used for the arrow of a lost packet, which has no arrival time in the trace
+ * @param network the one-way latency in ms, for the arrow of a lost packet, and the number of addresses by host
  * @param producer the extra lanes of a producer's run (see producer.ts)
  */
-export const clientLanes = (trace: Trace, latency = 1, producer?: ProducerLanes): LaneBuilder =>
-  createLaneBuilder(new ClientLanePass(trace, latency, producer), trace)
+export const clientLanes = (
+  trace: Trace,
+  network: Network = { latency: 1, addresses: [] },
+  producer?: ProducerLanes,
+): LaneBuilder => createLaneBuilder(new ClientLanePass(trace, network, producer), trace)
 
 /** Builds all lanes in one step. */
 export const lanesOf = (...run: Parameters<typeof clientLanes>): LaneGroup => buildLanes(clientLanes(...run))
-
-/** For a producer, a broker without faults and connections is a detail. */
-const hideIfUnused = (lane: Lane): Lane => (lane.tracks.length === 0 ? { ...lane, role: 'detail' } : lane)
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
@@ -59,22 +61,22 @@ class ClientLanePass implements RowPass {
 
   constructor(
     private readonly trace: Trace,
-    latency: number,
+    network: Network,
     private readonly producer: ProducerLanes | undefined,
   ) {
     for (const { kind: what, name, node, host } of trace.subjects) {
       const isMachine = host !== undefined && (what === 'connection' || what === 'broker')
-      const lane = isMachine ? this.broker(host, name, latency) : undefined
+      const lane = isMachine ? this.broker(host, name, network) : undefined
       this.lanes.push(lane)
       this.connections.push(lane && node !== undefined ? lane.addConnection(node) : undefined)
       if (node !== undefined) this.nodeNames.set(node, name)
     }
   }
 
-  private broker(host: number, name: string, latency: number): BrokerLane {
+  private broker(host: number, name: string, { latency, addresses }: Network): BrokerLane {
     const known = this.brokers.find((lane) => lane.index === host)
     if (known) return known
-    const lane = new BrokerLane(host, name, latency)
+    const lane = new BrokerLane(host, name, latency, (addresses[host] ?? 1) > 1)
     this.brokers.push(lane)
     return lane
   }
@@ -102,6 +104,9 @@ class ClientLanePass implements RowPass {
       case kind.UNBLOCKED:
         this.caller.onUnblocked(at, row, this.word(row, 'what'), this.word(row, 'outcome'))
         break
+      case kind.METADATA:
+        if (this.word(row, 'what') === 'updated') this.caller.onMetadata(at, row)
+        break
       case callKind.ATTEMPT: {
         const node = this.nodeNames.get(this.field(row, 'node')) ?? ''
         this.caller.onAttemptStart(at, row, this.word(row, 'what'), this.field(row, 'attempt'), node)
@@ -117,12 +122,6 @@ class ClientLanePass implements RowPass {
       case kind.COMPLETED:
         if (!requestsProducerId(this.trace))
           this.caller.onCompleted(at, row, this.field(row, 'request'), this.word(row, 'outcome'))
-        break
-      case producerKind.APPENDED:
-        this.lanes[subject]?.onAppended(at, row, this.field(row, 'offset'), this.field(row, 'times'))
-        break
-      case producerKind.KNOWN_AGAIN:
-        this.lanes[subject]?.onDeduplicated(at, row, this.field(row, 'offset'))
         break
       case kind.FAULT:
         this.lanes[subject]?.onFault(at, row, this.word(row, 'what'), this.field(row, 'until'))
@@ -141,7 +140,13 @@ class ClientLanePass implements RowPass {
         this.updateCallerLane(c, row, at, this.word(row, 'to'), why, subject)
         break
       case kind.CONNECT:
-        c.onConnect(at, row, this.field(row, 'setupTimeout'), this.field(row, 'kernelGivesUpAt'))
+        c.onConnect(
+          at,
+          row,
+          this.field(row, 'setupTimeout'),
+          this.field(row, 'kernelGivesUpAt'),
+          this.field(row, 'address'),
+        )
         break
       case kind.SYN:
         c.onSyn(at, row, this.field(row, 'nth'), this.word(row, 'fate'))
@@ -241,9 +246,9 @@ class ClientLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
-    const brokers = this.brokers.map((lane) => lane.finish(until))
+    const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers), ...producerIdLanes(this.trace)]
-    return { lanes: [...above, this.loop.finish(until), ...(this.producer ? brokers.map(hideIfUnused) : brokers)] }
+    return { lanes: [...above, this.loop.finish(until), ...brokers] }
   }
 
   private requestName(row: number): string {

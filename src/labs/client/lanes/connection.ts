@@ -21,6 +21,8 @@ import {
 type ParentLane = {
   readonly labels: Labels
   readonly latency: number
+  /** Whether the host has several addresses. */
+  readonly namesAddress: boolean
 } & { readonly [track in 'setups' | 'requests' | 'out' | 'back' | 'dots']: TrackColumns }
 
 type SpanStyle = readonly [tone: Tone, label: string]
@@ -65,7 +67,8 @@ export class ConnectionTrack {
   // The current connection attempt.
   private setupTimeout = FOREVER
   private kernelGivesUpAfter = FOREVER
-  private setupWedge = -1
+  private setupBracket = -1
+  private address = 0
   private syn = -1
   private syns = 0
   private synRow = -1
@@ -73,6 +76,8 @@ export class ConnectionTrack {
   isStalled = false
   /** Whether a SYN was ever lost, a handshake stalled or the connection ended. */
   hasFailed = false
+  /** Whether a SYN was ever lost or refused, or a handshake stalled. */
+  hasFailedAttempt = false
   hasRequestTimedOut = false
   /** The kind, rule and row of the event that last ended the connection, or -1. */
   private lostKind = -1
@@ -80,17 +85,16 @@ export class ConnectionTrack {
   private lostRow = -1
   /** The errno of a failed connection, such as one to an unreachable host. */
   private error = ''
-  /** The timer wedge, request arrow and response arrow of each in-flight request, by correlation id. */
-  private readonly requestWedges = new Map<number, number>()
+  /** The bracket, request arrow and response arrow of each in-flight request, by correlation id. */
+  private readonly requestBrackets = new Map<number, number>()
   private readonly requestArrows = new Map<number, number>()
   private readonly responseArrows = new Map<number, number>()
 
   private readonly setupPhrase = new MemoizedLabel((n) => `setup timeout ${formatDuration(n)}`)
   private readonly kernelPhrase = new MemoizedLabel((n) => `kernel timeout ${formatDuration(n)}`)
   private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : `SYN · retry ${n}`))
-  private readonly requestPhrase = new MemoizedLabel((n) => `request timeout ${formatDuration(n)}`)
+  private readonly requestPhrase = new MemoizedLabel((n) => `request.timeout.ms ${formatDuration(n)}`)
   private readonly backoffPhrase = new MemoizedLabel((n) => `backoff · ${formatDuration(n)}`)
-  private readonly connectingPhrase = new MemoizedLabel((n) => `connecting · ${formatDuration(n)} timeout`)
 
   constructor(
     private readonly lane: ParentLane,
@@ -114,20 +118,22 @@ export class ConnectionTrack {
     this.isStalled = false
   }
 
-  onConnect(at: number, row: number, setupTimeout: number, kernelGivesUpAt: number): void {
+  onConnect(at: number, row: number, setupTimeout: number, kernelGivesUpAt: number, address: number): void {
+    this.address = address
     this.setupTimeout = setupTimeout
     this.kernelGivesUpAfter = kernelGivesUpAt - at
     const { setups } = this.lane
     if (this.isEndless()) return
-    this.setupWedge = this.settingDecides()
-      ? setups.push(at, at + setupTimeout, 'setting', this.setupPhrase.of(setupTimeout), row)
-      : setups.push(at, kernelGivesUpAt, 'kernel', this.kernelPhrase.of(this.kernelGivesUpAfter), row)
+    this.setupBracket = this.settingDecides()
+      ? setups.startTimer(at, at + setupTimeout, 'setting', this.setupPhrase.of(setupTimeout), row)
+      : setups.startTimer(at, kernelGivesUpAt, 'kernel', this.kernelPhrase.of(this.kernelGivesUpAfter), row)
   }
 
   onSyn(at: number, row: number, nth: number, fate: Word): void {
     this.syns = nth + 1
     this.synRow = row
     if (nth > 0) this.hasFailed = true
+    if (fate !== 'answered') this.hasFailedAttempt = true
     const { out, latency } = this.lane
     this.syn = out.push(at, at + latency, 'plain', this.synPhrase.of(nth), row)
     if (fate === 'lost' || fate === 'ignored') out.markLost(this.syn)
@@ -136,6 +142,7 @@ export class ConnectionTrack {
   onStalled(): void {
     this.isStalled = true
     this.hasFailed = true
+    this.hasFailedAttempt = true
   }
 
   /** A router responded to the last SYN with an ICMP error. */
@@ -182,9 +189,9 @@ export class ConnectionTrack {
   onSend(at: number, row: number, name: string, correlation: number, expiresAt: number, arrivesAt: number): void {
     const { requests, out } = this.lane
     if (Number.isFinite(expiresAt))
-      this.requestWedges.set(
+      this.requestBrackets.set(
         correlation,
-        requests.push(at, expiresAt, 'setting', this.requestPhrase.of(expiresAt - at), row),
+        requests.startTimer(at, expiresAt, 'setting', this.requestPhrase.of(expiresAt - at), row),
       )
     this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabel(name), row))
   }
@@ -223,17 +230,17 @@ export class ConnectionTrack {
 
   /** Handles an EXPIRED row. The connection stays open, and a response may still arrive. */
   onExpired(at: number, row: number, correlation: number): void {
-    const fuse = this.requestWedges.get(correlation)
-    if (fuse !== undefined) this.lane.requests.shortenTo(fuse, at)
-    this.requestWedges.delete(correlation)
+    const bracket = this.requestBrackets.get(correlation)
+    if (bracket !== undefined) this.lane.requests.shortenTo(bracket, at)
+    this.requestBrackets.delete(correlation)
     this.lane.dots.push(at, at, 'failed', 'request timeout · connection stays open', row)
     this.hasRequestTimedOut = true
   }
 
   onReceive(at: number, correlation: number): void {
-    const fuse = this.requestWedges.get(correlation)
-    if (fuse !== undefined) this.lane.requests.shortenTo(fuse, at)
-    this.requestWedges.delete(correlation)
+    const bracket = this.requestBrackets.get(correlation)
+    if (bracket !== undefined) this.lane.requests.shortenTo(bracket, at)
+    this.requestBrackets.delete(correlation)
     this.requestArrows.delete(correlation)
     this.responseArrows.delete(correlation)
   }
@@ -262,7 +269,7 @@ export class ConnectionTrack {
   private endState(at: number, next: Word | undefined, row: number): void {
     const { spans, span, lane } = this
     if (span < 0) return
-    if (this.state === 'CONNECTING' && this.setupWedge >= 0) lane.setups.shortenTo(this.setupWedge, at)
+    if (this.state === 'CONNECTING' && this.setupBracket >= 0) lane.setups.shortenTo(this.setupBracket, at)
     if (next === 'DISCONNECTED' || next === 'ABSENT') this.cancelRequests(at)
     const start = spans.startOf(span)
     spans.setEnd(span, at)
@@ -282,7 +289,12 @@ export class ConnectionTrack {
     }
     if (next !== undefined) spans.setRow(span, this.endRowOf(next, row))
     const [tone, label] = this.styleOf(state, next)
-    spans.setToneAndLabel(span, tone, label)
+    const address = ` to address ${this.address + 1}`
+    spans.setToneAndLabel(
+      span,
+      tone,
+      this.lane.namesAddress ? label.replace(/(?<=^connect(?:ing|ed))/, address) : label,
+    )
   }
 
   /**
@@ -331,23 +343,26 @@ export class ConnectionTrack {
       // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
       return [this.lostRule === ARP_FAILED ? 'kernel' : 'failed', `connecting · ${this.error}`]
     }
-    const bySetting = this.connectingPhrase.of(this.setupTimeout)
+
     if (this.lostKind === KERNEL_TIMEOUT) {
-      return ['kernel', this.setupTimeout === FOREVER ? NO_TIMEOUT_IN_KAFKA : `${bySetting} is not checked`]
+      return [
+        'kernel',
+        this.setupTimeout === FOREVER ? NO_TIMEOUT_IN_KAFKA : 'connecting · the setup timeout is not checked',
+      ]
     }
-    if (isTimeoutRule(this.lostRule)) return ['setting', bySetting]
+    if (isTimeoutRule(this.lostRule)) return ['setting', 'connecting']
     if (next === undefined && this.isEndless()) return ['plain', 'connecting · no timeout']
     if (next === undefined)
       return this.settingDecides()
-        ? ['setting', bySetting]
+        ? ['setting', 'connecting']
         : ['kernel', this.setupTimeout === FOREVER ? NO_TIMEOUT_IN_KAFKA : 'connecting · kernel decides']
     if (this.waitedForSyn(next)) return ['kernel', `connecting · ${this.syns} SYNs`]
     return ['plain', 'connecting']
   }
 
   private cancelRequests(at: number): void {
-    for (const fuse of this.requestWedges.values()) this.lane.requests.shortenTo(fuse, at)
-    this.requestWedges.clear()
+    for (const bracket of this.requestBrackets.values()) this.lane.requests.shortenTo(bracket, at)
+    this.requestBrackets.clear()
     this.requestArrows.clear()
     this.responseArrows.clear()
   }

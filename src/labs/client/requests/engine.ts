@@ -5,7 +5,7 @@ import { instant } from '../../../core/time.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { LabEngine } from '../../engine.ts'
 import type { ClientInput } from '../compile/world.ts'
-import { latencyOf } from '../engine.ts'
+import { networkOf } from '../engine.ts'
 import { clientLanes } from '../lanes/client.ts'
 import { progressOf, readingsOf } from './headline/readings.ts'
 import { producerLanes } from './lanes/producer.ts'
@@ -17,6 +17,6 @@ export const engine: LabEngine = {
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
   progress: (trace, { world }: ClientInput, faultsEndAt) => progressOf(trace, world, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({
-    builder: clientLanes(trace, latencyOf(world), world.producer && producerLanes(trace, world.producer)),
+    builder: clientLanes(trace, networkOf(world), world.producer && producerLanes(trace, world.producer)),
   }),
 }

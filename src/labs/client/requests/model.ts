@@ -35,7 +35,8 @@ export const model: LabModel = {
   legend: [
     ['kernel', 'kernel decides'],
     ['setting', 'setting decides'],
-    ['plain', 'waiting'],
+    ['pending', 'pending'],
+    ['plain', 'queued'],
     ['backoff', 'backoff'],
     ['healthy', 'OK'],
     ['failed', 'failed'],

@@ -3,10 +3,8 @@
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { LabEvents } from '../../model.ts'
-import { groupWorldOf } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
 import { nameAt } from './rows.ts'
-import { timersAt } from './timers.ts'
 
 const kindsByTopic = {
   membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.CLOSED, kind.STATE, kind.TARGET],
@@ -50,8 +48,7 @@ function snapText(trace: Trace, row: number): string | undefined {
   return label && `${nameAt(trace, row)}: ${label}`
 }
 
-export const eventDetails: Pick<LabEvents, 'timers' | 'topics' | 'topicOf' | 'notable' | 'notableOf' | 'snapText'> = {
-  timers: (trace, at, scenario, variant) => timersAt(trace, at, groupWorldOf(scenario, variant)),
+export const eventDetails: Pick<LabEvents, 'topics' | 'topicOf' | 'notable' | 'notableOf' | 'snapText'> = {
   topics: ['events', 'faults', ...Object.keys(kindsByTopic), 'everything'],
   topicOf: (what) => topicByKind.get(what) ?? 'faults',
   notable: [...notableByKind.values()],

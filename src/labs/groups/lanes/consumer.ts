@@ -14,7 +14,7 @@ import * as rule from '../trace/rules.ts'
 import { SESSION_TIMER, SessionTrack } from './session.ts'
 import { StateColumns } from './states.ts'
 
-const styles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
+export const activityStyles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
   polling: ['healthy', 'polling'],
   processing: ['setting', 'processing'],
   committing: ['setting', 'commitSync()'],
@@ -29,10 +29,8 @@ export class ConsumerLane {
   readonly session: SessionTrack
   private readonly states = new StateColumns(this.labels)
   private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true })
-  /** The faults that the states already name. They are drawn without a label. */
-  private readonly bands = new TrackColumns('band', this.labels, undefined, { refers: true })
-  private readonly linkBands = new TrackColumns('band', this.labels)
-  private readonly pollTimers = new TrackColumns('fuse', this.labels, undefined, { apart: true, refers: true })
+  private readonly bands = new TrackColumns('band', this.labels)
+  private readonly pollTimers = new TrackColumns('bracket', this.labels, undefined, { refers: true })
   private readonly pollTimeouts = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly removals = new TrackColumns('dot', this.labels)
   private readonly details = new TrackColumns('dot', this.labels, undefined, { detail: true })
@@ -92,16 +90,16 @@ export class ConsumerLane {
     const { until } = this.trace
     const { bands, states, batches, pollTimers, pollTimeouts, removals, details } = this
     const showsSession = this.hasSessionExpired || (isMain && pollTimeouts.length === 0)
-    const showsPoll = pollTimers.length > 0
+
     const id = `consumer ${this.index + 1}`
     return {
       id,
       name: capitalize(id),
-      about: subtitleOf(showsSession, showsPoll),
+      about: showsSession ? SESSION_TIMER : '',
       ...(!isMain && { role: 'detail' }),
       labels: this.labels.texts,
       tracks: [
-        ...finishTracks([bands, this.linkBands], until),
+        ...finishTracks([bands], until),
         ...this.session.finish(until, !showsSession),
         ...finishTracks([states, batches, pollTimers, pollTimeouts, removals, details], until),
       ],
@@ -112,7 +110,7 @@ export class ConsumerLane {
     const activity = words[this.field(row, 'activity')] as kind.Activity
     if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
     else if (activity === 'down' && this.crashedAt === at) this.states.enter(at, 'failed', 'crashed', row)
-    else this.states.enter(at, ...styles[activity], row)
+    else this.states.enter(at, ...activityStyles[activity], row)
     if (activity !== 'down') return
     shortenLast(this.pollTimers, at)
     shortenLast(this.batches, at)
@@ -122,7 +120,14 @@ export class ConsumerLane {
     const { config, behavior } = this.world
     this.batchRow = row
     this.showBatch(at)
-    if (behavior.heartbeatThread) this.pollTimers.push(at, at + config.maxPollInterval, 'setting', 'poll timer', row)
+    if (behavior.heartbeatThread)
+      this.pollTimers.push(
+        at,
+        at + config.maxPollInterval,
+        'setting',
+        `max.poll.interval.ms ${formatDuration(config.maxPollInterval)}`,
+        row,
+      )
   }
 
   private showBatch(at: number): void {
@@ -145,19 +150,13 @@ export class ConsumerLane {
 
   private fault(at: number, row: number): void {
     const what = words[this.field(row, 'what')] as GroupFaultKind
-    const bands = what === 'cut link' || what === 'slow link' ? this.linkBands : this.bands
-    bands.push(at, what === 'start' ? at : this.field(row, 'until'), 'fault', what, row)
+    this.bands.push(at, what === 'start' ? at : this.field(row, 'until'), 'fault', what, row)
     if (what === 'crash') this.crashedAt = at
   }
 
   private field(row: number, name: string): number {
     return fieldOf(this.trace, row, name)
   }
-}
-
-function subtitleOf(showsSession: boolean, showsPoll: boolean): string {
-  if (showsSession) return showsPoll ? 'session, poll timer' : SESSION_TIMER
-  return showsPoll ? 'poll timer' : ''
 }
 
 function shortenLast(track: TrackColumns, at: number): void {

@@ -29,14 +29,14 @@ export class CoordinatorLane {
     else if (what === FAULT) this.bands.push(at, field('until'), 'fault', 'moves to another broker', row)
   }
 
-  /** The lane is a detail unless the coordinator moves or `isMain` is set. */
-  finish(isMain: boolean): Lane {
+  /** The lane is a detail unless the coordinator moves . */
+  finish(): Lane {
     const { labels, bands, states, targets } = this
     return {
       id: 'coordinator',
       name: 'Coordinator',
       about: '',
-      ...(!isMain && bands.length === 0 && { role: 'detail' }),
+      ...(bands.length === 0 && { role: 'detail' }),
       labels: labels.texts,
       tracks: finishTracks([bands, states, targets], this.trace.until),
     }

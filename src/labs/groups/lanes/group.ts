@@ -1,5 +1,6 @@
 // Builds the lanes of the partitions, the consumers and the coordinator, and chooses the initial view.
 
+import { countLane, rangeOfRows } from '../../../core/lanes/countLane.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
@@ -9,22 +10,23 @@ import { ruleOf, subjectOf } from '../../../core/trace/trace.ts'
 import type { InitialView } from '../../engine.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { lengthOf } from '../results/gaps.ts'
+import { isOverloaded } from '../results/lag.ts'
 import type { GroupWorld } from '../scenario/world.ts'
+import type { GroupSeries } from '../trace/events.ts'
 import * as kind from '../trace/events.ts'
 import { LEFT_GROUP } from '../trace/rules.ts'
+import { lagLane, repeatLane } from './amounts.ts'
 import { ConsumerLane } from './consumer.ts'
 import { CoordinatorLane } from './coordinator.ts'
 import { PartitionLanes } from './partitions.ts'
 import { skipLane } from './skips.ts'
 
-/** If more consumers than this are involved, only one is shown at first, together with the coordinator. */
+/** If more consumers than this are involved, only the first and that of the longest gap are shown. */
 const MAX_MAIN_CONSUMERS = 3
 /** The lanes of a longer run would block the page, so the worker always builds all of them. */
 const MAX_PARTIAL_ROWS = 10_000
 /** The padding on each side of the initial view, as a fraction of its length. */
 const PAD = 0.15
-/** The initial view covers all gaps and faults if the longest gap then takes at least this fraction of it. */
-const MIN_GAP_FRACTION = 0.01
 
 /** The lanes of one run. `opens` is absent if all partitions are always read. */
 export function groupLanes(
@@ -38,25 +40,30 @@ export function groupLanes(
 }
 
 function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined {
-  const { gaps, longestGap } = analyzeRun(trace, world)
+  const { longestGap, rebalances, removals, repeats, gaps } = analyzeRun(trace, world)
   if (!longestGap) return undefined
-  const edges = [
-    ...gaps.flatMap(({ from, to }) => [from, to]),
-    ...world.faults.map(({ at }) => Math.min(at, trace.until)),
-  ]
-  const all = { from: edges.reduce((a, b) => Math.min(a, b)), to: edges.reduce((a, b) => Math.max(a, b)) }
-  const length = Math.max(lengthOf(longestGap), world.config.heartbeatInterval)
-  const { from, to } = length >= MIN_GAP_FRACTION * (all.to - all.from) ? all : longestGap
-  const pad = Math.max(Math.round((to - from) * PAD), world.config.heartbeatInterval)
-  return { rank: length, at: longestGap.from, from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
+  const { heartbeatInterval } = world.config
+  const length = Math.max(lengthOf(longestGap), heartbeatInterval)
+  const pad = Math.max(Math.round(length * PAD), heartbeatInterval)
+  const events = rangeOfRows(trace, [...rebalances, ...removals, ...repeats, gaps[0].startRow])
+  const { commits } = trace.series as GroupSeries
+  return {
+    rank: length,
+    at: longestGap.from,
+    from: Math.max(longestGap.from - pad, 0),
+    to: Math.min(longestGap.to + pad, trace.until),
+    counted: isOverloaded(world)
+      ? { from: 0, to: trace.until }
+      : events && { from: Math.min(events.from, commits[1] ?? events.from), to: events.to + pad },
+  }
 }
 
-/** The consumers whose timer expired, followed by those with a fault or a long batch. */
-function involvedConsumers(trace: Trace, world: GroupWorld): number[] {
+/** The consumers in the order of their timeouts, followed by those with a fault or a long batch. */
+export function involvedConsumers(trace: Trace, world: GroupWorld): number[] {
   const { removals, pollTimeouts, faults, longBatches } = analyzeRun(trace, world)
   const expiries = removals.filter((row) => ruleOf(trace, row) !== rules[LEFT_GROUP])
   const consumersOf = (rows: readonly number[]): number[] =>
-    rows.map((row) => subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT).sort((a, b) => a - b)
+    rows.toSorted((a, b) => a - b).map((row) => subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT)
   const ranked = [...consumersOf([...expiries, ...pollTimeouts]), ...consumersOf([...faults, ...longBatches])]
   return [...new Set(ranked)].filter((consumer) => consumer >= 0)
 }
@@ -65,7 +72,7 @@ class GroupLanePass implements RowPass {
   private readonly partitions: PartitionLanes
   private readonly consumers: readonly (ConsumerLane | undefined)[]
   private readonly mainConsumers: readonly number[]
-  private readonly isCrowded: boolean
+
   private readonly coordinator: CoordinatorLane
 
   constructor(
@@ -74,8 +81,10 @@ class GroupLanePass implements RowPass {
     private readonly isPartial: boolean,
   ) {
     const involved = involvedConsumers(trace, world)
-    this.isCrowded = involved.length > MAX_MAIN_CONSUMERS
-    this.mainConsumers = this.isCrowded || involved.length === 0 ? [involved[0] ?? 0] : involved
+
+    const { consumer = -1 } = analyzeRun(trace, world).longestGap ?? {}
+    const named = [involved[0] ?? 0, ...(involved.includes(consumer) ? [consumer] : [])]
+    this.mainConsumers = involved.length > MAX_MAIN_CONSUMERS || involved.length === 0 ? named : involved
     this.partitions = new PartitionLanes(trace, world)
     this.consumers = world.consumers.map((_, index) =>
       isPartial && !this.mainConsumers.includes(index) ? undefined : new ConsumerLane(trace, world, index),
@@ -86,7 +95,6 @@ class GroupLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     const consumer = subject - kind.FIRST_CONSUMER_SUBJECT
     if (what === kind.READING) this.partitions.read(at, row, consumer)
-    else if (what === kind.REPEATED) this.partitions.repeat(row)
     else if (consumer >= 0) this.consumers[consumer]?.row(row, at, what, why)
     else {
       this.coordinator.row(row, at, what)
@@ -95,16 +103,22 @@ class GroupLanePass implements RowPass {
   }
 
   finish(): LaneGroup {
-    const { gaps, skips } = analyzeRun(this.trace, this.world)
-    const { isPartial, isCrowded, mainConsumers } = this
+    const { trace, world, isPartial, mainConsumers } = this
+    const { gaps, longestGap, skips, rebalances } = analyzeRun(trace, world)
+    // One partition stands for the longest gap, and one for each consumer that is shown.
+    const ofConsumers = mainConsumers.map((consumer) => gaps.find((gap) => gap.consumer === consumer))
+    const partitions = [longestGap, ...ofConsumers].flatMap((gap) => gap?.partitions[0] ?? [])
     return {
       // The lengths of gaps are the result, and folds would shrink the longest ones.
       toScale: true,
       isPartial,
       lanes: [
-        ...this.partitions.finish(gaps, { withDetails: !isPartial }),
+        ...this.partitions.finish(gaps, partitions, isPartial),
         ...this.consumers.flatMap((lane, index) => lane?.finish(mainConsumers.includes(index)) ?? []),
-        this.coordinator.finish(isCrowded),
+        this.coordinator.finish(),
+        countLane(trace, 'rebalance', rebalances),
+        repeatLane(trace, gaps),
+        lagLane(trace, world),
         ...(skips.length > 0 ? [skipLane(this.trace, skips)] : []),
       ],
     }

@@ -12,6 +12,8 @@ export type Timer = {
 /** Exclusive end offsets by partition. The coordinator writes `committed`, and consumers write the others. */
 export type Offsets = {
   readonly committed: Int32Array
+  /** When the coordinator accepted that commit, in ms without skipped time. */
+  readonly committedAt: Int32Array
   /** Returned by a poll at least once, and at least twice. */
   readonly delivered: Int32Array
   readonly repeated: Int32Array

@@ -11,7 +11,8 @@ import { word } from '../../../core/trace/words.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../../scenario/scenario.ts'
 import type { GroupWorld } from '../scenario/world.ts'
-import type { GroupTotals } from '../trace/events.ts'
+import type { GroupSeries, GroupTotals } from '../trace/events.ts'
+import { READING, REPEATED, SKIPPED } from '../trace/events.ts'
 import { Clock } from './clock.ts'
 import { createConsumer } from './consumer/consumer.ts'
 import type { Consumer, Coordinator, GroupContext, GroupRun, Membership, Offsets, Timer } from './context.ts'
@@ -23,6 +24,7 @@ import { Channel, type Connection } from './network.ts'
 import { skipSteadyTime } from './skip.ts'
 
 const RUN_ROW = 0
+const LAG_SAMPLES = 200
 /** The share of the row limit that routine rows may use. */
 const ROUTINE_SHARE = 0.2
 /** Polls and commits write no rows, so a run also has a limit of steps: at most this many per allowed row. */
@@ -53,9 +55,12 @@ class Group implements GroupContext {
   /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
   private settledUntil = 0
   private routineRows = 0
-  /** When the last fault started or ended, and the lag then. */
+
   /** The records that would have arrived in skipped time, and those of them that nobody would have read. */
   private readonly skipped = { received: 0, lag: 0 }
+  private readonly series: GroupSeries = { lag: [0, 0], commits: [] }
+  private nextSampleAt = 0
+  /** When the last fault started or ended, and the lag then. */
   private lastFault = { at: 0, lag: 0 }
   private ended: 'until' | 'rows' | 'steps' | 'events an instant' | undefined
 
@@ -68,6 +73,7 @@ class Group implements GroupContext {
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
     this.offsets = {
       committed: byPartition(),
+      committedAt: byPartition(),
       delivered: byPartition(),
       repeated: byPartition(),
       processed: byPartition(),
@@ -120,6 +126,9 @@ class Group implements GroupContext {
     const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
     for (const field of fields) this.writer.field(field)
     if (kind === FAULT || kind === HEALED) this.lastFault = { at: this.now, lag: this.lag() }
+    if (kind === REPEATED)
+      this.series.commits.push(row, this.clock.scenarioTime - this.now + this.offsets.committedAt[fields[1]])
+    this.sampleLag(kind === READING || kind === SKIPPED)
     this.changedAt = this.now
     this.settledUntil = 0
     return row
@@ -131,7 +140,16 @@ class Group implements GroupContext {
     this.writer.twoFields(first, second)
   }
 
+  /** Samples at intervals, and at most once per instant when the readers change. */
+  private sampleLag(isChange = false): void {
+    const at = this.clock.scenarioTime
+    if ((at < this.nextSampleAt && !isChange) || this.series.lag.at(-2) === at) return
+    this.nextSampleAt = at + this.world.until / LAG_SAMPLES
+    this.series.lag.push(at, this.lag() + this.skipped.lag)
+  }
+
   send(request: GroupRequest): void {
+    this.sampleLag()
     this.connections[request.consumer]?.requests.send(request)
   }
 
@@ -195,10 +213,11 @@ class Group implements GroupContext {
   /** The records that have arrived and that no application has processed. */
   private lag(): number {
     const inBatches = this.consumers.reduce((sum, consumer) => sum + consumer.doneInBatch(), 0)
-    return Math.max(
-      0,
-      this.offsets.processed.reduce((left, offset) => left - offset, this.received() - inBatches),
-    )
+    const end = Math.floor(this.now / this.world.recordEvery)
+    // Fast-forwarding takes an offset beyond the present.
+    let lag = -inBatches
+    for (const offset of this.offsets.processed) lag += Math.max(0, end - offset)
+    return Math.max(0, lag)
   }
 
   finish(): GroupRun {
@@ -209,10 +228,14 @@ class Group implements GroupContext {
       lagGained: this.lag() - lag,
       gainedIn: this.now - at,
     }
+    this.sampleLag(true)
     const reason = this.ended ?? 'rows'
     const limits = { rows: this.world.rowLimit, steps: this.clock.entries, 'events an instant': MAX_EVENTS_PER_INSTANT }
     if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limits[reason]])
-    return { trace: { ...this.writer.finish(this.clock.scenarioTime, reason), totals }, offsets: this.offsets }
+    return {
+      trace: { ...this.writer.finish(this.clock.scenarioTime, reason), totals, series: this.series },
+      offsets: this.offsets,
+    }
   }
 }
 

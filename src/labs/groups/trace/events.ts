@@ -64,3 +64,11 @@ export type GroupTotals = {
   readonly lagGained: number
   readonly gainedIn: number
 }
+
+/** `Trace.series`. Each list has pairs of numbers. */
+export type GroupSeries = {
+  /** An instant in ms and the lag then, in records. */
+  readonly lag: number[]
+  /** A REPEATED row, and the time in ms of the last commit of its first partition. */
+  readonly commits: number[]
+}

@@ -1,12 +1,9 @@
-// The running timers and the node states at an instant. The trace is indexed once, since every cursor move queries it.
+// The running timers at an instant. The trace is indexed once, since every cursor move queries it.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
-import { outageAt, quorumHistory } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { raftNodeName } from './events.ts'
 
@@ -189,81 +186,4 @@ function nameOf(trace: Trace, row: number): string {
     default:
       return `Request timeout of ${name}’s ${wordAt(trace, row, 'message')} to ${raftNodeName(trace, fieldOf(trace, row, 'to'))}`
   }
-}
-
-/**
- * A node's state at an instant. `role` is ABSENT if it is not running. `left` is the time left on its fetch timer, or
- * undefined if it has none.
- */
-export type NodeState = {
-  readonly node: number
-  readonly name: string
-  readonly role: Word
-  readonly epoch: number | undefined
-  readonly leader: number | undefined
-  readonly logEnd: number | undefined
-  readonly highWatermark: number | undefined
-  readonly left: number | undefined
-  readonly paused: boolean
-  /** The row at which the state began, or -1. */
-  readonly row: number
-}
-
-export function nodeStatesAt(trace: Trace, at: number): NodeState[] {
-  const run = quorumHistory(trace)
-  return trace.subjects.flatMap(({ kind: what, node, name }, subject) => {
-    if (what !== 'node' || node === undefined) return []
-    const { stays } = run.of(node)
-    const stay = stays[countUpTo(stays, at, (each) => each.at) - 1]
-    const isGone = stay === undefined || (stay.endRow >= 0 && stay.to <= at)
-    const last = (kindWanted: number): number | undefined => lastField(trace, subject, kindWanted, at)
-    const deadline = stay?.role === 'Follower' ? last(kind.FETCH_TIMER) : undefined
-    const isLive = !isGone
-    return {
-      node,
-      name,
-      role: isGone ? 'ABSENT' : stay.role,
-      epoch: isLive ? stay.epoch : undefined,
-      leader: isLive && stay.leader !== NONE ? stay.leader : undefined,
-      logEnd: last(kind.LOG),
-      highWatermark: isLive ? last(kind.HIGH_WATERMARK) : undefined,
-      left: isLive && deadline !== undefined && Number.isFinite(deadline) ? Math.max(deadline - at, 0) : undefined,
-      paused: outageAt(run, node, at) === 'paused',
-      row: stay?.row ?? -1,
-    }
-  })
-}
-
-const columns = new WeakMap<Trace, ReadonlyMap<number, readonly number[]>>()
-
-/** The indexed field of a subject's last event of a kind, at or before `at`. Undefined if there is none. */
-function lastField(trace: Trace, subject: number, what: number, at: number): number | undefined {
-  const rows = columnsOf(trace).get(columnOf(what, subject)) ?? []
-  const row = rows[countUpTo(rows, at, (each) => timeOfRow(trace, each)) - 1]
-  const value = row === undefined ? undefined : fieldOf(trace, row, indexedFields[what])
-  return value === NONE ? undefined : value
-}
-
-const indexedFields: { readonly [kind: number]: string } = {
-  [kind.FETCH_TIMER]: 'deadline',
-  [kind.LOG]: 'end',
-  [kind.HIGH_WATERMARK]: 'mark',
-}
-
-const columnOf = (what: number, subject: number): number => subject * 0x100 + what
-
-function columnsOf(trace: Trace): ReadonlyMap<number, readonly number[]> {
-  const found = columns.get(trace)
-  if (found) return found
-  const all = new Map<number, number[]>()
-  for (let row = 0; row < trace.rows; row++) {
-    const what = kindOf(trace, row)
-    if (!(what in indexedFields)) continue
-    const column = columnOf(what, subjectOf(trace, row))
-    const rows = all.get(column)
-    if (rows) rows.push(row)
-    else all.set(column, [row])
-  }
-  columns.set(trace, all)
-  return all
 }

@@ -26,6 +26,8 @@ export type UnavailableLeaderSpan = {
 /** Conclusions about a run that are not events in its trace. */
 export type RunAnalysis = {
   readonly unnecessary: readonly UnnecessaryElection[]
+  /** The rows at which elections start. */
+  readonly elections: readonly number[]
   readonly inNameOnly: readonly UnavailableLeaderSpan[]
 }
 

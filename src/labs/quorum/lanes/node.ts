@@ -11,14 +11,14 @@ import { type Arrow, ArrowColumns } from './arrows.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-const tones = new Map<string, Tone>([
+export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
   ['Follower', 'healthy'],
   ['Prospective', 'seeks'],
   ['Candidate', 'seeks'],
 ])
 
-/** The timers that are drawn as wedges under the role. */
+/** The timers that are drawn as brackets. */
 export type Timer = 'election' | 'backoff' | 'check-quorum'
 /** Also includes the fetch timer, which is drawn as a sawtooth. */
 export type ExpiredTimer = Timer | 'fetch'
@@ -85,7 +85,8 @@ export class NodeLane {
   /** The last BeginQuorumEpoch that this node received. */
   begun: ReceivedBeginEpoch | undefined
   private readonly spans = new TrackColumns('span', this.labels)
-  private readonly wedges = new TrackColumns('fuse', this.labels)
+  private readonly brackets = new TrackColumns('bracket', this.labels)
+  private readonly spins = new TrackColumns('span', this.labels, undefined, { within: true })
   private readonly saw: TimeLeftColumns
   private readonly sawDots = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly bands = new TrackColumns('band', this.labels)
@@ -99,7 +100,7 @@ export class NodeLane {
   private epoch = NONE
   private roleRow = -1
   private roleTone: Tone = 'plain'
-  /** The wedges of the running timers. */
+  /** The brackets of the running timers. */
   private readonly runningTimers = new Map<Timer, number>()
   private spin = -1
   private spinRow = -1
@@ -113,8 +114,10 @@ export class NodeLane {
   /** The successful fetch that came closest to the deadline. */
   private tightest: { readonly at: number; readonly row: number; readonly left: number } | undefined
   hasFetchTimerExpired = false
-  /** Whether another timer expired or the node was in a busy loop. */
-  private showsWedges = false
+  /** Whether it has a fault, or is the first leader. */
+  private playsPart = false
+  /** Whether another timer expired. */
+  private showsBrackets = false
   /** A lost message already has its cross, so only faults of the link are drawn at both ends. */
   private showsPeerBands = false
 
@@ -142,11 +145,12 @@ export class NodeLane {
   /** Handles a ROLE row. `by` is the timer that expired. */
   changeRole(at: number, row: number, role: string, epoch: number, leader: string, by: ExpiredTimer | undefined): void {
     if (by) this.markExpiry(at, row, by)
+    if (role === 'Leader' && at === 0) this.playsPart = true
     this.stopTimers(at, row)
     this.enter(
       at,
       row,
-      tones.get(role) ?? 'plain',
+      roleTones.get(role) ?? 'plain',
       role === 'Follower' && leader ? `follower of ${leader}` : role.toLowerCase(),
       epoch,
     )
@@ -168,23 +172,22 @@ export class NodeLane {
     this.stopTimer(at, timer)
     if (!Number.isFinite(deadline)) return
     const label = this.lengths[timer].of(deadline - at)
-    this.runningTimers.set(timer, this.wedges.push(at, deadline, timers[timer].tone, label, row))
+    this.runningTimers.set(timer, this.brackets.push(at, deadline, timers[timer].tone, label, row))
   }
 
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
   startBusyLoop(at: number, row: number): void {
     this.spinRow = row
-    this.showsWedges = true
-    this.spin = this.wedges.push(at, FOREVER, 'failed', 'busy loop · polls with a timeout of 0', row)
+    this.spin = this.spins.push(at, FOREVER, 'failed', 'busy loop · polls with a timeout of 0', row)
   }
 
   endBusyLoop(at: number): void {
-    this.closeBusyLoopWedge(at)
+    this.endBusyLoopSpan(at)
     this.spinRow = -1
   }
 
-  private closeBusyLoopWedge(at: number): void {
-    if (this.spin >= 0) this.wedges.setEnd(this.spin, at)
+  private endBusyLoopSpan(at: number): void {
+    if (this.spin >= 0) this.spins.setEnd(this.spin, at)
     this.spin = -1
   }
 
@@ -222,7 +225,7 @@ export class NodeLane {
     switch (what) {
       case 'pause':
         this.leave(at)
-        this.closeBusyLoopWedge(at)
+        this.endBusyLoopSpan(at)
         this.span = this.spans.push(at, FOREVER, 'backoff', `paused · ${formatRole(this.role, this.epoch)}`, row)
         break
       case 'resume':
@@ -247,12 +250,11 @@ export class NodeLane {
    */
   fault(at: number, row: number, what: string, hits: string, until: number, isPeers = false): void {
     const label = linkFaultLabels.get(what) ?? quorumFaults[what as QuorumFaultKind].label
+    this.playsPart = true
     const bands = isPeers ? this.peerBands : this.bands
     const mark = bands.push(at, until, 'fault', hits === '' ? label : `${label} · ${hits}`, row)
     if (what === 'lose message') this.pendingLosses.set(row, { bands, mark })
     else if (isPeers) this.showsPeerBands = true
-    if (isPeers) return
-    if (until === at) this.dots.push(at, at, 'failed', label, row)
   }
 
   /** Ends the band of a `lose message` fault once it has dropped its message. `fault` is its FAULT row. */
@@ -271,24 +273,25 @@ export class NodeLane {
     this.leave(until)
     this.saw.end(until, this.roleRow, 'fetch timer')
     this.endBusyLoop(until)
-    const { tightest, labels, spans, wedges, saw, dots, sawDots, bands, peerBands, arrows } = this
+    const { tightest, labels, spans, brackets, saw, dots, sawDots, bands, peerBands, arrows } = this
     if (tightest && !this.hasFetchTimerExpired)
       sawDots.push(tightest.at, tightest.at, 'setting', `margin ${formatNumber(tightest.left)} ms`, tightest.row)
     const parks = [...this.fetchTracks].sort(([a], [b]) => a - b).map(([, { track }]) => track)
     const saws: Track[] = saw.length > 0 ? [{ ...saw.finish(until), ...(!showsFetchTimer && { detail: true }) }] : []
     if (!showsFetchTimer) sawDots.markAsDetail()
     if (!this.showsPeerBands) peerBands.markAsDetail()
-    if (!this.showsWedges) wedges.markAsDetail()
+    if (!this.showsBrackets) brackets.markAsDetail()
     return {
       id: `node ${this.host + 1}`,
       name: this.name,
+      ...(!this.playsPart && !showsFetchTimer && !this.isObserver && { role: 'minor' }),
       about: this.isObserver ? 'observer' : showsFetchTimer && saws.length > 0 ? 'fetch timer' : '',
       labels: labels.texts,
       tracks: [
         ...finishTracks([bands, peerBands], until),
         ...saws,
         ...finishTracks(arrows.all, until),
-        ...finishTracks([spans, ...parks, wedges, sawDots, dots, this.ticks], until),
+        ...finishTracks([spans, this.spins, ...parks, brackets, sawDots, dots, this.ticks], until),
       ],
     }
   }
@@ -297,7 +300,7 @@ export class NodeLane {
     const dots = timer === 'fetch' ? this.sawDots : this.dots
     dots.push(at, at, timer === 'backoff' ? 'plain' : 'failed', expiryLabels[timer], row)
     if (timer === 'fetch') this.hasFetchTimerExpired = true
-    else this.showsWedges = true
+    else this.showsBrackets = true
   }
 
   /** The span continues if the role and epoch are unchanged. */
@@ -334,8 +337,8 @@ export class NodeLane {
   }
 
   private stopTimer(at: number, timer: Timer): void {
-    const fuse = this.runningTimers.get(timer)
-    if (fuse !== undefined) this.wedges.shortenTo(fuse, at)
+    const bracket = this.runningTimers.get(timer)
+    if (bracket !== undefined) this.brackets.shortenTo(bracket, at)
     this.runningTimers.delete(timer)
   }
 

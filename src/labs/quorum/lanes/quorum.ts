@@ -1,5 +1,6 @@
 // Builds the leader lane and one lane per node, in a single chunked pass over the trace.
 
+import { countLane } from '../../../core/lanes/countLane.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { formatNumber } from '../../../core/text/number.ts'
@@ -29,7 +30,7 @@ export type LaneWorld = Pick<
 export const quorumLanes = (
   trace: Trace,
   world: LaneWorld,
-  judged: RunAnalysis = { unnecessary: [], inNameOnly: [] },
+  judged: RunAnalysis = { unnecessary: [], elections: [], inNameOnly: [] },
 ): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, judged), trace)
 
 /** The timers, by the kind of row that sets them. */
@@ -136,6 +137,7 @@ class QuorumLanePass implements RowPass {
       lanes: [
         this.leader.finish(until, this.judged, this.stop()),
         ...this.nodes.map((lane) => lane.finish(until, timed.includes(lane))),
+        countLane(this.trace, 'election', this.judged.elections),
       ],
     }
   }

@@ -4,14 +4,13 @@ import { lazy } from 'react'
 import type { LabPage } from '../../page.ts'
 import { model } from '../model.ts'
 import { LatencyRow } from './Latencies.tsx'
-import NodeStates from './NodeStates.tsx'
 
 export const page: LabPage = {
   model,
   World: lazy(() => import('./World.tsx')),
   Advice: lazy(() => import('./Advice.tsx')),
   inputRows: { latency: LatencyRow },
-  AtCursor: NodeStates,
+
   sections: [
     {
       id: 'margins',

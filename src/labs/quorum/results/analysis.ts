@@ -1,9 +1,11 @@
 // Conclusions drawn from a run for the timeline: unnecessary elections, unavailable leaders and the initial view.
 
+import { rangeOfRows } from '../../../core/lanes/countLane.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
+import type { InitialView } from '../../engine.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
-import { electionsOf } from './elections.ts'
-import { openingViewOf, type QuorumOpeningView } from './openingView.ts'
+import { electionsOf, fetchTimeouts } from './elections.ts'
+import { openingViewOf } from './openingView.ts'
 import { type UnavailableLeader, unavailableLeaders } from './workingLeader.ts'
 
 /** `row` is the event that the span links to. */
@@ -16,10 +18,14 @@ export function analyzeRun(
 ): {
   readonly unnecessary: readonly TimelineSpan[]
   readonly inNameOnly: readonly UnavailableLeader[]
-  readonly opens: QuorumOpeningView
+  readonly elections: readonly number[]
+  readonly opens: InitialView
 } {
   const unnecessary = electionsOf(trace, world)
     .filter(({ need }) => need === 'unnecessary')
     .map(({ trigger, at, won, row }) => ({ from: trigger.at, to: won?.at ?? at, row }))
-  return { unnecessary, inNameOnly: unavailableLeaders(trace, world), opens: openingViewOf(trace, world) }
+  const elections = electionsOf(trace, world).map(({ row }) => row)
+  const counted = rangeOfRows(trace, [...elections, ...fetchTimeouts(trace).map(({ row }) => row)])
+  const opens = { ...openingViewOf(trace, world), counted }
+  return { unnecessary, elections, inNameOnly: unavailableLeaders(trace, world), opens }
 }

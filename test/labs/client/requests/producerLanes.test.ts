@@ -175,7 +175,7 @@ describe('a batch', () => {
       }),
     )
     const lane = laneOf(group, 'batch 1')
-    const fuses = lane.tracks.filter(({ mark }) => mark === 'fuse')
+    const fuses = lane.tracks.filter(({ mark }) => mark === 'bracket')
     expect(fuses.filter(({ apart }) => !apart).flatMap((track) => linesOf(lane, track))).toEqual([
       '60-1060 setting request timeout 1 s',
     ])
@@ -190,7 +190,7 @@ describe('a batch', () => {
       muteAfterFirstSend({ kafka: '1.1', settings: impatient, producer: { retries: 1 }, calls: [send(60)] }),
     )
     const lane = laneOf(group, 'batch 1')
-    const apart = lane.tracks.filter((track) => track.mark === 'fuse' && track.apart)
+    const apart = lane.tracks.filter((track) => track.mark === 'bracket' && track.apart)
     expect(apart.flatMap((track) => linesOf(lane, track))[0]).toMatch(/setting must be sent within 1\.1 s · request/)
   })
 
@@ -240,7 +240,7 @@ describe('records without a batch', () => {
     expect(laneOf(group, 'record 0').about).toBe('3 records')
     expect(laneOf(group, 'record 3').about).toBe('')
     expect(marks(group, 'record 0', 'span')).toEqual(['0-3000 failed waits for metadata · max.block.ms'])
-    expect(marks(group, 'record 0', 'fuse')).toEqual(['0-3000 setting max.block.ms 3 s'])
+    expect(marks(group, 'record 0', 'bracket')).toEqual(['0-3000 setting max.block.ms 3 s'])
     expect(marks(group, 'record 3', 'dot')).toEqual(['3060 failed TimeoutException · max.block.ms'])
   })
 

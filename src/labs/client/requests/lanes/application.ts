@@ -2,7 +2,7 @@
 // outcome. Sends that share a batch are one mark. If too many calls overlap, they are stacked.
 
 import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { Lane, Tone, Track } from '../../../../core/lanes/lane.ts'
+import type { Lane, Track } from '../../../../core/lanes/lane.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 
@@ -11,7 +11,7 @@ const MAX_CALL_TRACKS = 4
 
 const toneLabels = {
   healthy: 'pending · succeeds later',
-  setting: 'send() blocked',
+  setting: 'send() blocks',
   failed: 'pending · fails later',
   plain: 'pending',
 } as const
@@ -85,15 +85,17 @@ export class ApplicationLane {
   }
 
   finish(until: number): Lane {
-    for (const { to, outcome, endRow } of this.calls) {
+    for (const { what, to, outcome, endRow } of this.calls) {
       if (outcome !== undefined && outcome !== 'ok') this.dots.push(to, to, 'failed', outcome, endRow)
+      else if (outcome === 'ok' && this.calls.length <= MAX_CALL_TRACKS)
+        this.dots.push(to, to, 'healthy', what === 'send' ? 'succeeded' : 'returned', endRow)
     }
     const rows = assignToTracks(this.calls.sort((a, b) => a.from - b.from || a.row - b.row))
     const tracks = rows.length > MAX_CALL_TRACKS ? this.stackedTracks() : rows.map((row) => this.track('span', row))
     const { labels, dots } = this
     return {
       id: 'caller',
-      name: this.calls.every(({ what }) => what === 'send') ? 'send()' : 'Application',
+      name: 'Application',
       role: 'summary',
       ...(this.calls.length === 0 && { placeholder: 'no calls' }),
       about: this.about(),
@@ -117,7 +119,7 @@ export class ApplicationLane {
     traits: Pick<Track, 'toneLabels'> = {},
   ): TrackColumns {
     const track = new TrackColumns(mark, this.labels, undefined, traits)
-    for (const each of calls) pushCalls(track, each)
+    for (const each of calls) pushCalls(track, each, mark === 'density')
     return track
   }
 
@@ -130,29 +132,25 @@ export class ApplicationLane {
 }
 
 /**
- * Draws the time a call was blocked, then the wait for its outcome. A call that ends immediately gets a mark of zero
- * length.
+ * Draws the time that a call blocks its thread, then the time that its record is pending. A call that ends immediately
+ * gets a mark of zero length. In a stack, pending records have the color of their outcome.
  */
-function pushCalls(track: TrackColumns, calls: CallGroup): void {
+function pushCalls(track: TrackColumns, calls: CallGroup, isStacked: boolean): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
-  const name = `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''}`
-  const begun = what === 'send' ? Math.min(appendedAt, to) : from
-  const failed = outcome !== undefined && outcome !== 'ok'
-  if (begun > from) {
-    const neverAppended = appendedAt > to
+  const lastRow = outcome === undefined ? row : endRow
+  const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
+  const hasRecord = what === 'send' && appendedAt <= to
+  if (blocksUntil > from || !hasRecord)
     track.push(
       from,
-      begun,
-      neverAppended && failed ? 'failed' : 'setting',
-      `${name} blocked`,
-      neverAppended ? endRow : row,
+      blocksUntil,
+      'setting',
+      `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''} blocks`,
+      hasRecord ? row : lastRow,
     )
-    if (neverAppended) return
-  }
-  const tone: Tone = outcome === undefined ? 'plain' : failed ? 'failed' : 'healthy'
-  const [waiting, done] = what === 'send' ? ['pending', 'succeeds'] : ['blocked', 'returns']
-  const got = outcome === undefined ? waiting : failed ? 'fails' : done
-  track.push(begun, to, tone, `${name} ${got}`, outcome === undefined ? row : endRow)
+  if (!hasRecord) return
+  const tone = !isStacked ? 'pending' : outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
+  track.push(blocksUntil, to, tone, `${count > 1 ? `${formatNumber(count)} records` : 'record'} pending`, lastRow)
 }
 
 /** Assigns each call to the first free track. Calls that do not fit share one extra track at the end. */

@@ -1,4 +1,4 @@
-// The timeline of one batch, or of records that never got into a batch: its waits, attempts, timer wedges and outcome.
+// The timeline of one batch, or of records that never got into a batch: its waits, attempts, brackets and outcome.
 // A phase is labeled when it ends, because the label depends on how it ended.
 
 import { MemoizedLabel } from '../../../../core/lanes/columns.ts'
@@ -66,9 +66,9 @@ export type SendWait = {
 
 export class BatchTimeline {
   readonly phases: Phase[] = []
-  /** Timer wedges: `timerWedges` belong to single phases, and `expiryWedges` to the batch as a whole. */
-  readonly timerWedges: TimelineEntry[] = []
-  readonly expiryWedges: TimelineEntry[] = []
+  /** brackets: `brackets` belong to single phases, and `expiryBrackets` to the batch as a whole. */
+  readonly brackets: TimelineEntry[] = []
+  readonly expiryBrackets: TimelineEntry[] = []
   /**
    * Dots for the batch's own request timeouts, its outcome, and attempts canceled by another request's timeout. Few
    * batches have the first or the last.
@@ -100,9 +100,9 @@ export class BatchTimeline {
     const label = what === 'metadata' ? 'waits for metadata · max.block.ms' : 'waits for memory · buffer.memory'
     this.phases.unshift({ from, to, tone: 'setting', stacked: 'plain', label, row })
     if (Number.isFinite(deadline))
-      this.timerWedges.unshift({
-        ...timerWedge(from, deadline, blockPhrase.of(deadline - from), began),
-        to: Math.min(deadline, to),
+      this.brackets.unshift({
+        ...bracket(from, deadline, blockPhrase.of(deadline - from), began),
+        to,
       })
   }
 
@@ -132,15 +132,14 @@ export class BatchTimeline {
   onSend(at: number, row: number, expiresAt: number): void {
     this.sentRow = row
     this.expiresAt = expiresAt
-    if (Number.isFinite(expiresAt))
-      this.timerWedges.push(timerWedge(at, expiresAt, requestPhrase.of(expiresAt - at), row))
+    if (Number.isFinite(expiresAt)) this.brackets.push(bracket(at, expiresAt, requestPhrase.of(expiresAt - at), row))
   }
 
   /** Ends the current attempt and links its span to `row`. */
   endAttempt(at: number, row: number, [tone, suffix]: AttemptEndStyle): void {
     const phase = this.phases.at(-1)
-    const last = this.timerWedges.at(-1)
-    if (last && last.to > at) last.to = at
+    const last = this.brackets.at(-1)
+    if (last?.to === FOREVER) last.to = at
     if (!phase) return
     phase.tone = tone
     phase.stacked = tone
@@ -159,29 +158,29 @@ export class BatchTimeline {
     }
   }
 
-  /** Adds the timer wedge for the batch's expiry at `until`. */
-  addExpiryWedge(at: number, row: number, until: number, phrase: MemoizedLabel): void {
-    this.expiryWedges.push(timerWedge(at, until, phrase.of(until - at), row))
+  /** Adds the bracket for the batch's expiry at `until`. */
+  addExpiryBracket(at: number, row: number, until: number, phrase: MemoizedLabel): void {
+    this.expiryBrackets.push(bracket(at, until, phrase.of(until - at), row))
   }
 
-  /** Ends the last expiry wedge, because its timer expired or no longer applies. */
-  endExpiryWedge(at: number): void {
-    const last = this.expiryWedges.at(-1)
+  /** Ends the last expiry bracket, because its timer expired or no longer applies. */
+  endExpiryBracket(at: number): void {
+    const last = this.expiryBrackets.at(-1)
     if (!last || last.to <= at) return
-    if (last.from === at) this.expiryWedges.pop()
+    if (last.from === at) this.expiryBrackets.pop()
     else last.to = at
   }
 
-  /** Ends the current phase and the expiry wedge, and marks the batch as finished. */
+  /** Ends the current phase and the expiry bracket, and marks the batch as finished. */
   finish(at: number): void {
     const last = this.phases.at(-1)
     // An attempt that is still in flight at the end of the run has not succeeded.
     if (last?.to === FOREVER && last.tone === 'healthy') {
-      last.tone = 'plain'
+      last.tone = 'pending'
       last.label += ' · in flight'
     }
     this.endPhase(at)
-    this.endExpiryWedge(at)
+    this.endExpiryBracket(at)
     this.isOver = true
   }
 
@@ -213,16 +212,16 @@ export class BatchTimeline {
 const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? formatDuration(ms) : 'unlimited')
 
 const attemptPhrase = new MemoizedLabel((nth) => `attempt ${nth}`)
-const requestPhrase = new MemoizedLabel((ms) => `request timeout ${formatTimeout(ms)}`)
+const requestPhrase = new MemoizedLabel((ms) => `request.timeout.ms ${formatTimeout(ms)}`)
 const blockPhrase = new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`)
 /** Labels for the limit on a batch's total time (since 2.1) and on its time unsent (before 2.1). */
 export const deliveryPhrase = new MemoizedLabel((ms) => `delivery.timeout.ms ${formatTimeout(ms)}`)
 export const unsentPhrase = new MemoizedLabel((ms) => `must be sent within ${formatTimeout(ms)} · request.timeout.ms`)
 
-const timerWedge = (from: number, to: number, label: string, row: number): TimelineEntry => ({
+const bracket = (from: number, deadline: number, label: string, row: number): TimelineEntry => ({
   from,
-  to,
-  deadline: to,
+  to: FOREVER,
+  deadline,
   tone: 'setting',
   label,
   row,

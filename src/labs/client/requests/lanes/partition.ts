@@ -43,8 +43,8 @@ export function partitionLane(
   const spans = track('span', ({ phases }) => phases)
   const inside = [
     spans,
-    track('fuse', ({ timerWedges }) => timerWedges, { detail: true }),
-    track('fuse', ({ expiryWedges }) => expiryWedges, { apart: true }),
+    track('bracket', ({ brackets }) => brackets),
+    track('bracket', ({ expiryBrackets }) => expiryBrackets, { apart: true }),
     track('dot', ({ timeouts }) => timeouts, { refers: true }),
     track('dot', ({ ends }) => ends, { apart: true }),
     track('dot', ({ collaterals }) => collaterals, { refers: true }),

@@ -25,6 +25,7 @@ import * as producerKind from '../../trace/producerEvents.ts'
 import * as rule from '../../trace/rules.ts'
 import { ApplicationLane, type CallGroup } from './application.ts'
 import { type AttemptEndStyle, BatchTimeline, deliveryPhrase, type SendWait, unsentPhrase } from './batch.ts'
+import { LogLane } from './log.ts'
 import { batchLaneId, partitionLane } from './partition.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
@@ -63,6 +64,7 @@ class ProducerLanePass implements ProducerLanes {
   /** Indexed by batch number. */
   private readonly batches: BatchTimeline[] = []
   private readonly application = new ApplicationLane()
+  private readonly log = new LogLane()
   /** Calls other than send(), keyed by row. */
   private readonly calls = new Map<
     number,
@@ -102,6 +104,12 @@ class ProducerLanePass implements ProducerLanes {
       case producerKind.THREW:
         this.onRecordCompleted(at, row)
         break
+      case producerKind.APPENDED:
+        this.log.onAppended(at, row, this.field(row, 'batch'), this.field(row, 'offset'), this.field(row, 'times'))
+        break
+      case producerKind.KNOWN_AGAIN:
+        this.log.onDeduplicated(at, row)
+        break
       case producerKind.FORCE:
         this.application.addForcedClose(at, row)
         break
@@ -139,7 +147,7 @@ class ProducerLanePass implements ProducerLanes {
       .sort(([a], [b]) => a - b)
       .map(([partition, own]) => partitionLane(partition, own, until, partitions.size > 1))
     const all = order.length > MAX_INNER_LANES ? lanes : lanesPerBatch(lanes, order)
-    return [this.application.finish(until), ...producerIdLanes(this.trace), ...all]
+    return [this.application.finish(until), ...producerIdLanes(this.trace), ...all, this.log.finish(until)]
   }
 
   private onCall(at: number, row: number): void {
@@ -209,10 +217,10 @@ class ProducerLanePass implements ProducerLanes {
     if (from === 'IN_FLIGHT') life.endAttempt(at, row, this.attemptEnd(life, at, row, to))
     if (to === 'OPEN' || to === 'RETRYING') {
       life.onQueued(at, row, to === 'RETRYING')
-      this.startExpiryWedge(life, at, row, expiresAt)
+      this.startExpiryBracket(life, at, row, expiresAt)
     } else if (to === 'IN_FLIGHT') {
       life.onDrained(at, row)
-      if (this.expiry !== 'delivery timeout') life.endExpiryWedge(at)
+      if (this.expiry !== 'delivery timeout') life.endExpiryBracket(at)
     } else {
       life.endedBy = row
       life.finish(at)
@@ -223,10 +231,10 @@ class ProducerLanePass implements ProducerLanes {
    * Since 2.1 one expiry timer runs from the batch's creation. Before 2.1 a new one starts each time it enters the
    * accumulator.
    */
-  private startExpiryWedge(life: BatchTimeline, at: number, row: number, expiresAt: number): void {
+  private startExpiryBracket(life: BatchTimeline, at: number, row: number, expiresAt: number): void {
     if (!Number.isFinite(expiresAt)) return
-    if (this.expiry !== 'delivery timeout') life.addExpiryWedge(at, row, expiresAt, unsentPhrase)
-    else if (life.expiryWedges.length === 0) life.addExpiryWedge(at, row, expiresAt, deliveryPhrase)
+    if (this.expiry !== 'delivery timeout') life.addExpiryBracket(at, row, expiresAt, unsentPhrase)
+    else if (life.expiryBrackets.length === 0) life.addExpiryBracket(at, row, expiresAt, deliveryPhrase)
   }
 
   private attemptEnd(life: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
@@ -321,8 +329,7 @@ class ProducerLanePass implements ProducerLanes {
     const life = new BatchTimeline(number, partition, false)
     this.addSendWaits(life, record, endedAt, outcome ? endRow : (waits.at(-1)?.began ?? endRow))
     if (outcome === undefined) return life
-    const phase = life.phases.at(-1)
-    if (phase) phase.tone = 'failed'
+
     life.addOutcome(Math.min(endedAt, until), endRow, outcome, this.rule(endRow))
     life.isOver = true
     return life
@@ -352,15 +359,22 @@ function lanesPerBatch(lanes: readonly Lane[], order: readonly BatchTimeline[]):
   return order.flatMap((life): Lane[] => {
     const lane = byId.get(batchLaneId(life))
     if (!lane) return []
-    return [main.includes(life) ? lane : { ...lane, role: 'detail' }]
+    if (!main.includes(life)) return [{ ...lane, role: 'detail' }]
+    return [
+      life === main[0] || (hasTrouble(life) && main.indexOf(life) < MAX_MAIN_BATCHES / 2)
+        ? lane
+        : { ...lane, role: 'minor' },
+    ]
   })
 }
 
-/** The batches that are shown at first. The first batch with each outcome takes priority. */
+const hasTrouble = ({ attempts, ends }: BatchTimeline): boolean => attempts > 1 || ends[0]?.tone !== 'healthy'
+
+/** The batches that are shown at first. Those with trouble come first, and then the first batch with each outcome. */
 function mainBatchesOf(order: readonly BatchTimeline[]): BatchTimeline[] {
   const outcomes = order.map(({ ends, attempts, collaterals }) =>
     [ends[0]?.label, attempts > 1, collaterals.length > 0].join(),
   )
   const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i] as string) === i)
-  return [...new Set([...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)
+  return [...new Set([...firsts.filter(hasTrouble), ...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)
 }

@@ -156,8 +156,11 @@ export class Members<M extends Member> {
   /** Stores the offsets and responds. As in Kafka, a commit can move an offset back. */
   acceptCommit(request: GroupRequest): void {
     const { owned, offsets = [], member, generation } = request
-    const { committed } = this.context.offsets
-    for (let n = 0; n < owned.length; n++) committed[owned[n]] = typeof offsets === 'number' ? offsets : offsets[n]
+    const { committed, committedAt } = this.context.offsets
+    for (let n = 0; n < owned.length; n++) {
+      committed[owned[n]] = typeof offsets === 'number' ? offsets : offsets[n]
+      committedAt[owned[n]] = this.context.now
+    }
     this.context.respond({ request, error: 'NONE', member, generation, cause: -1 })
   }
 

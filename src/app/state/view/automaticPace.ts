@@ -1,0 +1,34 @@
+// Plays a run at the speed that its messages allow.
+
+import type { ClusterMessage } from '../../../cluster/cluster.ts'
+import type { Schedule } from '../../../cluster/pace.ts'
+import { advance, scheduleOf } from '../../../cluster/pace.ts'
+import type { Range } from '../../../core/range.ts'
+import { labOf } from '../../../labs/index.ts'
+import { clusterIn } from '../../cluster/clusters.ts'
+import { memoizePerRun } from '../perRun.ts'
+import { comparedIn } from '../results.ts'
+import type { AppState } from '../state.ts'
+
+/** The simulated instant that follows `at` in a range after `elapsed` real ms. */
+export type Advance = (state: AppState, range: Range, at: number, elapsed: number) => number
+
+/** In real ms. */
+const STEP_DURATION = 1500
+
+const schedulesOf = memoizePerRun(() => new Map<string, Schedule>())
+
+export const advanceAutomatically: Advance = ({ run, compared, hideRoutine }, range, at, elapsed) => {
+  if (!run) return at
+  const { steps } = labOf(run.scenario)
+  if (steps) return at + (elapsed * run.until) / (STEP_DURATION * steps.numberOf(run.until))
+  const variants = comparedIn(run, compared).filter((variant) => variant !== undefined)
+  const key = JSON.stringify([variants, hideRoutine, range])
+  const messages = (): ClusterMessage[] =>
+    variants
+      .flatMap((variant) => clusterIn(run, variant).messages)
+      .filter(({ isRoutine }) => !(hideRoutine && isRoutine))
+  const schedule = schedulesOf(run).get(key) ?? scheduleOf(messages(), range)
+  schedulesOf(run).set(key, schedule)
+  return advance(schedule, at, elapsed)
+}

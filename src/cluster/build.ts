@@ -1,0 +1,19 @@
+// Builds the cluster of a variant.
+
+import type { LaneGroup } from '../core/lanes/lane.ts'
+import { sequenceOf } from '../export/sequence/fromLanes.ts'
+import { clusterBuilders } from '../labs/clusters.ts'
+import type { Run } from '../results/run.ts'
+import type { Cluster } from './cluster.ts'
+
+/** `group` has the lanes of the variant. */
+export function buildCluster({ model, scenario, traces }: Run, variant: number, group: LaneGroup): Cluster {
+  const trace = traces[variant]
+  return clusterBuilders[scenario.lab]({
+    scenario,
+    variant,
+    trace,
+    group,
+    messages: sequenceOf(model, trace, group).messages,
+  })
+}

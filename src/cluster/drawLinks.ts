@@ -1,0 +1,82 @@
+// Draws a link and the messages that travel on it.
+
+import { textWidth } from '../image/text.ts'
+import { describeLink, describeMessage } from './describe.ts'
+import type { Frame, Point, Rect, Shape } from './shapes.ts'
+import { borderPoint, centerOf, colorsOf, FONT, hitArea, path, rect, text } from './shapes.ts'
+import type { ShownLink, ShownMessage } from './state.ts'
+
+/** A quadratic curve. */
+export type Course = readonly [start: Point, control: Point, end: Point]
+
+const LABEL_HEIGHT = 18
+const DOT_SIZE = 10
+const HIT_WIDTH = 12
+/** A message is drawn within this part of its link, and a lost one gets only to `LOST_AT`. */
+const TRAVEL = { from: 0.12, to: 0.88 }
+const LOST_AT = 0.6
+const CROSS = 5
+
+/** Between 2 nodes of one column, a link bends to the left. */
+export function courseOf(a: Rect, b: Rect, isRing: boolean): Course {
+  const side = (box: Rect, other: Rect): Point => ({ x: box.x + (box.x < other.x ? box.width : 0), y: centerOf(box).y })
+  const [start, end] = isRing ? [borderPoint(a, centerOf(b)), borderPoint(b, centerOf(a))] : [side(a, b), side(b, a)]
+  const bend = !isRing && a.x === b.x ? 0.8 * Math.abs(end.y - start.y) : 0
+  return [start, { x: (start.x + end.x) / 2 - bend, y: (start.y + end.y) / 2 }, end]
+}
+
+function pointOn([start, control, end]: Course, share: number): Point {
+  const mix = (of: 'x' | 'y'): number =>
+    (1 - share) ** 2 * start[of] + 2 * share * (1 - share) * control[of] + share ** 2 * end[of]
+  return { x: mix('x'), y: mix('y') }
+}
+
+export function drawLink(shown: ShownLink, [start, control, end]: Course, { palette }: Frame): Shape[] {
+  const key = `link ${shown.link.ends}`
+  const d = `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}`
+  const isPlain = shown.tone === 'plain'
+  const stroke = isPlain ? palette.backoff : colorsOf(shown.tone, palette).stroke
+  const area = path(`${key} area`, d, { stroke: 'transparent', 'stroke-width': HIT_WIDTH })
+  return [
+    path(key, d, { stroke, 'stroke-width': isPlain ? 1 : 2.5, 'stroke-dasharray': shown.isDashed ? '6 4' : 'none' }),
+    { ...area, target: { link: shown, row: -1 }, label: describeLink(shown) },
+  ]
+}
+
+/** A request is dark and a response is light. With `isCrowded`, a routine message is a dot. */
+export function drawMessage(
+  shown: ShownMessage,
+  { link }: ShownLink,
+  course: Course,
+  { palette }: Frame,
+  isCrowded: boolean,
+): Shape[] {
+  const { message, progress } = shown
+  const { isLost, isResponse, isRoutine, row } = message
+  const along = (share: number): Point => pointOn(course, message.from === link.ends[0] ? share : 1 - share)
+  const hasEnded = isLost && progress === 1
+  const { x, y } = along(
+    hasEnded ? LOST_AT / 2 : TRAVEL.from + progress * ((isLost ? LOST_AT : TRAVEL.to) - TRAVEL.from),
+  )
+  const name = isCrowded && isRoutine ? '' : shortName(message.text)
+  const [width, height] = name ? [textWidth(name, FONT) + 8, LABEL_HEIGHT] : [DOT_SIZE, DOT_SIZE]
+  const box = { x: x - width / 2, y: y - height / 2, width, height }
+  const [fill, color] = isResponse ? [palette.card, palette.ink] : [palette.ink, palette.card]
+  const key = `message ${row} ${message.from}`
+  const end = along(TRAVEL.to)
+  const cross = `M${end.x - CROSS} ${end.y - CROSS}l${2 * CROSS} ${2 * CROSS}m0 ${-2 * CROSS}l${-2 * CROSS} ${2 * CROSS}`
+  return [
+    rect(key, box, {
+      rx: height / 2,
+      fill,
+      stroke: hasEnded ? palette.fail : palette.ink,
+      'stroke-width': hasEnded ? 2 : 1,
+    }),
+    text(`${key} text`, name, { x, y }, { ...FONT, color, anchor: 'middle' }),
+    ...(hasEnded ? [path(`${key} cross`, cross, { stroke: palette.fail, 'stroke-width': 2.5 })] : []),
+    hitArea(key, box, { ...shown, row }, describeMessage(message)),
+  ]
+}
+
+/** The name of the API, or of the TCP segment. */
+const shortName = (full: string): string => full.split(/[ ,]/)[0].replace('ConsumerGroup', '')

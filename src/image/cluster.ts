@@ -1,0 +1,40 @@
+// The cluster view of an image: the compared variants side by side, in their state at the cursor.
+
+import { formatExactInstant } from '../app/timeline/cursor/instantText.ts'
+import { buildCluster } from '../cluster/build.ts'
+import { drawCluster } from '../cluster/picture.ts'
+import { STILL, stateReader } from '../cluster/state.ts'
+import type { Snapshot } from '../export/snapshot.ts'
+import type { Summary } from '../export/summary.ts'
+import type { Block } from './block.ts'
+import { MARGIN, moved, paragraph, stack } from './block.ts'
+import type { Sheet } from './sheet.ts'
+import { textElement, wrapAtMost } from './text.ts'
+import { element, escapeXml } from './xml.ts'
+
+const HEADER_HEIGHT = 36
+
+export function clusterBlock(snapshot: Snapshot, { variants }: Summary, sheet: Sheet): Block {
+  const { scenario, model, traces, groups, cursor } = snapshot
+  const { palette } = sheet
+  const compared = snapshot.compared.filter((variant) => variant !== undefined)
+  const column = sheet.width / compared.length
+  const width = column - 2 * MARGIN
+  const style = { size: 15, isBold: true, color: palette.ink }
+  const parts = compared.map((variant, n) => {
+    const state = stateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL, scenario.view ?? {})
+    const sentence = (row: number): string => model.events.sentence(traces[variant], row)
+    const { shapes, height } = drawCluster(state, { width, palette, sentence, node: scenario.view?.node })
+    const xml = shapes.flatMap(({ tag, attributes, text = '', target }) =>
+      target ? [] : element(tag, attributes, escapeXml(text)),
+    )
+    const [title] = wrapAtMost(`${variants[variant].name}: ${variants[variant].figure}`, style, width, 1)
+    const content = textElement(title, 0, HEADER_HEIGHT / 2, style) + moved(xml.join('\n'), 0, HEADER_HEIGHT + MARGIN)
+    return { xml: moved(content, n * column + MARGIN, 0), height: HEADER_HEIGHT + MARGIN + height }
+  })
+  const band = element('rect', { width: sheet.width, height: HEADER_HEIGHT, fill: palette.line2 })
+  return stack([
+    paragraph(`The state at ${formatExactInstant(scenario, cursor)}`, { size: 13, color: palette.ink2 }, sheet),
+    { xml: [band, ...parts.map(({ xml }) => xml)].join('\n'), height: Math.max(...parts.map(({ height }) => height)) },
+  ])
+}

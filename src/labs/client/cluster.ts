@@ -1,0 +1,196 @@
+// The cluster of a client: its application, its brokers, and its connection to each.
+
+import type {
+  ClusterBuilder,
+  ClusterLink,
+  ClusterMessage,
+  ClusterNode,
+  ClusterSource,
+  Diagram,
+  MachineState,
+  NodeState,
+} from '../../cluster/cluster.ts'
+import type { Offer } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault, lossAction } from '../../cluster/faults.ts'
+import type { Lane, Mark, Tone } from '../../core/lanes/lane.ts'
+import { tones } from '../../core/lanes/lane.ts'
+import type { LastRow } from '../../core/trace/lastRows.ts'
+import { indexLastRows } from '../../core/trace/lastRows.ts'
+import { causeOf, kindOf, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import { isReadyState } from '../../core/trace/words.ts'
+import { subjectAt } from '../../results/names.ts'
+import type { SequenceMessage } from '../../results/sequence.ts'
+import { faultLabel } from '../../scenario/faultFields.ts'
+import { switchValue } from '../../scenario/switches.ts'
+import { armedTimersInVariant } from './explain/timers.ts'
+import * as kind from './trace/events.ts'
+
+const CLIENT = 'client'
+/** In ms. A shorter poll timeout would only flicker at the top of the list. */
+const SHORTEST_POLL = 1000
+
+/** Kafka: clients/ConnectionState and ClusterConnectionStates. */
+const diagram: Diagram = {
+  DISCONNECTED: ['CONNECTING'],
+  CONNECTING: ['CHECKING_API_VERSIONS', 'READY', 'DISCONNECTED'],
+  CHECKING_API_VERSIONS: ['READY', 'DISCONNECTED'],
+  READY: ['DISCONNECTED'],
+}
+const legacyDiagram: Diagram = {
+  CONNECTING: ['CONNECTED', 'DISCONNECTED'],
+  CONNECTED: ['DISCONNECTED'],
+  DISCONNECTED: ['CONNECTING'],
+}
+
+const offersOf = (node: number): Offer[] => [
+  { label: 'Stop', kind: 'stop', node },
+  { label: 'Pause', kind: 'pause', node },
+  { label: 'Drop all packets', kind: 'black hole', node },
+  { label: 'Stop responding', kind: 'mute', node },
+  { label: 'Cut the link', kind: 'cut link', node },
+  { label: 'Slow down the link', kind: 'slow link', node },
+]
+
+export const clusterOf: ClusterBuilder = (source) => {
+  const { scenario, variant, trace, group } = source
+  const lastRow = indexLastRows(trace, [kind.STATE])
+  const brokers = trace.subjects.flatMap(({ kind: what, name, host }) =>
+    what === 'broker' && host !== undefined ? brokerOf(source, name, host, lastRow) : [],
+  )
+  const [application] = group.lanes
+  return {
+    nodes: [
+      { name: CLIENT, isHub: true, stateAt: (at) => applicationState(application, at) },
+      ...brokers.map(({ node }) => node),
+    ],
+    links: brokers.map(({ link }) => link),
+    messages: messagesOf(source),
+    timersAt: (at) =>
+      armedTimersInVariant(trace, at, scenario, variant).filter(
+        ({ row, armedAt, deadline }) => kindOf(trace, row) !== kind.POLL || deadline - armedAt >= SHORTEST_POLL,
+      ),
+  }
+}
+
+type LaneMark = { readonly label: string; readonly tone: Tone; readonly row: number }
+
+/** The marks of a track that start by an instant and that `isKept` accepts by their end. */
+function marksOf(
+  { tracks, labels }: Lane,
+  marks: readonly Mark[],
+  at: number,
+  isKept: (end: number) => boolean,
+): LaneMark[] {
+  return tracks.flatMap(({ mark, from, to, label, tone, row }) => {
+    const found: LaneMark[] = []
+    for (let i = 0; marks.includes(mark) && from[i] <= at; i++)
+      if (isKept(to[i])) found.push({ label: labels[label[i]].split(' · ')[0], tone: tones[tone[i]], row: row[i] })
+    return found
+  })
+}
+
+/** What the application waits for, or else how its last call has ended. */
+function applicationState(lane: Lane, at: number): NodeState {
+  const waits = marksOf(lane, ['span', 'density'], at, (end) => end > at)
+  const wait = waits.find(({ tone }) => tone === 'setting') ?? waits.at(0)
+  if (wait) return { state: wait.label, tone: wait.tone === 'setting' ? wait.tone : 'pending', row: wait.row }
+  const { label = 'idle', tone = 'plain', row = -1 } = marksOf(lane, ['dot'], at, () => true).at(-1) ?? {}
+  return { state: label.replace(/.*Exception$/, 'call failed').replace('metadata received', 'has metadata'), tone, row }
+}
+
+function brokerOf(
+  source: ClusterSource,
+  name: string,
+  host: number,
+  lastRow: LastRow,
+): { node: ClusterNode; link: ClusterLink } {
+  const { scenario, variant, trace, group } = source
+  const faults = new FaultTarget(source, ({ node }) => node === host, offersOf(host))
+  const linkFaults = new FaultTarget(
+    source,
+    (fault) => fault.node === host && isLinkFault(fault),
+    offersOf(host).slice(-2),
+  )
+  const lane = group.lanes.find(({ id }) => id === `broker ${host + 1}`) as Lane
+  const connections = trace.subjects.flatMap((subject, n) =>
+    subject.kind === 'connection' && subject.host === host ? n : [],
+  )
+  const isLegacy = switchValue(scenario.variants[variant], 'checkingFrom') === undefined
+  // The connection with the broker's own id takes the place of the bootstrap connection.
+  const stateRowAt = (at: number): number =>
+    connections.map((each) => lastRow(kind.STATE, each, at)).findLast((row) => row >= 0) ?? -1
+  const stateIn = (row: number, field: 'from' | 'to'): string =>
+    row < 0 ? 'none' : wordAt(trace, row, field).replace('ABSENT', 'none')
+
+  const stateAt = (at: number): NodeState => {
+    const row = stateRowAt(at)
+    const fault = faults.at(at).find((each) => !isLinkFault(each))
+    if (fault)
+      return {
+        state: faultLabel(fault.kind),
+        tone: 'fault',
+        row,
+        facts: fault.address ? [`address ${fault.address}`] : [],
+      }
+    return { state: row < 0 ? 'not tried' : 'running', tone: 'plain', row }
+  }
+  const machineAt = (at: number): MachineState => {
+    const row = stateRowAt(at)
+    const isBootstrap = row >= 0 && (subjectAt(trace, row).node ?? 0) < 0
+    return {
+      title: `${isBootstrap ? 'Bootstrap connection' : 'Connection'} to ${name}`,
+      diagram: isLegacy ? legacyDiagram : diagram,
+      from: stateIn(row, 'from'),
+      to: stateIn(row, 'to'),
+      row,
+      triggerRow:
+        row >= 0 && causeOf(trace, row) > 0 && timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row)
+          ? causeOf(trace, row)
+          : row,
+    }
+  }
+  const linkStateAt: ClusterLink['stateAt'] = (at) => {
+    const row = stateRowAt(at)
+    const state = stateIn(row, 'to')
+    const { tone = 'plain' } = marksOf(lane, ['span'], at, (end) => end > at).at(-1) ?? {}
+    const isOpen = !['none', 'DISCONNECTED'].includes(state)
+    const own = isOpen ? { state, tone, isDashed: !isReadyState(wordAt(trace, row, 'to')) } : undefined
+    return linkFaults.linkStateAt(at) ?? own
+  }
+  return {
+    node: {
+      name,
+      isMinor: faults.isFaultless && stateRowAt(trace.until) < 0,
+      stateAt,
+      machineAt,
+      actionsAt: faults.actionsAt,
+    },
+    link: { ends: [CLIENT, name], stateAt: linkStateAt, actionsAt: linkFaults.actionsAt },
+  }
+}
+
+/** The type by which a fault counts a message. Undefined if none can lose it. */
+function lossTypeOf({ text, isResponse }: SequenceMessage): string | undefined {
+  if (text.startsWith('SYN')) return isResponse ? 'SYN-ACK' : 'SYN'
+  if (['RST', 'ICMP'].includes(text) || text.endsWith('retransmitted')) return undefined
+  return isResponse ? 'answer' : 'request'
+}
+
+function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
+  return messages.map((each) => {
+    const { at, endsAt = at, from, to, isResponse, isLost, row } = each
+    const message = lossTypeOf(each)
+    const { host: node = 0 } = trace.subjects[isResponse ? from : to]
+    const isAhead = (other: SequenceMessage): boolean =>
+      other.at === at && other.row < row && other.from === from && other.to === to && lossTypeOf(other) === message
+    return {
+      ...each,
+      from: trace.subjects[from].name,
+      to: trace.subjects[to].name,
+      sentAt: at,
+      endsAt: Math.max(endsAt, at + 1),
+      lose:
+        message && !isLost ? () => lossAction({ node, message }, at, messages.filter(isAhead).length + 1) : undefined,
+    }
+  })
+}

@@ -1,0 +1,152 @@
+// The cluster of a consumer group: its coordinator, and its consumers with the partitions that they read.
+
+import type {
+  ClusterBuilder,
+  ClusterLink,
+  ClusterMessage,
+  ClusterNode,
+  ClusterSource,
+  Diagram,
+  MachineState,
+  NodeState,
+} from '../../cluster/cluster.ts'
+import type { Offer } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault } from '../../cluster/faults.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import type { LastRow } from '../../core/trace/lastRows.ts'
+import { indexLastRows } from '../../core/trace/lastRows.ts'
+import type { Trace } from '../../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, rowsOfKind, subjectOf, wordAt } from '../../core/trace/trace.ts'
+import type { SequenceMessage } from '../../results/sequence.ts'
+import { timersAt } from './explain/timers.ts'
+import { activityStyles } from './lanes/consumer.ts'
+import { involvedConsumers } from './lanes/group.ts'
+import { groupWorldOf } from './scenario/compile.ts'
+import type { GroupWorld } from './scenario/world.ts'
+import * as kind from './trace/events.ts'
+
+const COORDINATOR = 'coordinator'
+const MOVE = 'move coordinator'
+
+/** Kafka: ClassicGroupState, and ConsumerGroup.maybeUpdateGroupState, whose short state Assigning is not simulated. */
+const classicDiagram: Diagram = {
+  Empty: ['PreparingRebalance'],
+  PreparingRebalance: ['CompletingRebalance', 'Empty'],
+  CompletingRebalance: ['Stable', 'PreparingRebalance'],
+  Stable: ['PreparingRebalance'],
+}
+const consumerDiagram: Diagram = {
+  Empty: ['Reconciling', 'Stable'],
+  Reconciling: ['Stable', 'Empty'],
+  Stable: ['Reconciling', 'Empty'],
+}
+
+const offersOf = (node: number): Offer[] => [
+  { label: 'Crash', kind: 'crash', node },
+  { label: 'Close', kind: 'close', node },
+  { label: 'Pause', kind: 'pause', node },
+  { label: 'Hang in a batch', kind: 'slow batch', node },
+  { label: 'Cut the link', kind: 'cut link', node },
+  { label: 'Slow down the link', kind: 'slow link', node },
+]
+
+export const clusterOf: ClusterBuilder = (source) => {
+  const { scenario, variant, trace } = source
+  const world = groupWorldOf(scenario, variant)
+  const lastRow = indexLastRows(trace, [kind.STATE, kind.ACTIVITY, kind.READING])
+  const involved = involvedConsumers(trace, world)
+  const consumers = world.consumers.map((_, index) => consumerOf(source, index, lastRow))
+  return {
+    nodes: [
+      coordinatorOf(source, world, lastRow),
+      ...consumers.map(({ node }, index) => ({ ...node, isMinor: !involved.includes(index) })),
+    ],
+    links: consumers.map(({ link }) => link),
+    messages: source.messages.map((message) => messageOf(trace, world, message)),
+    timersAt: (at) => timersAt(trace, at, world),
+  }
+}
+
+function coordinatorOf(source: ClusterSource, world: GroupWorld, lastRow: LastRow): ClusterNode {
+  const { trace } = source
+  const faults = new FaultTarget(source, (fault) => fault.kind === MOVE, [
+    { label: 'Move to another broker', kind: MOVE, node: 0 },
+  ])
+  const rows = rowsOfKind(trace, kind.STATE)
+  const stateIn = (row = -1): string => (row < 0 ? 'Empty' : wordAt(trace, row, 'state'))
+  const stateAt = (at: number): NodeState => {
+    const row = lastRow(kind.STATE, kind.COORDINATOR_SUBJECT, at)
+    if (stateIn(row) === 'Loading') return { state: 'moves', tone: 'fault', row }
+    const [members, generation] = ['members', 'generation'].map((field) => (row < 0 ? 0 : fieldOf(trace, row, field)))
+    const facts = [`${world.config.protocol === 'consumer' ? 'epoch' : 'generation'} ${generation}`]
+    return {
+      state: formatCount(members, 'member'),
+      tone: ['Stable', 'Empty'].includes(stateIn(row)) ? 'plain' : 'seeks',
+      row,
+      facts,
+    }
+  }
+  const machineAt = (at: number): MachineState => {
+    const row = lastRow(kind.STATE, kind.COORDINATOR_SUBJECT, at)
+    const before = rows[rows.indexOf(row) - 1]
+    return {
+      title: 'State of the group',
+      diagram: world.config.protocol === 'consumer' ? consumerDiagram : classicDiagram,
+      from: before === undefined ? '' : stateIn(before),
+      to: stateIn(row),
+      row,
+      triggerRow: row >= 0 && causeOf(trace, row) > 0 ? causeOf(trace, row) : row,
+    }
+  }
+  return { name: COORDINATOR, isHub: true, stateAt, machineAt, actionsAt: faults.actionsAt }
+}
+
+function consumerOf(source: ClusterSource, index: number, lastRow: LastRow): { node: ClusterNode; link: ClusterLink } {
+  const { trace } = source
+  const subject = kind.FIRST_CONSUMER_SUBJECT + index
+  const { name } = trace.subjects[subject]
+  const faults = new FaultTarget(source, (fault) => fault.node === index && fault.kind !== MOVE, offersOf(index))
+  const linkFaults = new FaultTarget(
+    source,
+    (fault) => fault.node === index && isLinkFault(fault),
+    offersOf(index).slice(-2),
+  )
+  const stateAt = (at: number): NodeState => {
+    const [row, reading] = [kind.ACTIVITY, kind.READING].map((each) => lastRow(each, subject, at))
+    const [tone, label] =
+      row < 0 ? (['plain', 'not started'] as const) : activityStyles[wordAt(trace, row, 'activity') as kind.Activity]
+    const items = (reading < 0 ? [] : restFieldsOf(trace, reading)).map((partition) => ({
+      label: `p${partition}`,
+      tone: 'plain' as const,
+    }))
+    return { state: label.split(' · ')[0], tone, row, items }
+  }
+  return {
+    node: { name, stateAt, actionsAt: faults.actionsAt },
+    link: {
+      ends: [COORDINATOR, name],
+      stateAt: (at) => linkFaults.linkStateAt(at) ?? { state: 'working', tone: 'plain' },
+      actionsAt: linkFaults.actionsAt,
+    },
+  }
+}
+
+/** A request has a row when it is sent. A response and a periodic heartbeat have one when they are handled. */
+function messageOf(trace: Trace, { latency, faults }: GroupWorld, message: SequenceMessage): ClusterMessage {
+  const { at, row, from, to } = message
+  const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
+  const active = faults.filter((fault) => fault.consumer === consumer && fault.at <= at && at < fault.until)
+  const takes = Math.max(latency + Math.max(0, ...active.map(({ slower }) => slower)), 1)
+  const isRequest = kindOf(trace, row) === kind.REQUEST
+  // On a cut link, a request is retransmitted until the fault ends.
+  const isLost = isRequest && active.some((fault) => fault.kind === 'cut link')
+  const sentAt = isRequest ? at : at - takes
+  return {
+    ...message,
+    from: trace.subjects[from].name,
+    to: trace.subjects[to].name,
+    sentAt,
+    endsAt: sentAt + takes,
+    isLost,
+  }
+}

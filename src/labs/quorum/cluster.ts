@@ -1,0 +1,161 @@
+// The cluster of a quorum: its nodes in a ring, with a link between each 2 of them.
+
+import type {
+  ClusterBuilder,
+  ClusterLink,
+  ClusterMessage,
+  ClusterNode,
+  ClusterSource,
+  Diagram,
+  MachineState,
+  NodeState,
+} from '../../cluster/cluster.ts'
+import type { Offer } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault, lossAction } from '../../cluster/faults.ts'
+import { NONE } from '../../core/trace/eventKinds.ts'
+import type { LastRow } from '../../core/trace/lastRows.ts'
+import { indexLastRows } from '../../core/trace/lastRows.ts'
+import { fieldOf, kindOf, wordAt } from '../../core/trace/trace.ts'
+import type { SequenceMessage } from '../../results/sequence.ts'
+import type { Fault } from '../../scenario/faults.ts'
+import type { QuorumBehavior } from './behavior/behavior.ts'
+import { raftNodeName } from './explain/events.ts'
+import { quorumTimersAt } from './explain/timers.ts'
+import { roleTones } from './lanes/node.ts'
+import { outageAt, quorumHistory } from './results/history.ts'
+import { quorumWorldOf } from './results/variantRuns.ts'
+import type { QuorumWorld } from './scenario/world.ts'
+import * as kind from './trace/events.ts'
+
+/** Kafka: raft/QuorumState. Any node follows the leader of a higher epoch, or becomes Unattached in that epoch. */
+function diagramOf({ preVote, votedState }: QuorumBehavior): Diagram {
+  const seeking = preVote === 'asked' ? 'Prospective' : 'Candidate'
+  const usual = ['Unattached', 'Follower']
+  const voted = votedState === 'its own' ? ['Voted'] : []
+  return {
+    Unattached: [...usual, seeking, ...voted],
+    ...(voted.length > 0 && { Voted: [...usual, seeking] }),
+    ...(preVote === 'asked' && { Prospective: [...usual, 'Prospective', 'Candidate'] }),
+    Candidate: [...usual, seeking, 'Leader'],
+    Leader: [...usual, 'Resigned'],
+    Resigned: preVote === 'asked' ? usual : [...usual, 'Candidate'],
+    Follower: [...usual, seeking],
+  }
+}
+
+type Member = { readonly name: string; readonly node: number; readonly host: number; readonly subject: number }
+
+export const clusterOf: ClusterBuilder = (source) => {
+  const { scenario, variant, trace } = source
+  const world = quorumWorldOf(scenario, variant) as QuorumWorld
+  const members = trace.subjects.flatMap(({ name, node, host }, subject): Member[] =>
+    node === undefined || host === undefined ? [] : [{ name, node, host, subject }],
+  )
+  const lastRow = indexLastRows(trace, [kind.ROLE, kind.LOG, kind.HIGH_WATERMARK])
+  const isFetch = (row: number): boolean =>
+    kindOf(trace, row) === kind.PARKED ||
+    (kindOf(trace, row) === kind.SENT && wordAt(trace, row, 'message') === 'Fetch')
+  return {
+    nodes: members.map((member) => nodeOf(source, world, member, members, lastRow)),
+    links: members.flatMap((a, n) => members.slice(n + 1).map((b) => linkOf(source, a, b))),
+    messages: messagesOf(source),
+    timersAt: (at) =>
+      quorumTimersAt(trace, at, world.config.requestTimeout).map((timer) => ({
+        ...timer,
+        isRoutine: isFetch(timer.row),
+      })),
+  }
+}
+
+function nodeOf(
+  source: ClusterSource,
+  world: QuorumWorld,
+  member: Member,
+  members: readonly Member[],
+  lastRow: LastRow,
+): ClusterNode {
+  const { trace } = source
+  const { name, node, host, subject } = member
+  const cutTo = (peer: Member): Offer => ({
+    label: `Cut the link to ${peer.name}`,
+    kind: 'cut link',
+    node: host,
+    peer: peer.host,
+  })
+  const faults = new FaultTarget(source, (fault) => fault.node === host, [
+    { label: 'Stop', kind: 'stop', node: host },
+    { label: 'Pause', kind: 'pause', node: host },
+    { label: 'Cut all links', kind: 'cut link', node: host },
+    ...members.filter((other) => other !== member).map(cutTo),
+  ])
+  const history = quorumHistory(trace)
+  const diagram = diagramOf(world.behavior)
+  const fact = (label: string, row: number, field: string): string[] =>
+    row < 0 || fieldOf(trace, row, field) === NONE ? [] : [`${label} ${fieldOf(trace, row, field)}`]
+  const isRunning = (at: number): boolean =>
+    lastRow(kind.ROLE, subject, at) >= 0 && outageAt(history, node, at) !== 'stopped'
+
+  const stateAt = (at: number): NodeState => {
+    const row = lastRow(kind.ROLE, subject, at)
+    if (!isRunning(at)) return { state: 'stopped', tone: 'fault', row }
+    const role = wordAt(trace, row, 'to')
+    const leader = fieldOf(trace, row, 'leader')
+    const isPaused = outageAt(history, node, at) === 'paused'
+    const facts = [
+      ...fact('epoch', row, 'epoch'),
+      ...(isPaused ? [role] : []),
+      ...(role === 'Follower' && leader !== NONE ? [`leader ${raftNodeName(trace, leader)}`] : []),
+      ...fact('log end offset', lastRow(kind.LOG, subject, at), 'end'),
+      ...fact('high watermark', lastRow(kind.HIGH_WATERMARK, subject, at), 'mark'),
+    ]
+    const state = role === 'Follower' && world.observers.includes(node) ? 'observer' : role
+    return isPaused
+      ? { state: 'paused', tone: 'fault', row, facts }
+      : { state, tone: roleTones.get(role) ?? 'plain', row, facts }
+  }
+  const machineAt = (at: number): MachineState => {
+    const row = lastRow(kind.ROLE, subject, at)
+    const [from, to] = isRunning(at) ? [wordAt(trace, row, 'from'), wordAt(trace, row, 'to')] : ['', 'stopped']
+    return { title: `State of ${name}`, diagram, from, to, row, triggerRow: isRunning(at) ? row : -1 }
+  }
+  return { name, stateAt, machineAt, actionsAt: faults.actionsAt }
+}
+
+function linkOf(source: ClusterSource, a: Member, b: Member): ClusterLink {
+  const leads = ({ node, peer }: Fault, from: Member, to: Member): boolean =>
+    node === from.host && (peer ?? to.host) === to.host
+  const ends = { node: a.host, peer: b.host }
+  const faults = new FaultTarget(source, (fault) => isLinkFault(fault) && (leads(fault, a, b) || leads(fault, b, a)), [
+    { label: 'Cut the link', kind: 'cut link', ...ends },
+    { label: 'Slow down the link', kind: 'slow link', ...ends },
+  ])
+  return {
+    ends: [a.name, b.name],
+    stateAt: (at) => faults.linkStateAt(at) ?? { state: 'working', tone: 'plain' },
+    actionsAt: faults.actionsAt,
+  }
+}
+
+function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
+  return messages.map((each) => {
+    const { at, endsAt = at, row, isLost } = each
+    const [from, to] = [trace.subjects[each.from], trace.subjects[each.to]]
+    const message = wordAt(trace, row, 'message')
+    const isAhead = (other: SequenceMessage): boolean =>
+      other.at === at &&
+      other.row < row &&
+      other.from === each.from &&
+      other.to === each.to &&
+      wordAt(trace, other.row, 'message') === message
+    const fault = { node: from.host ?? 0, peer: to.host ?? 0, message }
+    return {
+      ...each,
+      from: from.name,
+      to: to.name,
+      sentAt: at,
+      endsAt: Math.max(endsAt, at + 1),
+      isRoutine: !isLost && message.startsWith('Fetch') && wordAt(trace, row, 'error') === 'NONE',
+      lose: isLost ? undefined : () => lossAction(fault, at, messages.filter(isAhead).length + 1),
+    }
+  })
+}

@@ -1,0 +1,137 @@
+// The cluster of a partition: the producer, the controller, and 3 replicas with their logs.
+
+import type {
+  Action,
+  ClusterBuilder,
+  ClusterLink,
+  ClusterMessage,
+  ClusterNode,
+  NodeState,
+} from '../../cluster/cluster.ts'
+import type { Tone } from '../../core/lanes/lane.ts'
+import { letterOf } from '../../core/text/letter.ts'
+import { outcomesAt, stepOfInstant } from './results/recordOutcomes.ts'
+import { partitionInputOf } from './scenario/compile.ts'
+import { replicationOf, setReplication } from './scenario/edit.ts'
+import type { Step } from './scenario/schedule.ts'
+import {
+  CRASH,
+  DETECT,
+  FETCH,
+  FETCH_LOST,
+  formatSchedule,
+  kindOf,
+  PRODUCE,
+  RESTART,
+  stepOf,
+} from './scenario/schedule.ts'
+import { stepsOf } from './scenario/scheduleText.ts'
+import { STEP_MS } from './scenario/world.ts'
+import type { Snapshot } from './simulation/snapshots.ts'
+import { snapshotsOf } from './simulation/snapshots.ts'
+
+const BROKERS = [0, 1, 2].map(letterOf)
+/** In ms. A step has no duration, so its request is halfway at the step's instant, and its response follows. */
+const FLIGHT = STEP_MS / 4
+
+const stepNames = new Map([
+  [CRASH, 'Crash'],
+  [RESTART, 'Restart'],
+  [FETCH, 'Fetch'],
+  [DETECT, 'Detect the crash'],
+])
+
+/** Replaces `removed` steps after the first `kept` ones. */
+const stepAction = (label: string, kept: number, removed: number, step: Step): Action => ({
+  label,
+  apply(scenario) {
+    const steps = stepsOf(replicationOf(scenario)?.schedule ?? '')
+    return setReplication(scenario, { schedule: formatSchedule(steps.toSpliced(kept, removed, step)) })
+  },
+})
+
+export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }) => {
+  const { question, steps } = partitionInputOf(scenario, variant).partition
+  const snapshots = snapshotsOf(question, steps)
+  const stepAt = (at: number): number => Math.min(stepOfInstant(at), steps.length)
+  const offer = (label: string, step: Step, at: number): Action[] => {
+    const words = formatSchedule([step])
+    const choice = snapshots[stepAt(at)].choices.find((each) => each.words.split('[')[0] === words)
+    return choice && !choice.refusal ? [stepAction(label, stepAt(at), 0, step)] : []
+  }
+  const producer: ClusterNode = {
+    name: 'producer',
+    isHub: true,
+    stateAt(at) {
+      const lost = outcomesAt(trace, stepAt(at)).records.filter((record) => record.lost !== undefined).length
+      const { length } = snapshots[stepAt(at)].state.acked
+      const taken = `${length} ${question.config.acks === 0 ? 'sent' : 'acked'}`
+      return lost > 0
+        ? { state: `${lost} lost`, tone: 'failed', row: -1, facts: [taken] }
+        : { state: taken, tone: 'plain', row: -1 }
+    },
+    actionsAt: (at) => offer('Send a record', stepOf(PRODUCE), at),
+  }
+  const controller: ClusterNode = {
+    name: 'controller',
+    isHub: true,
+    stateAt(at) {
+      const { isr, elr, epoch, leader } = snapshots[stepAt(at)].state
+      const facts = [
+        `epoch ${epoch}`,
+        leader ? `leader ${leader}` : 'no leader',
+        ...(elr ? [`ELR ${[...elr].join(' ')}`] : []),
+      ]
+      return { state: leader ? inSync : 'no leader', tone: leader ? 'plain' : 'failed', row: -1, facts }
+    },
+  }
+  const replicas = BROKERS.map(
+    (name, broker): ClusterNode => ({
+      name,
+      stateAt: (at) => replicaState(snapshots[stepAt(at)], broker),
+      actionsAt: (at) => [...stepNames].flatMap(([kind, label]) => offer(label, stepOf(kind, broker), at)),
+    }),
+  )
+  const link = (a: string, b: string): ClusterLink => ({
+    ends: [a, b],
+    stateAt(at) {
+      const { leader = '', up } = snapshots[stepAt(at)].state
+      const isUsed = [a, b].includes(leader) && [a, b].every((end) => end === producer.name || up.includes(end))
+      return isUsed ? { state: 'working', tone: 'plain' } : undefined
+    },
+  })
+  return {
+    nodes: [producer, controller, ...replicas],
+    links: BROKERS.flatMap((a, n) => [producer.name, ...BROKERS.slice(n + 1)].map((b) => link(b, a))),
+    messages: messages.map((message): ClusterMessage => {
+      const { at, from, to, isResponse, isLost } = message
+      const n = stepOfInstant(at) - 1
+      const sentAt = at - FLIGHT / 2 + (isResponse ? FLIGHT : 0)
+      const lose = (): Action =>
+        stepAction('Lose the response', n, 1, stepOf(FETCH_LOST, trace.subjects[isResponse ? to : from].host))
+      return {
+        ...message,
+        from: trace.subjects[from].name,
+        to: trace.subjects[to].name,
+        sentAt,
+        endsAt: sentAt + FLIGHT,
+        lose: kindOf(steps[n]) === FETCH && !isLost ? lose : undefined,
+      }
+    }),
+  }
+}
+
+function replicaState({ state }: Snapshot, broker: number): NodeState {
+  const name = BROKERS[broker]
+  const highWatermark = state.highWatermarks[broker]
+  const [tone, role] = roleOf(state, name)
+  const items = state.logs[broker].map(({ id }) => ({ label: `m${id}`, tone: 'plain' as const }))
+  return { state: role, tone, row: -1, facts: [`HW ${highWatermark}`], items, highWatermark }
+}
+
+function roleOf({ up, leader, isr, elr }: Snapshot['state'], name: string): readonly [Tone, string] {
+  if (!up.includes(name)) return ['fault', 'down']
+  if (leader === name) return ['leads', 'leader']
+  if (isr.includes(name)) return ['healthy', 'in sync']
+  return elr.includes(name) ? ['seeks', 'eligible'] : ['backoff', 'out of sync']
+}

@@ -1,0 +1,64 @@
+// The lane above the variants. It shows the faults of a scenario, or the steps of its schedule.
+
+import { finishTracks, Labels, TrackColumns } from '../core/lanes/columns.ts'
+import type { Lane, Tone } from '../core/lanes/lane.ts'
+import { capitalize } from '../core/text/grammar.ts'
+import { labOf } from '../labs/index.ts'
+import { faultHasDuration } from '../scenario/faultFields.ts'
+import type { Fault } from '../scenario/faults.ts'
+import { isFaultEnabledIn, nameFault } from '../scenario/faultTexts.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Run } from './run.ts'
+
+type Entry = { readonly from: number; readonly to: number; readonly tone: Tone; readonly label: string }
+
+/** Entries take turns in the rows, so that the label of a short one has room next to it. */
+const MAX_ROWS = 3
+
+/** Undefined if there is nothing to show. */
+export function faultLaneOf({ scenario, until }: Pick<Run, 'scenario' | 'until'>): Lane | undefined {
+  const { steps } = labOf(scenario)
+  const entries = steps ? stepEntries(steps.labels(scenario), until) : faultEntries(scenario, until)
+  if (entries.length === 0) return undefined
+  const labels = new Labels()
+  const rows: TrackColumns[] = []
+  const endOf = (row: TrackColumns): number => row.endOf(row.length - 1)
+  for (const { from, to, tone, label } of entries) {
+    if (rows.length < MAX_ROWS) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
+    const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
+    row.push(from, to, tone, label, -1)
+  }
+  const name = steps ? 'Steps' : entries.length > 1 ? 'Faults' : 'Fault'
+  return { id: 'faults', name, about: '', labels: labels.texts, tracks: finishTracks(rows, until) }
+}
+
+function stepEntries(labels: readonly string[], until: number): Entry[] {
+  // The state at the start takes as long as a step.
+  const step = until / (labels.length + 1)
+  return labels.map((label, n) => ({
+    from: (n + 1) * step,
+    to: (n + 1) * step,
+    tone: 'plain',
+    label: `${n + 1}. ${label}`,
+  }))
+}
+
+function faultEntries(scenario: Scenario, until: number): Entry[] {
+  const { world, variants, lab } = scenario
+  const endOf = (fault: Fault): number =>
+    fault.until ?? (faultHasDuration(scenario, fault.kind) && fault.kind !== 'lose message' ? until : fault.at)
+  const entries = world.faults.flatMap((fault, index): Entry[] => {
+    const { length } = variants.filter((variant) => isFaultEnabledIn(variant, index, fault))
+    if (length === 0 || fault.node >= world.nodes.length || fault.at > until) return []
+    const share = length < variants.length ? ` · in ${length} of ${variants.length} variants` : ''
+    return [
+      {
+        from: fault.at,
+        to: endOf(fault),
+        tone: 'fault',
+        label: capitalize(nameFault(fault, world.nodes, lab)) + share,
+      },
+    ]
+  })
+  return entries.sort((a, b) => a.from - b.from)
+}
