@@ -79,7 +79,7 @@ export const groupPresets: readonly Preset[] = [
     question: 'A consumer crashes without leaving the group. How long does it take until others read its partitions?',
     background:
       'A crashed consumer keeps its partitions until its session times out. Kafka 3.0 raised the default of session.timeout.ms from 10 s to 45 s (KIP-735). The consumer protocol uses the broker setting group.consumer.session.timeout.ms instead, which is also 45 s by default.',
-    next: 'Set session.timeout.ms=10000 in variant B. It then recovers as fast as A. Or restart the consumer at 15 s. The others then stop in A and B, because the rebalance waits for the old member.',
+    next: 'Set session.timeout.ms=10000 in Kafka 3.0. It then recovers as fast as Kafka 2.8. Or restart the consumer at 15 s. The others then stop in both, because the rebalance waits for the old member.',
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'consumer lag', 'KIP-735', 'KIP-848'],
     inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
@@ -147,7 +147,7 @@ export const groupPresets: readonly Preset[] = [
     background:
       'A pause stops the heartbeat thread too, so the coordinator cannot tell it from a crash. A longer session.timeout.ms tolerates longer pauses, but detects a crash later.',
     measure: 'rebalances',
-    next: 'Set session.timeout.ms=19000 in variant A. The session timeout must be longer than the pause plus 1 heartbeat interval.',
+    next: 'Set session.timeout.ms=19000 in “10 s session timeout”. The session timeout must be longer than the pause plus 1 heartbeat interval.',
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'GC pause', 'KIP-735'],
     inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
@@ -164,7 +164,7 @@ export const groupPresets: readonly Preset[] = [
     background:
       'Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(), so each batch must fit into session.timeout.ms. KIP-62 moved heartbeats to a background thread and added max.poll.interval.ms as a separate limit for processing.',
     measure: 'removals',
-    next: 'Set max.poll.interval.ms=30000 in variant B. The consumer is then removed in both releases.',
+    next: 'Set max.poll.interval.ms=30000 in Kafka 0.10.1. The consumer is then removed in both releases.',
     problem: SLOW_PROCESSING,
     keywords: [
       'CommitFailedException',
@@ -208,7 +208,7 @@ export const groupPresets: readonly Preset[] = [
     background:
       'With a backlog, each poll() returns max.poll.records records. If they take longer than max.poll.interval.ms, the consumer leaves the group and its commit fails. The next owner gets the same records and fails in the same way. A smaller batch or a longer interval ends this loop.',
     measure: 'rebalances',
-    next: 'Set max.poll.records=428 in variant A. At 700 ms per record, this is the largest batch that fits into 300 s.',
+    next: 'Set max.poll.records=428 instead of 500. At 700 ms per record, this is the largest batch that fits into 300 s.',
     problem: SLOW_PROCESSING,
     keywords: [...pollTimeoutLogs, ...rebalanceLogs, 'rebalance loop', 'rebalance storm', 'consumer lag'],
     inputs: ['nodes', 'recordEvery', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
@@ -233,7 +233,7 @@ export const groupPresets: readonly Preset[] = [
     background:
       'The first rebalance of an empty classic group waits for group.initial.rebalance.delay.ms, and waits again as long as new members arrive (KIP-134). Nobody reads during this wait. A consumer that arrives later causes another rebalance.',
     measure: 'rebalances',
-    next: 'Set group.protocol=consumer in variant A. Each new consumer still changes the assignment, but the others never stop.',
+    next: 'Set group.protocol=consumer in “3 s initial delay”. Each new consumer still changes the assignment, but the others never stop.',
     problem: DEPLOYMENT,
     keywords: [...rebalanceLogs, 'scale out', 'Kubernetes', 'KIP-134', 'KIP-848'],
     inputs: ['nodes', 'partitions', keys.initialRebalanceDelay, keys.heartbeatInterval],

@@ -56,7 +56,7 @@ export const quorumPresets: readonly Preset[] = [
       'KIP-1236 describes a follower that times out 800 ms after an election. Which fetch timeout or lost message causes a timeout?',
     background:
       'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example can be read in several ways, and each variant is one of them.',
-    next: 'Variant B matches the times in the KIP, and C uses its 500 ms timer literally. Set controller.quorum.fetch.timeout.ms=701 in B. With 1 ms more, the quorum is stable.',
+    next: '“700 ms fetch timeout” matches the times in the KIP, and “500 ms fetch timeout” uses its timer literally. Set controller.quorum.fetch.timeout.ms=701 instead of 700. With 1 ms more, the quorum is stable.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [CANDIDATE_LOG, 'KIP-1236'],
     inputs: ['latency', FETCH],
@@ -81,7 +81,7 @@ export const quorumPresets: readonly Preset[] = [
       'In Kafka 4.4, a follower asks for pre-votes first. Do the 4 interpretations of the KIP-1236 example still cause elections?',
     background:
       'With pre-vote, a follower whose timer expires first asks the others without raising the epoch (KIP-996). The leader, and followers that have fetched from it, refuse.',
-    next: 'Open Behavior for variant D and turn off Pre-vote. The quorum skips epochs again.',
+    next: 'Open Behavior for “1 s timeout and 1 Fetch lost” and turn off Pre-vote. The quorum skips epochs again.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, 'KIP-996', 'KIP-1236'],
     inputs: ['latency', FETCH],
@@ -104,7 +104,7 @@ export const quorumPresets: readonly Preset[] = [
     question: 'One Fetch response is lost without an error. Does that cause an election, and what prevents it?',
     background:
       'A follower has 1 Fetch in flight. Since Kafka 3.8, it retries a lost one after controller.quorum.request.timeout.ms. That helps only if the retry completes before the fetch timeout.',
-    next: 'Set controller.quorum.request.timeout.ms=1480 in variant C. The retry is then 1 ms too late.',
+    next: 'Set controller.quorum.request.timeout.ms=1480 in “Kafka 3.9.0, 1 s request timeout”. The retry is then 1 ms too late.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'KIP-996'],
     inputs: ['latency', FETCH, REQUEST],
@@ -128,7 +128,7 @@ export const quorumPresets: readonly Preset[] = [
       'The leader announces itself with BeginQuorumEpoch every second. Does that prevent a fetch timeout, and does a lost announcement matter?',
     background:
       'Since Kafka 3.9, the leader repeats BeginQuorumEpoch, so that a voter can find it. A follower that already knows the leader does not reset its fetch timer for it.',
-    next: 'Turn off both faults in every variant. All fetch timers then run as in variant A.',
+    next: 'Turn off both faults in every variant. All fetch timers then run as in “Kafka 3.9.1, 1 announcement lost”.',
     problem: FOLLOWER_PROBLEM,
     keywords: [...fetchTimeoutLogs, 'heartbeat', 'KAFKA-16536', 'KAFKA-16926'],
     inputs: ['latency', FETCH, REQUEST],
@@ -237,7 +237,7 @@ export const quorumPresets: readonly Preset[] = [
       'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that separate stable quorums from unstable ones?',
     background:
       'An idle Fetch takes a round trip plus 500 ms at the leader. So the smallest stable fetch timeout depends on the latency, which a fixed minimum ignores.',
-    next: 'In variant A, set controller.quorum.fetch.timeout.ms=501 and a latency of 0 ms. This is the smallest timeout that works.',
+    next: 'In “600 ms timeout, 10 ms latency”, set controller.quorum.fetch.timeout.ms=501 and a latency of 0 ms. This is the smallest timeout that works.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [PROSPECTIVE_LOG, CHECK_QUORUM_LOG, 'lower bound'],
     inputs: ['latency', FETCH],
@@ -258,7 +258,7 @@ export const quorumPresets: readonly Preset[] = [
       'A Fetch reaches the leader in 50 ms, but the response takes longer. Does one direction matter, or the round trip?',
     background:
       'The fetch timer runs from one Fetch response to the next. That time contains both directions of the link and the wait at the leader.',
-    next: 'Swap the latencies of variant B: 450 ms to the leader and 50 ms back. Each response arrives at the same time as before.',
+    next: 'Swap the latencies of “Kafka 3.9.1, 450 ms return path”: 450 ms to the leader and 50 ms back. Each response arrives at the same time as before.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, 'asymmetric latency'],
     inputs: ['latency', FETCH],
@@ -352,7 +352,7 @@ export const quorumPresets: readonly Preset[] = [
     question: 'In a quorum of 5, either 2 or 3 voters are cut off. When does the leader resign?',
     background:
       'A leader checks that a majority of voters, counting itself, has fetched within 1.5 times the fetch timeout. Otherwise it resigns.',
-    next: 'Turn off the fault of n3 in variant C. With 1 more follower, the leader keeps its majority.',
+    next: 'Turn off the fault of n3 in Kafka 4.4. With 1 more follower, the leader keeps its majority.',
     problem: LEADER_UNAVAILABLE,
     keywords: [CHECK_QUORUM_LOG, 'check-quorum', 'KAFKA-15489'],
     inputs: ['nodes', FETCH],
@@ -374,7 +374,7 @@ export const quorumPresets: readonly Preset[] = [
     question: 'Nothing fails, but all followers time out at the same time. Does pre-vote keep the leader?',
     background:
       'A follower refuses a pre-vote only while it follows a leader that it has fetched from. If all followers time out together, they grant each other’s requests.',
-    next: 'Set controller.quorum.fetch.timeout.ms=701 in variant C. The quorum becomes stable.',
+    next: 'Set controller.quorum.fetch.timeout.ms=701 in Kafka 4.4. The quorum becomes stable.',
     problem: TOO_MANY_ELECTIONS,
     keywords: [...fetchTimeoutLogs, 'leader churn', 'KIP-996'],
     inputs: ['nodes', 'latency', FETCH],

@@ -183,7 +183,7 @@ export const partitionPresets: readonly Preset[] = [
       'Both followers are down. One restarts, and then the leader crashes. Are the records that the leader acknowledged safe?',
     background:
       'acks=all waits only for the replicas in the ISR. KAFKA-1555 added min.insync.replicas, which rejects writes while the ISR is too small.',
-    next: 'Set min.insync.replicas=1 in variant C. Both records are acknowledged and kept, but writes are blocked until A restarts.',
+    next: 'Set min.insync.replicas=1 in “Kafka 0.8.2, min ISR 2”. Both records are acknowledged and kept, but writes are blocked until A restarts.',
     problem: LOST,
     keywords: ['KAFKA-1555 two failures', 'NotEnoughReplicasException'],
     link: 'k1555-r2',
@@ -225,7 +225,7 @@ export const partitionPresets: readonly Preset[] = [
       'Only 1 replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
     background:
       'With acks=all, the leader rejects a write while the ISR has fewer members than min.insync.replicas. That trades availability for durability.',
-    next: 'Set acks=1 in variant D. Then min.insync.replicas does not apply.',
+    next: 'Set acks=1 in Kafka 3.7. Then min.insync.replicas does not apply.',
     problem: FAILING,
     keywords: [
       'NotEnoughReplicasException',
@@ -250,7 +250,7 @@ export const partitionPresets: readonly Preset[] = [
     question: 'The record is on 2 replicas when it is acknowledged. Can a single crash still lose it?',
     background:
       'min.insync.replicas rejects only writes with acks=all. It does not prevent the unclean election of an out-of-sync replica.',
-    next: 'Set unclean.leader.election.enable=false in variant A. No record is lost, but writes are blocked.',
+    next: 'Set unclean.leader.election.enable=false in Kafka 0.8.2. No record is lost, but writes are blocked.',
     problem: LOST,
     keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     link: 'min-only',
@@ -378,7 +378,7 @@ export const partitionPresets: readonly Preset[] = [
       'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
     background:
       'With KIP-101, a follower truncates to its high watermark if its last epoch is newer than the leader’s log. With KIP-279, it finds the last epoch that both logs have.',
-    next: 'Open Behavior for variant A and set “Log truncation” to “common prefix”. This alone prevents the loss.',
+    next: 'Open Behavior for Kafka 0.11 and set “Log truncation” to “common prefix”. This alone prevents the loss.',
     problem: TRUNCATED,
     keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],
     link: 'kip279',
@@ -399,7 +399,7 @@ export const partitionPresets: readonly Preset[] = [
     question: 'The new leader has a stale high watermark. Can a follower join the ISR without an acknowledged record?',
     background:
       'A new leader’s high watermark can be lower than what the old leader had committed. Since KAFKA-7128, a follower must also reach the start of the leader’s epoch to join the ISR.',
-    next: 'Open Behavior for variant A and set “Offset needed to join the ISR” to “high watermark and epoch start”.',
+    next: 'Open Behavior for Kafka 0.11 and set “Offset needed to join the ISR” to “high watermark and epoch start”.',
     problem: ISR,
     keywords: ['Expanding ISR', 'data loss'],
     link: 'k7128',
@@ -421,7 +421,7 @@ export const partitionPresets: readonly Preset[] = [
     question: 'B has the acknowledged record, but only A is in the ISR. Which replica is elected when A loses its log?',
     background:
       'Kafka does not flush each record to disk, and relies on replication instead. If the last member of the ISR loses its unflushed log and is elected again, the others truncate to match it (KIP-966).',
-    next: 'Set eligible.leader.replicas.version=0 in variant D. It then loses the record too.',
+    next: 'Set eligible.leader.replicas.version=0 in Kafka 4.1. It then loses the record too.',
     problem: LOST,
     keywords: ['KIP-966', 'last replica standing', 'unclean shutdown', 'power loss'],
     link: 'last-one',
@@ -443,7 +443,7 @@ export const partitionPresets: readonly Preset[] = [
       'Both followers are slow and leave the ISR. Then the leader crashes. Can a follower be elected and accept writes?',
     background:
       'Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas. A replica that leaves the ISR at that point has all committed records, so it is safe to elect (KIP-966).',
-    next: 'Set eligible.leader.replicas.version=0 in variant D. Writes are blocked until A restarts.',
+    next: 'Set eligible.leader.replicas.version=0 in Kafka 4.1. Writes are blocked until A restarts.',
     problem: FAILING,
     keywords: ['LEADER_NOT_AVAILABLE', 'OfflinePartitionsCount'],
     link: 'elr',
@@ -505,7 +505,7 @@ export const partitionPresets: readonly Preset[] = [
     question: 'With min.insync.replicas=2, A and B have the record. What happens when both are down and only C is up?',
     background:
       'acks=all and min.insync.replicas decide how many replicas have an acknowledged record. An unclean election can still choose one that lacks it.',
-    next: 'Set unclean.leader.election.enable=false in variant A. The partition has no leader until A restarts.',
+    next: 'Set unclean.leader.election.enable=false in “Kafka 2.1, unclean election”. The partition has no leader until A restarts.',
     problem: LOST,
     keywords: ['data loss', 'UncleanLeaderElectionsPerSec'],
     link: 'unclean2',
@@ -544,7 +544,7 @@ export const partitionPresets: readonly Preset[] = [
 /** The latest revisions, in which the compared variants differ in 1 setting. */
 export const partitionRevisions: Revisions = {
   'kafka-1555-two-failures': {
-    next: 'Set unclean.leader.election.enable=false in variant B. Both records are kept, but writes are blocked until A restarts.',
+    next: 'Set unclean.leader.election.enable=false in “Kafka 0.8.2, min ISR 1”. Both records are kept, but writes are blocked until A restarts.',
     defaults: [UNCLEAN],
   },
   'min-isr-rejects': { defaults: [UNCLEAN] },

@@ -135,7 +135,7 @@ export const failurePresets: readonly Preset[] = [
     question: 'The client has a setup timeout, and the kernel has tcp_syn_retries. Which one ends an attempt?',
     background:
       'The setup timeout and the kernel’s SYN retries run independently. The one that expires first ends the attempt.',
-    next: 'Set socket.connection.setup.timeout.ms=7000 in variant B. Both timeouts are then equal. See which one ends the attempt.',
+    next: 'Set socket.connection.setup.timeout.ms=7000 in “10 s timeout, 2 SYN retries”. Both timeouts are then equal. See which one ends the attempt.',
     problem: problems.timeout,
     keywords: [messages.setupTimeout, messages.kernelTimeout, 'KIP-601'],
     inputs: [SETUP, 'tcp_syn_retries'],
@@ -162,7 +162,7 @@ export const failurePresets: readonly Preset[] = [
       'The host name of the only broker has 3 addresses, and the first is unreachable. Does the client try the others?',
     background:
       'With client.dns.lookup=use_all_dns_ips, each failed attempt moves on to the next address of the host (KIP-302). That is the default since Kafka 2.6 (KIP-602). The old default uses only the first address.',
-    next: 'Set client.dns.lookup=use_all_dns_ips in variant A.',
+    next: 'Set client.dns.lookup=use_all_dns_ips in Kafka 2.4.0.',
     problem: problems.broker,
     keywords: [...kernelTimeoutMessages, 'KIP-302', 'KIP-602', 'use_all_dns_ips', 'load balancer'],
     inputs: ['client.dns.lookup', 'tcp_syn_retries', SETUP],
@@ -184,7 +184,7 @@ export const failurePresets: readonly Preset[] = [
       'A bootstrap server accepts the connection and never completes the TLS handshake. Does the client try another server?',
     background:
       'The kernel’s SYN retries end when TCP connects. Only the client can time out a stalled handshake. The setup timeout covers TLS and SASL since Kafka 3.0.1 and 3.1.1 (KAFKA-13388).',
-    next: 'Choose Kafka 3.1 in variant A. Since 3.0.1 and 3.1.1, the setup timeout also covers TLS and SASL (KAFKA-13388).',
+    next: 'Change Kafka 2.7 to 3.1. Since 3.0.1 and 3.1.1, the setup timeout also covers TLS and SASL (KAFKA-13388).',
     problem: problems.timeout,
     keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
     inputs: [SETUP, 'max.block.ms'],
@@ -250,7 +250,7 @@ export const failurePresets: readonly Preset[] = [
     question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
     background:
       'A process that stops closes its connections, which the client detects at once. An idle client detects a cut link only through TCP keepalive or its next request.',
-    next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff. Variant D detects the cut link because its keepalive probes start after 2 s.',
+    next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff. The variant with keepalive detects the cut link because its probes start after 2 s.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],
     inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'tcp_keepalive_time'],

@@ -42,7 +42,7 @@ export const releasePresets: readonly Preset[] = [
       '4 of 5 bootstrap servers are unreachable. Does the draft find the healthy one sooner than the released client?',
     background:
       'The first draft of KIP-601 had a fixed timeout, which the client checked only when it chose a node. The released client checks it in every poll, and doubles it after each failure.',
-    next: 'Change the random seed. The draft does not define how to break a tie. Variant A takes the last node visited, and variant B the first. Which one is faster depends on the seed.',
+    next: 'Change the random seed. The draft does not define how to break a tie. “KIP-601 draft” takes the last node visited, and “other tie-break” the first. Which one is faster depends on the seed.',
     problem: problems.bootstrap,
     keywords: [messages.setupTimeout, 'KAFKA-9893', 'leastLoadedNode'],
     inputs: ['retry.backoff.ms', 'connections.setup.timeout.ms', SETUP, 'seed'],
@@ -106,7 +106,7 @@ export const releasePresets: readonly Preset[] = [
       'The old brokers refuse connections or drop all packets. Does the client return to its bootstrap servers, and when?',
     background:
       'A client uses bootstrap.servers only until it has metadata. With metadata.recovery.strategy=rebootstrap, it returns to them when no known broker is available (KIP-899). Since Kafka 4.0, it also does so after a time without metadata (KIP-1102).',
-    next: 'Reset reconnect.backoff.max.ms in variant B. The brokers are then never all in backoff at once, so the client does not rebootstrap.',
+    next: 'Reset reconnect.backoff.max.ms in “Kafka 3.9, rebootstrap”. The brokers are then never all in backoff at once, so the client does not rebootstrap.',
     problem: problems.restart,
     keywords: [
       messages.noMetadata,

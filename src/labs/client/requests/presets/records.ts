@@ -108,7 +108,7 @@ export const requestPresets: readonly Preset[] = [
     question: 'The broker does not respond. When does a record fail with 0, 1, 3 or unlimited retries?',
     background:
       'Each attempt has its own request.timeout.ms, and retry.backoff.ms lies between attempts. Since Kafka 2.1, delivery.timeout.ms limits their sum (KIP-91).',
-    next: 'Set delivery.timeout.ms=3000 in all variants. Variants C and D then fail at the same time.',
+    next: 'Set delivery.timeout.ms=3000 in all variants. Those with 3 and unlimited retries then fail at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
     inputs: [REQUEST, DELIVERY, 'retry.backoff.ms'],
@@ -130,7 +130,7 @@ export const requestPresets: readonly Preset[] = [
       'A record waits for a response, a leader or a connection. Which of these waits does delivery.timeout.ms limit?',
     background:
       'delivery.timeout.ms starts when the batch is created. It covers the time in the queue, all attempts and all backoffs (KIP-91). It does not cover the time in which send() blocks.',
-    next: 'Set request.timeout.ms=1000 in variant A. The producer makes more attempts, but the record fails at the same time.',
+    next: 'Set request.timeout.ms=1000 in “Kafka 3.9 with no response”. The producer makes more attempts, but the record fails at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, 'KIP-91'],
     inputs: [DELIVERY, REQUEST, 'retries'],
@@ -224,7 +224,7 @@ export const requestPresets: readonly Preset[] = [
       'Another broker becomes the leader before a record arrives. Does the record reach the new leader, and when?',
     background:
       'The old leader responds with NOT_LEADER_OR_FOLLOWER. The producer then requests metadata and retries, if a retry is left. Since Kafka 3.6.1, it skips retry.backoff.ms for a new leader.',
-    next: 'Compare variants B and C: Kafka 3.9 skips the backoff of 2 s for a new leader. Then set retry.backoff.ms=100, the default, in both.',
+    next: 'Compare Kafka 2.7 and 3.9. Kafka 3.9 skips the backoff of 2 s for a new leader. Then set retry.backoff.ms=100, the default, in both.',
     problem: RECORDS_FAIL,
     keywords: [
       'NotLeaderOrFollowerException',
@@ -345,7 +345,7 @@ export const requestPresets: readonly Preset[] = [
     background:
       'A request that times out may still be processed by the broker. A retry then writes the record again. With enable.idempotence=true, the broker recognizes the batch by its sequence number (KIP-98).',
     measure: 'duplicated',
-    next: 'Set delivery.timeout.ms=2000 in variant B. The record fails in the producer, but it is in the log.',
+    next: 'Set delivery.timeout.ms=2000 in “Kafka 2.7”. The record fails in the producer, but it is in the log.',
     problem: RECORDS_FAIL,
     keywords: ['duplicate records', 'idempotent producer', 'at least once', RETRYING, 'KIP-98'],
     inputs: ['enable.idempotence', REQUEST, 'retries', DELIVERY],

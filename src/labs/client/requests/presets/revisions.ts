@@ -35,7 +35,7 @@ export const requestRevisions: Revisions = {
   // With 3 retries, the delivery timeout would end the last attempt.
   'retries-add-up': {
     question: 'The broker does not respond. When does a record fail with 0, 1, 2 or unlimited retries?',
-    next: 'Set delivery.timeout.ms=80000 in all variants. Variants C and D then fail at the same time.',
+    next: 'Set delivery.timeout.ms=80000 in all variants. Those with 2 and unlimited retries then fail at the same time.',
     until: 130_000,
     defaults,
     variants: { 2: variant('Kafka 2.7, retries=2', '2.7', { retries: 2 }) },
@@ -52,7 +52,7 @@ export const requestRevisions: Revisions = {
     defaults,
   },
   duplicates: {
-    next: 'Set delivery.timeout.ms=35000 in variant B. The record fails in the producer, but it is in the log.',
+    next: 'Set delivery.timeout.ms=35000 in “Kafka 2.7”. The record fails in the producer, but it is in the log.',
     until: 50_000,
     defaults,
     world: { faults: [{ at: 1000, until: 41_000, kind: 'pause', node: 0, on: true }] },
