@@ -28,7 +28,7 @@ export function toMarkdownCard(snapshot: Snapshot): string {
 function rowsOf({ variants, differences }: Summary): RichTextPart[][] {
   const outcomes = variants.map(({ outcome }) => outcome)
   return [
-    ['Variant', ...variants.map(({ letter, name }) => `${letter}: ${name}`)],
+    ['Variant', ...variants.map(({ name }) => name)],
     ['Result', ...variants.map(({ figure }) => figure && strong(figure))],
     ...(outcomes.some(Boolean) ? [['Outcome', ...outcomes]] : []),
     ...(variants.some(({ range }) => range) ? [['Other seeds', ...variants.map(({ range }) => range)]] : []),

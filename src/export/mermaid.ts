@@ -1,12 +1,12 @@
 // Writes the shown range of a run as a Mermaid sequence diagram.
 
 import { formatCount, formatList } from '../core/text/grammar.ts'
-import { letterOf } from '../core/text/letter.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { RUN_SUBJECT, ruleOf, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import { formatInstantIn } from '../results/instants.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
+import { variantName } from '../results/variantNames.ts'
 import { sequenceOfLanes } from './sequence/fromLanes.ts'
 import { selectMessages, selectNotes, shareLimit } from './sequence/select.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -36,9 +36,9 @@ export function toMermaid(snapshot: Snapshot): string {
     ...participants.map((id) => `participant p${id} as ${escapeText(snapshot.traces[0].subjects[id].name)}`),
     ...(title.trim() ? [banner(title)] : []),
     ...shown.flatMap((section) => {
-      const { letter, name, figure, range } = variants[section.variant]
+      const { name, figure, range } = variants[section.variant]
       const body = [
-        banner(`Variant ${letter}: ${name} (${figure})${range && `. Other seeds: ${range}`}`),
+        banner(`${name} (${figure})${range && `. Other seeds: ${range}`}`),
         ...linesOf(snapshot, section, banner),
       ]
       // A translucent gray suits light and dark themes.
@@ -139,7 +139,7 @@ function describeScope(
   const leftOut = [
     ...(count('messages') > 0 ? [formatCount(count('messages'), 'message')] : []),
     ...(count('notes') > 0 ? [formatCount(count('notes'), 'note')] : []),
-    ...traces.flatMap((_, variant) => (compared.includes(variant) ? [] : `variant ${letterOf(variant)}`)),
+    ...traces.flatMap((_, variant) => (compared.includes(variant) ? [] : `“${variantName(scenario, variant)}”`)),
   ]
   // The axis of a lab with steps ends where the step after the last one would be.
   const end = until - (labOf(scenario).steps ? 1 : 0)

@@ -4,7 +4,6 @@ import type { Reading } from '../core/measure.ts'
 import { severities } from '../core/measure.ts'
 import { formatDuration } from '../core/text/duration.ts'
 import { capitalize, formatCount } from '../core/text/grammar.ts'
-import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
 import { differsFromPreset, sourcePresetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -182,9 +181,7 @@ export function nameCompared(
   scenario: Scenario,
   [first, second]: Compared,
 ): { context: string; variants: ComparedVariant[] } {
-  const parts = variantNamesOf(scenario).map((name, index) =>
-    (name.trim() || `Variant ${letterOf(index)}`).split(/, | with /),
-  )
+  const parts = variantNamesOf(scenario).map((name) => name.trim().split(/, | with /))
   const indexes = second === undefined ? [first] : [first, second]
   const common = parts[first].filter((part) => indexes.every((index) => parts[index].includes(part)))
   const dropped = indexes.every((index) => parts[index].some((part) => !common.includes(part))) ? common : []

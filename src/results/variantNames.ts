@@ -1,8 +1,7 @@
 // The names under which variants are shown. A scenario keeps the names that it stores.
 
 import { formatMillis } from '../core/text/duration.ts'
-import { formatCount } from '../core/text/grammar.ts'
-import { letterOf } from '../core/text/letter.ts'
+import { formatCount, formatList } from '../core/text/grammar.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import type { Value } from '../kafka/settings/types.ts'
@@ -17,12 +16,14 @@ import { shortSwitchText } from '../scenario/switchLabels.ts'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2
+/** A longer list of names is replaced by a count. */
+const MAX_LIST_LENGTH = 40
 
 const cache = new WeakMap<Scenario, readonly string[]>()
 
 /**
  * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
- * states what differs. Variants that differ in nothing get their letters.
+ * states what differs. Variants that differ in nothing get their numbers.
  */
 export function variantNamesOf(scenario: Scenario): readonly string[] {
   const names = cache.get(scenario) ?? nameVariants(scenario)
@@ -31,6 +32,13 @@ export function variantNamesOf(scenario: Scenario): readonly string[] {
 }
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
+
+/** `Kafka 2.6 and Kafka 2.7`, `2 of 4 variants`. */
+export function formatVariants(scenario: Scenario, variants: readonly number[]): string {
+  const list = formatList(variants.map((index) => variantName(scenario, index)))
+  const isLong = variants.length > 1 && list.length > MAX_LIST_LENGTH
+  return isLong ? `${variants.length} of ${scenario.variants.length} variants` : list
+}
 
 function nameVariants(scenario: Scenario): string[] {
   const { variants } = scenario
@@ -46,10 +54,11 @@ function nameVariants(scenario: Scenario): string[] {
       parts.length > MAX_PARTS
         ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
         : parts
-    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [variant.name]), ...shown].join(', ')
+    const own = variant.name.trim() ? variant.name : `Variant ${index + 1}`
+    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [own]), ...shown].join(', ')
   })
   return names.map((name, index) =>
-    names.filter((other) => other === name).length > 1 ? `${name} (${letterOf(index)})` : name,
+    names.filter((other) => other === name).length > 1 ? `${name} (${index + 1})` : name,
   )
 }
 

@@ -53,7 +53,7 @@ test('the detailed result of a variant has its time and what the caller saw', ()
 
 test('the difference has an exact size', () => {
   render(<Results />)
-  expect(article('Difference')).toHaveTextContent('B compared with A: 110,805 ms less')
+  expect(article('Difference')).toHaveTextContent('Kafka 2.7 compared with Kafka 2.6: 110,805 ms less')
 })
 
 test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
@@ -75,7 +75,7 @@ test('the headline and the difference follow the chosen pair', () => {
   act(() => edit((scenario) => addVariant(scenario, '3.9')))
   expect(headline()).toHaveTextContent('Kafka 2.6')
   act(() => compareVariants(1, 2))
-  expect(article('Difference')).toHaveTextContent('C compared with B')
+  expect(article('Difference')).toHaveTextContent('Kafka 3.9 compared with Kafka 2.7')
   for (const part of [headline(), article('Difference')]) expect(part).not.toHaveTextContent('Kafka 2.6')
 })
 

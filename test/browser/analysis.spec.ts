@@ -29,7 +29,7 @@ test('the advice of the timeout checks survives the pause of the scenario', asyn
   await openLab(page, CONTROLLERS)
   const dialog = await openAllSettings(page)
   await expect(dialog).toContainText(/21 cases tested\. Trade-off: if the leader stops/)
-  await dialog.getByRole('button', { name: 'Apply to A' }).click()
+  await dialog.getByRole('button', { name: 'Apply to variant 1' }).click()
   await expect(dialog).toContainText('All passed')
   await dialog.getByRole('button', { name: 'Done' }).click()
   await expect(headline(page)).toContainText('keeps its leader')

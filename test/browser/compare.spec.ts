@@ -33,7 +33,7 @@ test('X goes to the first difference of the compared variants, and Why describes
   const note = page.locator('.why .difference-note')
   await page.keyboard.press('x')
   await expect(clock(page)).toHaveText('10.001 s')
-  await expect(note).toContainText('C and D: The first difference is at')
+  await expect(note).toContainText(`${NEW} and Kafka 3.9: The first difference is at`)
 
   const menu = await openViewMenu(page)
   await menu.getByLabel('Compare').selectOption('A and B')
@@ -42,7 +42,7 @@ test('X goes to the first difference of the compared variants, and Why describes
   await page.keyboard.press('Escape')
   await page.keyboard.press('x')
   await expect(clock(page)).toHaveText('30.001 s')
-  await expect(note).toContainText('B and C: The first difference is at')
+  await expect(note).toContainText(`KIP-601 draft and ${NEW}: The first difference is at`)
 })
 
 test('Enter goes to the first difference from the View menu, and to a result from its band', async ({ page }) => {
@@ -66,7 +66,7 @@ test('an overlay draws both variants in one group, and a mark selects its own va
   const caller = await lower.getByRole('listitem').first().boundingBox()
   const plot = await page.locator('.timeline-strip').boundingBox()
   await page.mouse.click((plot?.x ?? 0) + 20, (caller?.y ?? 0) + 14)
-  await expect(page.locator('.why-when')).toContainText('Variant B')
+  await expect(page.locator('.why-when')).toContainText(NEW)
   await expect(page.locator('.why h2')).toContainText('send()')
 })
 
@@ -92,9 +92,9 @@ test('an edit of a variant below the window does not scroll the page', async ({ 
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, 'c1.k1555-1.1')
-  await page.getByRole('combobox', { name: /acks.*D$/i }).selectOption('1')
+  await page.getByRole('combobox', { name: /acks.*variant 4$/i }).selectOption('1')
   await pictured(page)
-  await expect(page.locator('.why-when')).toContainText('Variant D')
+  await expect(page.locator('.why-when')).toContainText('Kafka 0.8.1, acks=1 (4)')
   await framesLater(page)
   expect(await page.evaluate(() => scrollY)).toBe(0)
 })

@@ -61,8 +61,8 @@ test('letter keys zoom, pan and switch the axis, except in a field', async ({ pa
   await page.keyboard.press('0')
   await expect.poll(ticks).toBe(whole)
 
-  await page.getByRole('button', { name: 'Edit variant A' }).click()
-  await page.getByRole('textbox', { name: 'Name of variant A' }).focus()
+  await page.getByRole('button', { name: 'Edit variant 1' }).click()
+  await page.getByRole('textbox', { name: 'Name of variant 1' }).focus()
   await page.keyboard.type('walk')
   await expect((await openViewMenu(page)).getByLabel('Linear time axis')).toBeChecked()
   expect(await ticks()).toBe(whole)

@@ -67,7 +67,7 @@ test.describe('in a wide window', () => {
       .getByRole('button', { name: /^100 ms margin at 900 ms/ })
       .first()
       .click()
-    await expect(page.getByText('Variant A at 900 ms')).toBeInViewport()
+    await expect(page.getByText('Kafka 3.9.1, nothing lost · 900 ms')).toBeInViewport()
     await expect(selectedMark(page)).toBeInViewport()
   })
 

@@ -100,7 +100,7 @@ test('a bare number after seconds offers the unit', async ({ page }) => {
 test('a second value is entered at its field, and the names state the difference', async ({ page }) => {
   await startIn(page, 'Requests')
   await click(page, 'Compare another value: Delivery timeout')
-  await type(page, 'Delivery timeout, B', '60 s')
+  await type(page, 'Delivery timeout, variant 2', '60 s')
   await pictured(page)
   await expect(page.locator('.band')).toContainText([/delivery timeout 120\ss/, /delivery timeout 60\ss/])
 })

@@ -118,7 +118,7 @@ test('an interval of a record is selected by keyboard and explained in Why', asy
   await expect(intervals.last()).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(intervals.last()).toHaveAttribute('aria-current', 'true')
-  await expect(page.getByRole('tabpanel', { name: 'Why' })).toContainText('Variant B at 30.002 s')
+  await expect(page.getByRole('tabpanel', { name: 'Why' })).toContainText('Kafka 0.9 · 30.002 s')
 })
 
 test('a combination of settings that Kafka rejects keeps the last valid run', async ({ page }) => {
@@ -138,10 +138,10 @@ test('a behavior switch changes the result and is stored in the link', async ({ 
   await openLab(page, NO_RESPONSE)
   const form = await openAllSettings(page)
   const behavior = page.getByRole('dialog', { name: 'Behavior' })
-  const batches = behavior.getByRole('combobox', { name: 'Batch expiry, variant C' })
+  const batches = behavior.getByRole('combobox', { name: 'Batch expiry, variant 3' })
   const result = page.locator('.band-result > strong').nth(2)
   await expect(result).toHaveText('failed after 120 s')
-  await form.getByRole('button', { name: 'Behavior of variant C' }).click()
+  await form.getByRole('button', { name: 'Behavior of variant 3' }).click()
   await expect(batches).toBeVisible()
   await expectAccessible(page, 'dialog.rules')
   await batches.selectOption('none')

@@ -24,7 +24,7 @@ test('a card has the headline, results, differences, link, version and date', ()
     `<a href="${snapshot.url}">Open this run</a> · Simulated with Timeout Lab ${version} on 2026-01-02`,
   )
   expect(tableOf(snapshot)).toEqual([
-    ['Variant', 'A: Kafka 2.6', 'B: Kafka 2.7'],
+    ['Variant', 'Kafka 2.6', 'Kafka 2.7'],
     ['Result', '131 s', '20 s'],
     ['Outcome', 'send() failed after 60 s', 'send() succeeded'],
     ['Release', 'Kafka 2.6', 'Kafka 2.7'],
@@ -73,7 +73,7 @@ test.each(['=1+1|<b>x</b>', 'a\\|b `c` _d_ ~e~ &amp;', '![a](b) <!--', '@a\\|b w
   (name) => {
     const snapshot = runNamed(name)
     const asHtml = name.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
-    expect(tableOf(snapshot)[0]).toEqual(['Variant', `A: ${asHtml}`, 'B: Kafka 2.7'])
+    expect(tableOf(snapshot)[0]).toEqual(['Variant', asHtml, 'Kafka 2.7'])
     expect(render({ ...snapshot, url: undefined })).not.toMatch(/<(a |b>|em|del|img|!)/)
   },
 )

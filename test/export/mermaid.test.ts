@@ -27,7 +27,7 @@ const expectedLines = {
   'mute-broker': [
     '[client]->>[broker 1]: 4 ms: Produce, batch 0',
     'Note over [client]: 120,000 ms: Batch 0 expires after 120 s (delivery.timeout.ms=120000).',
-    'Note over [client],[broker 1]: From 0 ms to 150,000 ms. Left out: variant B.',
+    'Note over [client],[broker 1]: From 0 ms to 150,000 ms. Left out: “Kafka 0.9”.',
   ],
   'thousand-at-200': [
     '[n2]->>[n3]: 1000 ms: Vote, epoch 2',

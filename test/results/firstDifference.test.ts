@@ -231,7 +231,7 @@ describe('the description of the first difference', () => {
       'there is no difference',
       clientScenario(1, 20_000, [['2.6'], ['2.6']], dark),
       0,
-      '2.6 (A) and 2.6 (B) have the same events at the same times.',
+      '2.6 (1) and 2.6 (2) have the same events at the same times.',
     ],
   ])('%s', (_, scenario, first, says) => expect(said(scenario, first)).toBe(says))
 })

@@ -7,7 +7,7 @@ import { labOf } from '../../src/labs/index.ts'
 import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
 import { chooseCompared, shortResultsOf } from '../../src/results/measures.ts'
 import { transcript } from '../../src/results/transcript.ts'
-import { variantNamesOf } from '../../src/results/variantNames.ts'
+import { formatVariants, variantNamesOf } from '../../src/results/variantNames.ts'
 import { removeFault, setTitle, setWorld } from '../../src/scenario/edit/edit.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { allPresets, keepsPremise } from '../../src/scenario/findPreset.ts'
@@ -77,6 +77,15 @@ test('default names state what differs, and the scenario keeps its stored names'
   expect(decode(encode(pause)).scenario.variants.map(({ name }) => name)).toEqual(Array(3).fill('Kafka 3.9'))
 })
 
+test('equal names get numbers, and a long list of names becomes a count', () => {
+  const twins = {
+    ...pause,
+    variants: [pause.variants[0], pause.variants[0]].map((each) => ({ ...each, name: 'Ours' })),
+  }
+  expect(formatVariants(twins, [0, 1])).toBe('Ours (1) and Ours (2)')
+  expect(formatVariants(pause, [0, 2])).toBe('2 of 3 variants')
+})
+
 test('a report has each measure with its unit', () =>
   expect(reportOf(runOf(pause)).variants[1].measures).toMatchObject({
     elections: { value: 1, unit: 'count' },
@@ -88,7 +97,7 @@ test.each([
   [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all', 'Kafka 2.7'], 'Kafka 3.9: acks=1 | acks=all'],
   [['Kafka 2.7, acks=1', 'Kafka 3.9, acks=all'], ': Kafka 2.7 (acks=1) | Kafka 3.9 (acks=all)'],
   [['Kafka 3.9', 'Kafka 3.9, tuned'], ': Kafka 3.9 | Kafka 3.9 (tuned)'],
-  [[' ', 'Mine'], ': Variant A | Mine'],
+  [[' ', 'Mine'], ': Variant 1 | Mine'],
 ])('a headline names %j as "%s"', (names, expected) => {
   const { context, variants } = nameCompared(
     { ...pause, variants: names.map((name) => ({ ...pause.variants[0], name })) },

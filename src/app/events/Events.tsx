@@ -2,7 +2,7 @@ import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
 import { formatNumber } from '../../core/text/number.ts'
-import { Badge } from '../controls/Badge.tsx'
+import { variantName } from '../../results/variantNames.ts'
 import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
@@ -256,7 +256,7 @@ type LineProps = {
 
 function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
   const { variant, row, at, description } = lineOf(run, events, line)
-  const spec = run.scenario.variants[variant]
+  const name = variantName(run.scenario, variant)
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list box has the keys of all its lines.
     <div
@@ -272,12 +272,14 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       onClick={() => selectEvent(variant, row)}
     >
       <span className="at">{formatExactInstant(run.scenario, at)}</span>{' '}
-      {spec && run.variants.length > 1 && <Badge index={variant} />}
-      <span className="unseen">{run.variants.length > 1 && `${spec?.name}${differs ? ', differs' : ''}:`} </span>
       {run.variants.length > 1 && (
-        <span className="differs" aria-hidden="true">
-          {differs && 'differs'}
-        </span>
+        <>
+          <b title={name}>{name}</b>
+          <span className="unseen">{differs && ', differs'}: </span>
+          <span className="differs" aria-hidden="true">
+            {differs && 'differs'}
+          </span>
+        </>
       )}
       <span className="says">
         <Highlighted text={description} wanted={wanted} />

@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
+import { variantNamesOf } from '../../results/variantNames.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { type EventFilter, noFilter, subjectNames } from './eventList.ts'
@@ -51,9 +52,9 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
           }
         >
           <option value="">All variants</option>
-          {run.scenario.variants.map((variant, index) => (
+          {variantNamesOf(run.scenario).map((name, index) => (
             <option key={index} value={index}>
-              {variant.name}
+              {name}
             </option>
           ))}
         </select>

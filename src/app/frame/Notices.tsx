@@ -1,7 +1,8 @@
 import { lazy } from 'react'
 import { formatNumber } from '../../core/text/number.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { describeProblem } from '../../scenario/parse/reader.ts'
-import { limits, type Variant } from '../../scenario/scenario.ts'
+import { limits } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { runCurrentScenario } from '../state/run.ts'
@@ -111,7 +112,7 @@ function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' 
 /** A message for each variant whose run ended early, with the reason. */
 function earlyEndMessages({ traces, scenario }: Run): string[] {
   return traces.flatMap((trace, index) => {
-    const name = nameOf(scenario.variants[index])
+    const name = variantName(scenario, index)
     const at = `${formatNumber(trace.until)} ms`
     if (trace.ended === 'rows')
       return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} events.`]
@@ -125,5 +126,3 @@ function earlyEndMessages({ traces, scenario }: Run): string[] {
     return []
   })
 }
-
-const nameOf = (variant: Variant | undefined): string => variant?.name ?? ''

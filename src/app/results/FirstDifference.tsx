@@ -1,5 +1,5 @@
-import { letterOf } from '../../core/text/letter.ts'
 import { toPlainText } from '../../core/text/richText.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
@@ -35,7 +35,7 @@ export function DifferencesBanner({ run }: { readonly run: Run }) {
   return (
     <section className="difference-note" aria-label="Only differences">
       <p>
-        Only differences between {pair.map(letterOf).join(' and ')}.{' '}
+        Only differences between {pair.map((variant) => variantName(run.scenario, variant)).join(' and ')}.{' '}
         {!isDone && <span role="status">Still comparing. </span>}
         {isDone && !firstDifference && 'There are none.'}
         {firstDifference && (
@@ -70,7 +70,7 @@ export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonl
   return (
     <p className="difference-note">
       <span>
-        <b>{comparison.pair.map(letterOf).join(' and ')}:</b>{' '}
+        <b>{comparison.pair.map((variant) => variantName(run.scenario, variant)).join(' and ')}:</b>{' '}
         <RichTextView richText={firstDifferenceText(comparison)} />
       </span>
     </p>

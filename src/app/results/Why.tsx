@@ -1,10 +1,10 @@
 import { formatCount } from '../../core/text/grammar.ts'
-import { letterOf } from '../../core/text/letter.ts'
 import { WhatChanges } from './WhatChanges.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import type { CauseLink, DecidingFactor } from '../../results/result.ts'
+import { variantName } from '../../results/variantNames.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
@@ -43,7 +43,7 @@ export function Why() {
   return (
     <div className="why" aria-live={playing ? 'off' : 'polite'}>
       <p className="why-when">
-        Variant {letterOf(variant)} at {formatExactInstant(scenario, timeOfRow(trace, row))}
+        {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
       </p>
       <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
       <DecidingSetting

@@ -1,7 +1,7 @@
 import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
-import { letterOf } from '../../core/text/letter.ts'
 import { labOf } from '../../labs/index.ts'
+import { formatVariants } from '../../results/variantNames.ts'
 import { addFault, copyFault, removeFault } from '../../scenario/edit/edit.ts'
 import { setFaultInAllVariants } from '../../scenario/edit/variantOverrides.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
@@ -17,7 +17,6 @@ import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { invalidIndexUnder } from '../state/typing.ts'
 import { visibleRange } from '../state/view/view.ts'
-
 import { registerFaultList } from './showFault.ts'
 
 const FaultFields = lazy(() => import('./form/FaultFields.tsx'))
@@ -181,7 +180,12 @@ const FaultLine = memo(function FaultLine({
     edit((scenario) => copyFault(scenario, index, placementOfCopy(fault, scenario)))
     if (appState().draft.scenario.world.faults.length > before) acts.added()
   }
-  const enabledIn = variants.flatMap((variant, i) => (isFaultEnabledIn(variant, index, fault) ? [letterOf(i)] : []))
+  const enabledIn = variants.flatMap((variant, i) => (isFaultEnabledIn(variant, index, fault) ? [i] : []))
+  const names = useAppState(({ draft }) => formatVariants(draft.scenario, enabledIn))
+  // A variant can be named after this fault.
+  const scope = names.toLowerCase().includes(text.toLowerCase())
+    ? `${enabledIn.length} of ${variants.length} variants`
+    : names
   const turn = (on: boolean) => edit((scenario) => setFaultInAllVariants(scenario, index, on))
   return (
     <div className={open ? 'fault open' : 'fault'}>
@@ -201,9 +205,7 @@ const FaultLine = memo(function FaultLine({
           {!isComplete && <span className={enabledIn.length > 0 ? 'fault-dot' : 'fault-dot off'} />}
           <span>
             {text}{' '}
-            {enabledIn.length < variants.length && (
-              <small>{enabledIn.length > 0 ? `only in ${enabledIn.join(', ')}` : 'off'}</small>
-            )}
+            {enabledIn.length < variants.length && <small>{enabledIn.length > 0 ? `only in ${scope}` : 'off'}</small>}
           </span>
         </button>
         <button

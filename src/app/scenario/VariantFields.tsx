@@ -1,6 +1,5 @@
 // The fields of a variant that its menu and the complete form share.
 
-import { letterOf } from '../../core/text/letter.ts'
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/index.ts'
 import { describeReleaseBasis } from '../../results/releaseBasis.ts'
@@ -22,7 +21,7 @@ export function NameField({ variant, index }: VariantProps) {
       type="text"
       className="name"
       name={`variants.${index}.name`}
-      aria-label={`Name of variant ${letterOf(index)}`}
+      aria-label={`Name of variant ${index + 1}`}
       autoComplete="off"
       maxLength={limits.nameLength}
       value={variant.name}
@@ -44,7 +43,7 @@ export function ReleasePicker({ variant, index }: VariantProps) {
   const listed = listedRelease(releases, variant.kafka)
   return (
     <select
-      aria-label={`Kafka release of variant ${letterOf(index)}`}
+      aria-label={`Kafka release of variant ${index + 1}`}
       title={listed && releaseNotes[listed.id]}
       name={`variants.${index}.kafka`}
       value={variant.kafka}
@@ -78,7 +77,7 @@ export function TypedRelease({ variant, index }: VariantProps) {
   return (
     <>
       <VersionField
-        label={`Kafka version of variant ${letterOf(index)}`}
+        label={`Kafka version of variant ${index + 1}`}
         example="3.9.1"
         parse={(text) => parseKafkaVersion(text, `variants.${index}.kafka`, lab)}
         onVersion={(kafka) => edit((scenario) => setKafkaRelease(scenario, index, kafka))}

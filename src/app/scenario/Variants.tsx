@@ -1,6 +1,5 @@
 import { lazy, useRef, useState } from 'react'
 import { formatList } from '../../core/text/grammar.ts'
-import { letterOf } from '../../core/text/letter.ts'
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/index.ts'
 import { variantName } from '../../results/variantNames.ts'
@@ -9,7 +8,6 @@ import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { changedSwitches } from '../../scenario/switches.ts'
-import { Badge } from '../controls/Badge.tsx'
 import { FieldError } from '../controls/Field.tsx'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
@@ -105,12 +103,11 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
   return (
     <li>
       <div className="variant">
-        <Badge index={index} />
         <span className="variant-title">
           {name} {followed !== variant.kafka && <small>follows {followed} </small>}
           {name === variant.name && <OverrideHint variant={variant} />}
         </span>
-        <Menu label={`Edit variant ${letterOf(index)}`} button={<Icon name="more" />} className="icon bare">
+        <Menu label={`Edit variant ${index + 1}`} button={<Icon name="more" />} className="icon bare">
           {(close) => (
             <>
               <div className="variant-fields">

@@ -1,10 +1,8 @@
-import { letterOf } from '../../core/text/letter.ts'
 import type { RichTextParts } from '../../core/text/richText.ts'
 import { toPlainText } from '../../core/text/richText.ts'
 import { labOf } from '../../labs/index.ts'
 import { describeDifference, formatMeasured } from '../../results/measures.ts'
 import { variantName } from '../../results/variantNames.ts'
-import { Badge } from '../controls/Badge.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { showTab } from '../state/panels.ts'
@@ -31,7 +29,7 @@ export default function Results() {
       {variantResultsOf(run).map(({ sentence, caller }, index) => (
         <article key={index} aria-label={variantName(scenario, index)}>
           <h3>
-            <Badge index={index} /> {variantName(scenario, index)}: {bandResultsOf(run)[index].figure}
+            {variantName(scenario, index)}: {bandResultsOf(run)[index].figure}
           </h3>
           {ranges?.[index].range && <p>With other seeds: {ranges[index].range}.</p>}
           {[sentence, caller].map(
@@ -48,7 +46,8 @@ export default function Results() {
       {second !== undefined && (
         <article aria-label="Difference">
           <h3>
-            {letterOf(second)} compared with {letterOf(first)}: {describeDifference(run, first, second)}
+            {variantName(scenario, second)} compared with {variantName(scenario, first)}:{' '}
+            {describeDifference(run, first, second)}
           </h3>
         </article>
       )}
@@ -67,7 +66,7 @@ function MeasureTable({ run }: { readonly run: Run }) {
           <th scope="col">Measure</th>
           {run.readings.map((_, variant) => (
             <th key={variant} scope="col">
-              {letterOf(variant)}
+              {variantName(run.scenario, variant)}
             </th>
           ))}
         </tr>

@@ -56,7 +56,7 @@ export const quorumPresets: readonly Preset[] = [
       'KIP-1236 describes a follower that times out 800 ms after an election. Which fetch timeout or lost message causes a timeout?',
     background:
       'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example can be read in several ways, and each variant is one of them.',
-    next: '“700 ms fetch timeout” matches the times in the KIP, and “500 ms fetch timeout” uses its timer literally. Set controller.quorum.fetch.timeout.ms=701 instead of 700. With 1 ms more, the quorum is stable.',
+    next: 'The variant with 700 ms matches the times in the KIP, and the one with 500 ms uses its timer literally. Set controller.quorum.fetch.timeout.ms=701 instead of 700. With 1 ms more, the quorum is stable.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [CANDIDATE_LOG, 'KIP-1236'],
     inputs: ['latency', FETCH],

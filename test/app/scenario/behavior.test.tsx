@@ -42,7 +42,7 @@ test('lists each connection switch with its help and source', () => {
 })
 
 test('changes one switch, marks it and runs', async () => {
-  const select = choice('Node choice, variant B')
+  const select = choice('Node choice, variant 2')
   expect(select).toHaveDisplayValue('oldest attempt (2.7)')
   await userEvent.setup().selectOptions(select, 'last visited')
   expect(knobs(1)).toEqual({ nodeChoice: 'last visited' })
@@ -54,25 +54,25 @@ test('changes one switch, marks it and runs', async () => {
 
 test('resets a boolean switch and keeps the focus', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(choice('Jitter after a reset, variant B'), 'no')
+  await user.selectOptions(choice('Jitter after a reset, variant 2'), 'no')
   expect(knobs(1)).toEqual({ resetDraws: false })
-  await user.click(button('Reset Jitter after a reset of variant B'))
+  await user.click(button('Reset Jitter after a reset of variant 2'))
   expect(knobs(1)).toBeUndefined()
-  expect(choice('Jitter after a reset, variant B')).toHaveFocus()
+  expect(choice('Jitter after a reset, variant 2')).toHaveFocus()
 })
 
 test('choosing the default of the release removes the override', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(choice('Node choice, variant B'), 'last visited')
-  await user.selectOptions(choice('Node choice, variant B'), 'oldest attempt (2.7)')
+  await user.selectOptions(choice('Node choice, variant 2'), 'last visited')
+  await user.selectOptions(choice('Node choice, variant 2'), 'oldest attempt (2.7)')
   expect(knobs(1)).toBeUndefined()
 })
 
 test('resets all switches of a variant in one undo step', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(choice('Node choice, variant B'), 'last visited')
-  await user.selectOptions(choice('Setup timeout check, variant B'), 'none')
-  await user.click(button('Reset all switches of variant B'))
+  await user.selectOptions(choice('Node choice, variant 2'), 'last visited')
+  await user.selectOptions(choice('Setup timeout check, variant 2'), 'none')
+  await user.click(button('Reset all switches of variant 2'))
   expect(knobs(1)).toBeUndefined()
   act(undo)
   expect(knobs(1)).toEqual({ nodeChoice: 'last visited', setupTimeout: 'none' })
@@ -96,12 +96,12 @@ test('an early release has different switches', () => {
     .find((each) => each.firstChild?.textContent === 'Node choice')
     ?.closest('tr')
   expect(within(row as HTMLElement).getByText('not in Kafka 0.9')).toBeInTheDocument()
-  expect(choice('Start of the node scan, variant C')).toHaveDisplayValue('each scan (0.9)')
+  expect(choice('Start of the node scan, variant 3')).toHaveDisplayValue('each scan (0.9)')
 })
 
 test('a producer switch can be reset in Connections', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'producer.mutes', false)))
-  await userEvent.setup().click(button('Reset 1 in-flight request preserves order of variant B'))
+  await userEvent.setup().click(button('Reset 1 in-flight request preserves order of variant 2'))
   expect(knobs(1)).toBeUndefined()
 })
 
@@ -123,7 +123,7 @@ describe('in Requests', () => {
     const user = userEvent.setup()
     const ended = () => variantResultsOf(shown())[1]?.headline
     expect(ended()).toBe(120_101)
-    const select = choice('Batch expiry, variant B')
+    const select = choice('Batch expiry, variant 2')
     expect(select).toHaveDisplayValue('delivery timeout (3.9)')
     await user.selectOptions(select, 'none')
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
@@ -132,7 +132,7 @@ describe('in Requests', () => {
     expect(shown().scenario).toBe(currentScenario())
     // The record that delivery.timeout.ms expired now never completes.
     expect(ended()).toBeUndefined()
-    await user.click(button('Reset Batch expiry of variant B'))
+    await user.click(button('Reset Batch expiry of variant 2'))
     expect(knobs(1)).toBeUndefined()
     act(undo)
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
@@ -142,6 +142,6 @@ describe('in Requests', () => {
     act(() => edit((scenario) => addVariant(scenario, '0.9')))
     const row = rows().find((each) => each.firstChild?.textContent === 'Metadata for a new topic')
     expect(within(row?.closest('tr') as HTMLElement).getByText('not in Kafka 0.9')).toBeInTheDocument()
-    expect(choice('Batch expiry, variant C')).toHaveDisplayValue('from last attempt (0.9)')
+    expect(choice('Batch expiry, variant 3')).toHaveDisplayValue('from last attempt (0.9)')
   })
 })

@@ -171,10 +171,10 @@ test('disables a fault in one variant', async () => {
   openWith(fault())
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { expanded: false }))
-  await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant B' }))
+  await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant 2' }))
   expect(currentScenario().variants.map(({ world }) => world?.faults)).toEqual([undefined, [[0, false]]])
-  expect(screen.getByText('only in A')).toBeVisible()
-  await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant B' }))
+  expect(screen.getByText('only in 1 of 2 variants')).toBeVisible()
+  await user.click(screen.getByRole('checkbox', { name: 'Enabled in variant 2' }))
   expect(currentScenario().variants.map(({ world }) => world)).toEqual([undefined, undefined])
 })
 

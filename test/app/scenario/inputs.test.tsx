@@ -79,8 +79,8 @@ test.each([
 
 test('compared values keep separate fields and true names, even while they are equal', async () => {
   open(preset('edge'))
-  await retype('Latency, B, D', '249')
-  await retype('Latency, A, C', '100')
+  await retype('Latency, variants 2 and 4', '249')
+  await retype('Latency, variants 1 and 3', '100')
   expect(currentScenario().variants.map((_, index) => worldOf(currentScenario(), index).latency)).toEqual([
     100, 249, 100, 249,
   ])
@@ -118,14 +118,14 @@ test('a custom scenario also lists its changed values, and keeps the row after a
 test('the menu of a variant changes its release, renames, duplicates and removes it', async () => {
   open(preset('two-dead'))
   const click = (name: string) => userEvent.click(screen.getByRole('button', { name }))
-  await click('Edit variant B')
+  await click('Edit variant 2')
   await userEvent.selectOptions(screen.getByRole('combobox'), '3.9')
-  await retype('Name of variant B', 'Ours')
+  await retype('Name of variant 2', 'Ours')
   await click('Duplicate')
-  await click('Edit variant A')
+  await click('Edit variant 1')
   await click('Remove')
   expect(currentScenario().variants.map(({ name, kafka }) => `${name} ${kafka}`)).toEqual(['Ours 3.9', 'Ours 3.9'])
-  expect(screen.getByRole('button', { name: 'Edit variant A' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Edit variant 1' })).toHaveFocus()
 })
 
 test('another release gets the settings that the variants share', async () => {
@@ -136,5 +136,5 @@ test('another release gets the settings that the variants share', async () => {
     'request.timeout.ms': 1000,
     'delivery.timeout.ms': 10_000,
   })
-  expect(screen.getByRole('button', { name: 'Edit variant D' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Edit variant 4' })).toHaveFocus()
 })

@@ -79,7 +79,7 @@ test('sets a value in all variants in one undo step', async () => {
 test('resets one setting or all', async () => {
   const user = userEvent.setup()
   await retype(setup(), '3000')
-  await user.click(screen.getByRole('button', { name: /^Reset B to 10.000 ms/ }))
+  await user.click(screen.getByRole('button', { name: /^Reset to 10.000 ms/ }))
   expect(producer(1)).toBeUndefined()
   await retype(setup(), '4000')
   await retype(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' }), '5000')
@@ -90,10 +90,10 @@ test('resets one setting or all', async () => {
 test('the focus stays nearby after a reset or removal', async () => {
   const user = userEvent.setup()
   await retype(setup(), '3000')
-  await user.click(screen.getByRole('button', { name: /^Reset B to 10.000 ms/ }))
+  await user.click(screen.getByRole('button', { name: /^Reset to 10.000 ms/ }))
   expect(setup()).toHaveFocus()
-  await user.click(screen.getByRole('button', { name: 'Remove variant B' }))
-  expect(screen.getByRole('textbox', { name: 'Name of variant A' })).toHaveFocus()
+  await user.click(screen.getByRole('button', { name: 'Remove variant 2' }))
+  expect(screen.getByRole('textbox', { name: 'Name of variant 1' })).toHaveFocus()
 })
 
 test('a rejected value stays, with the reason and the last valid run', async () => {
@@ -166,7 +166,7 @@ test('a step is a tenth of the order of magnitude', () => {
 test('another release keeps what was typed for a setting that it lacks', async () => {
   const user = userEvent.setup()
   await retype(setup(), '3000')
-  const release = screen.getByRole('combobox', { name: 'Kafka release of variant B' })
+  const release = screen.getByRole('combobox', { name: 'Kafka release of variant 2' })
   await user.selectOptions(release, '2.5')
   expect(producer(1)).toBeUndefined()
   expect(screen.queryByRole('textbox', { name: new RegExp(`^${SETUP}`) })).toBeNull()
@@ -175,8 +175,8 @@ test('another release keeps what was typed for a setting that it lacks', async (
 })
 
 test('a version can be typed, and an unknown one changes nothing', async () => {
-  const release = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Kafka release of variant A' })
-  const field = screen.getByRole('textbox', { name: 'Kafka version of variant A' })
+  const release = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Kafka release of variant 1' })
+  const field = screen.getByRole('textbox', { name: 'Kafka version of variant 1' })
   await userEvent.type(field, 'v3.5.9{Enter}')
   expect(screen.getByRole('alert').textContent).toContain('Kafka 3.5.9 is not known.')
   expect(release.value).toBe('2.6')
@@ -190,7 +190,7 @@ test('reports a value that the new release rejects', async () => {
 
   await retype(screen.getByRole('textbox', { name: 'max.in.flight.requests.per.connection, Kafka 2.7' }), '9')
   const before = shown()
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '4.1')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant 2' }), '4.1')
   expect(screen.getByRole('alert')).toHaveTextContent(/rejects values above 5/)
   expect(shown()).toBe(before)
 })
@@ -198,20 +198,20 @@ test('reports a value that the new release rejects', async () => {
 test('adds, duplicates, renames and removes variants', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Add a variant' }))
-  await user.click(screen.getByRole('button', { name: 'Duplicate variant C' }))
+  await user.click(screen.getByRole('button', { name: 'Duplicate variant 3' }))
   expect(currentScenario().variants).toHaveLength(4)
   expect(screen.queryByRole('button', { name: 'Add a variant' })).toBeNull()
-  const name = screen.getByRole('textbox', { name: 'Name of variant D' })
+  const name = screen.getByRole('textbox', { name: 'Name of variant 4' })
   await retype(name, 'What if')
   expect(currentScenario().variants[3]?.name).toBe('What if')
-  for (const letter of ['D', 'C', 'B']) {
-    await user.click(screen.getByRole('button', { name: `Remove variant ${letter}` }))
+  for (const number of [4, 3, 2]) {
+    await user.click(screen.getByRole('button', { name: `Remove variant ${number}` }))
   }
   expect(currentScenario().variants).toHaveLength(1)
-  expect(screen.getByRole('button', { name: 'Remove variant A' })).toBeDisabled()
+  expect(screen.getByRole('button', { name: 'Remove variant 1' })).toBeDisabled()
 })
 
 test('a name drops characters that a link cannot contain', () => {
-  enter(screen.getByRole('textbox', { name: 'Name of variant A' }), 'a\u202eb')
+  enter(screen.getByRole('textbox', { name: 'Name of variant 1' }), 'a\u202eb')
   expect(currentScenario().variants[0]?.name).toBe('ab')
 })

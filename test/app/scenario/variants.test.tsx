@@ -12,12 +12,12 @@ import { currentScenario, openLab, shown } from '../../support/page.ts'
 beforeEach(async () => {
   openLab()
   render(<VariantForms />)
-  await userEvent.setup().click(screen.getByRole('button', { name: 'Different cluster or network for variant B' }))
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Different cluster or network for variant 2' }))
 })
 
 const own = () => currentScenario().variants[1]?.world
-const field = (name: string) => screen.getByRole('textbox', { name: `${name}, variant B` })
-const chips = () => within(screen.getByRole('list', { name: 'Overrides of variant B' })).getAllByRole('listitem')
+const field = (name: string) => screen.getByRole('textbox', { name: `${name}, variant 2` })
+const chips = () => within(screen.getByRole('list', { name: 'Overrides of variant 2' })).getAllByRole('listitem')
 const latency = () => field('Latency, one way')
 
 async function retype(name: string, text: string): Promise<void> {
@@ -44,7 +44,7 @@ test.each<[string, string, string, object]>([
   expect(field(name)).toHaveClass('changed')
   expect(shown().scenario).toBe(currentScenario())
   expect(currentScenario().variants[0]?.world).toBeUndefined()
-  await userEvent.setup().click(screen.getByRole('button', { name: new RegExp(`^Reset ${name}, variant B to`) }))
+  await userEvent.setup().click(screen.getByRole('button', { name: new RegExp(`^Reset ${name}, variant 2 to`) }))
   expect(own()).toBeUndefined()
   expect(field(name)).toHaveFocus()
   await retype(name, text)
@@ -72,7 +72,7 @@ test('removing a chip resets its override and focuses the next', async () => {
   expect(screen.getByRole('button', { name: 'Reset: latency 40 ms' })).toHaveFocus()
   await user.click(screen.getByRole('button', { name: 'Reset: latency 40 ms' }))
   expect(own()).toBeUndefined()
-  expect(screen.getByRole('button', { name: 'Behavior of variant B' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Behavior of variant 2' })).toHaveFocus()
 })
 
 test('resets all overrides in one undo step', async () => {
@@ -103,7 +103,7 @@ test('removing a fault removes its overrides', async () => {
 
 test('overrides the kernel release and resets it', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Kernel, variant B' }), 'Linux 3.7 to 6.4')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kernel, variant 2' }), 'Linux 3.7 to 6.4')
   expect(chips().map((chip) => chip.textContent)).toEqual(['Linux 3.7 to 6.4'])
   await user.click(screen.getByRole('button', { name: 'Use the shared kernel' }))
   expect(own()).toBeUndefined()
@@ -119,11 +119,11 @@ test('suggests a name that describes the override', async () => {
   await userEvent.setup().click(screen.getByRole('button', { name: 'Rename to “Kafka 2.7, last visited”' }))
   expect(currentScenario().variants[1]?.name).toBe('Kafka 2.7, last visited')
   expect(screen.queryByRole('button', { name: /^Rename to/ })).toBeNull()
-  expect(screen.getByRole('textbox', { name: 'Name of variant B' })).toHaveFocus()
+  expect(screen.getByRole('textbox', { name: 'Name of variant 2' })).toHaveFocus()
 })
 
 test('suggests nothing for a custom name', async () => {
-  const name = screen.getByRole('textbox', { name: 'Name of variant B' })
+  const name = screen.getByRole('textbox', { name: 'Name of variant 2' })
   await userEvent.setup().clear(name)
   await userEvent.setup().type(name, 'ours')
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
@@ -133,7 +133,7 @@ test('suggests nothing for a custom name', async () => {
 test('reports switches that the new release lacks, with undo', async () => {
   const user = userEvent.setup()
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '0.9')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant 2' }), '0.9')
   expect(currentScenario().variants[1]?.knobs).toBeUndefined()
   expect(screen.getByRole('status')).toHaveTextContent(
     'Removed because Kafka 0.9 does not have this behavior: Node choice.',

@@ -27,7 +27,7 @@ test('a click applies the advice, and the focus moves to the new verdict', async
   stubWorker()
   type('Time per record', '1 s')
   render(<Advice />)
-  fireEvent.click(await screen.findByLabelText('Apply max.poll.records=148 to A', {}, { timeout: 20_000 }))
+  fireEvent.click(await screen.findByLabelText('Apply max.poll.records=148 to variant 1', {}, { timeout: 20_000 }))
   expect(appState().draft.scenario.variants[0].config).toEqual({ group: { 'max.poll.records': 148 } })
   expect(document.activeElement).toHaveTextContent(/^The settings are enough\. A full batch takes 148 records/)
 })

@@ -2,9 +2,9 @@ import { labOf } from '../../../labs/index.ts'
 import { switchesOf } from '../../../scenario/switches.ts'
 import './behavior.css'
 import { useRef, useState } from 'react'
-import { letterOf } from '../../../core/text/letter.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
 import { allSwitchTexts } from '../../../labs/modeled.ts'
+import { variantName, variantNamesOf } from '../../../results/variantNames.ts'
 import type { Scenario, SwitchName, Variant } from '../../../scenario/scenario.ts'
 import {
   changedSwitches,
@@ -15,7 +15,6 @@ import {
   switchValue,
 } from '../../../scenario/switches.ts'
 import { formatSwitchValue } from '../../../scenario/switchLabels.ts'
-import { Badge } from '../../controls/Badge.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { edit } from '../../state/edits.ts'
@@ -33,7 +32,8 @@ type Props = {
  * separately.
  */
 export default function Behavior({ first, onClose }: Props) {
-  const { variants, lab } = useAppState((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { variants, lab } = scenario
   const narrow = useScreenSize() === 'narrow'
   const [only, setOnly] = useState(false)
   const [shown, setShown] = useState(first)
@@ -53,7 +53,9 @@ export default function Behavior({ first, onClose }: Props) {
         the others. The option with a release in parentheses is what that release does.
       </p>
       <div className="rules-tools">
-        {narrow && variants.length > 1 && <VariantPicker variants={variants} shown={there} onShow={setShown} />}
+        {narrow && variants.length > 1 && (
+          <VariantPicker names={variantNamesOf(scenario)} shown={there} onShow={setShown} />
+        )}
         <label>
           <input type="checkbox" checked={only} onChange={(event) => setOnly(event.target.checked)} /> Show only
           switches that differ or were changed
@@ -68,7 +70,7 @@ export default function Behavior({ first, onClose }: Props) {
             </th>
             {columns.map(({ variant, index }) => (
               <th key={index} scope="col">
-                <Badge index={index} /> {variant.name} <ResetAll variant={variant} index={index} />
+                {variantName(scenario, index)} <ResetAll variant={variant} index={index} />
               </th>
             ))}
           </tr>
@@ -144,17 +146,17 @@ function differs(name: SwitchName, variants: readonly Variant[], lab: Scenario['
 }
 
 type VariantPickerProps = {
-  readonly variants: readonly Variant[]
+  readonly names: readonly string[]
   readonly shown: number
   readonly onShow: (index: number) => void
 }
 
-function VariantPicker({ variants, shown, onShow }: VariantPickerProps) {
+function VariantPicker({ names, shown, onShow }: VariantPickerProps) {
   return (
     <select aria-label="Variant" value={shown} onChange={(event) => onShow(Number(event.target.value))}>
-      {variants.map((variant, index) => (
+      {names.map((name, index) => (
         <option key={index} value={index}>
-          {letterOf(index)} {variant.name}
+          {name}
         </option>
       ))}
     </select>
@@ -172,7 +174,7 @@ function ResetAll({ variant, index }: VariantProps) {
       <button
         type="button"
         className="link"
-        aria-label={`Reset all switches of variant ${letterOf(index)}`}
+        aria-label={`Reset all switches of variant ${index + 1}`}
         onClick={(event) => {
           event.currentTarget.closest('table')?.querySelector('select')?.focus()
           edit((scenario) => resetSwitches(scenario, index))
@@ -200,7 +202,7 @@ function Cell({ name, variant, index }: CellProps) {
     <>
       <select
         ref={select}
-        aria-label={`${switchNamed(name).label}, variant ${letterOf(index)}`}
+        aria-label={`${switchNamed(name).label}, variant ${index + 1}`}
         className={value === own ? undefined : 'changed'}
         value={String(value)}
         onChange={(event) => choose(event.target.value)}
@@ -218,7 +220,7 @@ function Cell({ name, variant, index }: CellProps) {
           <button
             type="button"
             className="link"
-            aria-label={`Reset ${switchNamed(name).label} of variant ${letterOf(index)}`}
+            aria-label={`Reset ${switchNamed(name).label} of variant ${index + 1}`}
             onClick={() => {
               select.current?.focus()
               edit((scenario) => setSwitch(scenario, index, name, undefined))

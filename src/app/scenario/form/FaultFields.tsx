@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { capitalize } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/index.ts'
+import { variantNamesOf } from '../../../results/variantNames.ts'
 import { updateFault } from '../../../scenario/edit/edit.ts'
 import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
 import { hostName } from '../../../scenario/faultFields.ts'
@@ -108,6 +108,7 @@ function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
 
 /** Enables or disables the fault per variant, so that runs with and without it can be compared. */
 function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
+  const names = useAppState(({ draft }) => variantNamesOf(draft.scenario))
   const turn = (variant: number, on: boolean) => edit((scenario) => setFaultOverride(scenario, variant, index, on))
   return (
     <Row name="Enabled in">
@@ -115,11 +116,11 @@ function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
         <label key={i} className="on-in">
           <input
             type="checkbox"
-            aria-label={`Enabled in variant ${letterOf(i)}`}
+            aria-label={`Enabled in variant ${i + 1}`}
             checked={isFaultEnabledIn(variant, index, fault)}
             onChange={(event) => turn(i, event.target.checked)}
           />
-          {letterOf(i)}
+          {names[i]}
         </label>
       ))}
     </Row>

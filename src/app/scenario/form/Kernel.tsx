@@ -23,7 +23,7 @@ import { VersionField } from '../VersionField.tsx'
 export type KernelBinding = {
   /** For example, `world.kernel` or `variants.1.world.kernel`. */
   readonly path: string
-  /** A suffix for accessible names, such as `, variant B`. Empty for the shared world. */
+  /** A suffix for accessible names, such as `, variant 2`. Empty for the shared world. */
   readonly of: string
   readonly kernel: Kernel
   /** The values that a reset restores: the release's defaults or the shared world's. `whose` describes which. */

@@ -1,9 +1,9 @@
-import { letterOf } from '../../../core/text/letter.ts'
 import { releaseName } from '../../../kafka/releases.ts'
 import { declaredSetting, settingText } from '../../../kafka/settings/form.ts'
 import { validateWithMessages } from '../../../kafka/settings/messages.ts'
 import { type SettingRow, settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import { resetSetting, setSetting } from '../../../scenario/edit/edit.ts'
 import { mentionsSetting, unlessDefault } from '../../../scenario/inputs/settingValues.ts'
 import { rangeHint } from '../../../scenario/parse/fields.ts'
@@ -29,6 +29,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
   const row = settingOf(variant.kafka, name, component)
   const text = settingText(name, component)
   const bound = useSettingNote(name, index)
+  const shownName = useAppState(({ draft }) => variantName(draft.scenario, index))
   if (row === undefined) return null
   const given = variant.config[component]?.[name]
   const { unit: counted, slider } = declaredSetting(name)
@@ -37,7 +38,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
     <div className="setting-about">
       <h4>
         <code>{name}</code>
-        {several && ` in variant ${letterOf(index)}`}
+        {several && ` in ${shownName}`}
       </h4>
       {slider && <SettingSlider row={row} variant={variant} index={index} value={Number(given ?? row.default)} />}
       <p>{text?.help}</p>
@@ -66,7 +67,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
               edit((scenario) => setSetting(scenario, index, name, undefined), settingPath(index, name, component))
             }}
           >
-            Reset {letterOf(index)} to {formatFieldValue(row.default)}
+            Reset to {formatFieldValue(row.default)}
             {unit}
           </button>
         )}

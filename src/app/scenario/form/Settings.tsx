@@ -7,10 +7,10 @@ import type { Problem } from '../../../core/problem.ts'
 import { declaredSetting } from '../../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Component } from '../../../kafka/settings/types.ts'
+import { variantNamesOf } from '../../../results/variantNames.ts'
 import { resetSettings } from '../../../scenario/edit/edit.ts'
 import { mentionsSetting } from '../../../scenario/inputs/settingValues.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
-import { Badge } from '../../controls/Badge.tsx'
 import { FieldError } from '../../controls/Field.tsx'
 import { focusField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
@@ -58,7 +58,7 @@ export function Settings() {
       </h3>
       {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: the role tells screen readers that arrow keys move between the fields. */}
       <table className="settings" role="grid" aria-label="Settings of each variant" {...grid}>
-        <Head variants={variants} />
+        <Head />
         <tbody>{rows(common)}</tbody>
         {rare.length > 0 && (
           <tbody>
@@ -103,17 +103,19 @@ function firstCell(keys: readonly string[], variants: readonly Variant[], compon
   return { key, variant: variants.findLastIndex(({ kafka }) => settingOf(kafka, key, component)) }
 }
 
-function Head({ variants }: { readonly variants: readonly Variant[] }) {
+function Head() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const names = variantNamesOf(scenario)
   return (
     <thead>
       <tr>
         <th scope="col">
           <span className="unseen">Setting</span>
         </th>
-        {variants.map((variant, index) => (
+        {scenario.variants.map((variant, index) => (
           <th key={index} scope="col">
-            <Badge index={index} /> {variant.name}
-            {!variant.name.includes(shortReleaseLabel(variant)) && ` (${shortReleaseLabel(variant)})`}
+            {names[index]}
+            {!names[index].includes(shortReleaseLabel(variant)) && ` (${shortReleaseLabel(variant)})`}
           </th>
         ))}
       </tr>

@@ -1,10 +1,8 @@
 import { lazy, type RefObject, useRef, useState } from 'react'
-import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/index.ts'
 import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
 import { limits } from '../../../scenario/scenario.ts'
 import { variantWorldOf } from '../../../scenario/variantWorld.ts'
-import { Badge } from '../../controls/Badge.tsx'
 import { FieldError } from '../../controls/Field.tsx'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
@@ -41,13 +39,12 @@ export function VariantForms() {
         {variants.map((variant, index) => (
           <li key={index} className="variant-form">
             <div className="variant">
-              <Badge index={index} />
               <NameField variant={variant} index={index} />
               <ReleasePicker variant={variant} index={index} />
               <button
                 type="button"
                 className="icon bare"
-                aria-label={`Duplicate variant ${letterOf(index)}`}
+                aria-label={`Duplicate variant ${index + 1}`}
                 title="Duplicate this variant"
                 disabled={isFull}
                 onClick={() => edit((scenario) => copyVariant(scenario, index))}
@@ -57,7 +54,7 @@ export function VariantForms() {
               <button
                 type="button"
                 className="icon bare"
-                aria-label={`Remove variant ${letterOf(index)}`}
+                aria-label={`Remove variant ${index + 1}`}
                 title="Remove this variant"
                 disabled={variants.length === 1}
                 onClick={() => {
@@ -80,7 +77,6 @@ export function VariantForms() {
 
 /** Buttons that open a variant's behavior and network forms, and chips for its overrides. */
 function Tools({ variant, index }: VariantProps) {
-  const letter = letterOf(index)
   const variantWorld = variantWorldOf(useAppState(({ draft }) => labOf(draft.scenario)))
   const [showsBehavior, showBehavior] = useState(false)
   const [showsWorld, showWorld] = useState(() => invalidIndexUnder(/^variants\.(\d+)\.world/) === index)
@@ -91,7 +87,7 @@ function Tools({ variant, index }: VariantProps) {
         <button
           type="button"
           className="link"
-          aria-label={`Behavior of variant ${letter}`}
+          aria-label={`Behavior of variant ${index + 1}`}
           aria-haspopup="dialog"
           onClick={() => showBehavior(true)}
         >
@@ -101,7 +97,7 @@ function Tools({ variant, index }: VariantProps) {
           <button
             type="button"
             className="link"
-            aria-label={`Different cluster or network for variant ${letter}`}
+            aria-label={`Different cluster or network for variant ${index + 1}`}
             aria-expanded={showsWorld}
             onClick={() => showWorld(!showsWorld)}
           >
@@ -150,7 +146,7 @@ function OverrideChips({ variant, index, part }: OverrideChipsProps) {
   const all = overrideChipsOf(scenario, variant, index)
   if (all.length === 0) return null
   return (
-    <ul className="differences" aria-label={`Overrides of variant ${letterOf(index)}`}>
+    <ul className="differences" aria-label={`Overrides of variant ${index + 1}`}>
       {all.map(({ key, text, drop }, at) => (
         <li key={key} className="chip changed">
           {text}

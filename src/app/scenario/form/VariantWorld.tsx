@@ -1,7 +1,7 @@
 import { capitalize } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
 import { labOf } from '../../../labs/index.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
 import { describeFault } from '../../../scenario/faultTexts.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
@@ -16,8 +16,9 @@ import { SeedControl } from './WorldFields.tsx'
 type Props = { readonly variant: Variant; readonly index: number }
 
 export default function VariantWorldDialog({ variant, index, onClose }: Props & { readonly onClose: () => void }) {
+  const name = useAppState(({ draft }) => variantName(draft.scenario, index))
   return (
-    <FormDialog title={`Cluster and network of variant ${letterOf(index)}`} kind="variant-world" onClose={onClose}>
+    <FormDialog title={`Cluster and network: ${name}`} kind="variant-world" onClose={onClose}>
       <VariantWorld variant={variant} index={index} />
     </FormDialog>
   )
@@ -30,26 +31,25 @@ export function VariantWorld({ variant, index }: Props) {
   const ofClient = labOf(scenario).world === 'all'
   const { world: own = {} } = variant
   const path = `variants.${index}.world`
-  const letter = letterOf(index)
   const place = variantKernelBinding(scenario, variant, index)
   return (
-    <fieldset className="boxed" aria-label={`Cluster and network of variant ${letter}`}>
+    <fieldset className="boxed" aria-label={`Cluster and network of variant ${index + 1}`}>
       <div className="boxed-parts">
         <p className="quiet kind-help">
-          These changes apply only to variant {letter}. All other values are shared between the variants.
+          These changes apply only to this variant. All other values are shared between the variants.
         </p>
         <NumberControlGroup>
           <NumberControl
             name="Latency, one way"
-            label={`Latency, one way, variant ${letter}`}
+            label={`Latency, one way, variant ${index + 1}`}
             field="latency"
             path={`${path}.latency`}
             value={own.latency ?? common.latency}
             range={[0, 1000]}
             help={
               labOf(scenario).host !== 'node'
-                ? `The time that a packet takes between the client and a broker in variant ${letter}.`
-                : `The time that a message takes between two nodes in variant ${letter}, unless that direction has its own latency.`
+                ? 'The time that a packet takes between the client and a broker in this variant.'
+                : 'The time that a message takes between two nodes in this variant, unless that direction has its own latency.'
             }
             usual={{ value: common.latency, whose: 'Shared value' }}
             changed={own.latency !== undefined}
@@ -57,7 +57,7 @@ export function VariantWorld({ variant, index }: Props) {
             reset={(before) => setWorldOverrides(before, index, { latency: undefined })}
           />
           <SeedControl
-            label={`Random seed, variant ${letter}`}
+            label={`Random seed, variant ${index + 1}`}
             path={`${path}.seed`}
             seed={own.seed ?? seed}
             usual={{ value: seed, whose: 'Shared value' }}
@@ -115,7 +115,7 @@ function variantKernelBinding(scenario: Scenario, variant: Variant, index: numbe
   const kernel = variant.world?.kernel ?? common
   return {
     path: `variants.${index}.world.kernel`,
-    of: `, variant ${letterOf(index)}`,
+    of: `, variant ${index + 1}`,
     kernel,
     latency: variant.world?.latency ?? latency,
     ...('release' in common
@@ -131,9 +131,7 @@ type JitterProps = { readonly on: boolean; readonly changed: boolean; readonly i
 function JitterOverride({ on, changed, index }: JitterProps) {
   return (
     <label className="row">
-      <span className="row-name">
-        Jitter of ±20%{changed && <span className="own-mark">changed for {letterOf(index)}</span>}
-      </span>
+      <span className="row-name">Jitter of ±20%{changed && <span className="own-mark">changed</span>}</span>
       <input
         type="checkbox"
         checked={on}
@@ -172,7 +170,7 @@ function FaultOverrides({ scenario, variant, index }: FaultsProps) {
                 />
                 <span>
                   {capitalize(describeFault(fault, nodes, scenario.lab))}
-                  {own && <span className="own-mark">changed for {letterOf(index)}</span>}
+                  {own && <span className="own-mark">changed</span>}
                 </span>
               </label>
             </li>

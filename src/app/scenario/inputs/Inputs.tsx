@@ -1,9 +1,10 @@
 import { Fragment, useId, useRef, useState } from 'react'
-import { letterOf } from '../../../core/text/letter.ts'
+import { formatList } from '../../../core/text/grammar.ts'
 import { releaseName } from '../../../kafka/releases.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
 import { componentOf } from '../../../labs/index.ts'
+import { formatVariants, variantName } from '../../../results/variantNames.ts'
 import { copyVariant } from '../../../scenario/edit/edit.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
 import { formatInputValue } from '../../../scenario/inputs/input.ts'
@@ -75,7 +76,9 @@ function InputRow({ input, groups, scenario, onSplit }: RowProps) {
   const [first = []] = groups
   const isPartial = !isSplit && first.length < scenario.variants.length
   const only = first.length === 1 ? scenario.variants[first[0]] : undefined
-  const scope = isPartial && (only && only.name === releaseName(only.kafka) ? only.name : `only in ${lettersOf(first)}`)
+  const scope =
+    isPartial &&
+    (only && only.name === releaseName(only.kafka) ? only.name : `only in ${formatVariants(scenario, first)}`)
   const note = [input.note, scope].filter(Boolean).join(', ')
   const keyOf = (variants: readonly number[]): string | undefined =>
     input.keyIn?.(scenario, variants[variants.length - 1])
@@ -104,10 +107,10 @@ function InputRow({ input, groups, scenario, onSplit }: RowProps) {
       >
         {groups.map((variants) => (
           <span key={variants[0]} className="input-field">
-            {isSplit && <small aria-hidden="true">{lettersOf(variants)}</small>}
+            {isSplit && <VariantNames scenario={scenario} variants={variants} />}
             <InputField
               {...{ input, variants, errorId }}
-              label={isSplit ? `${input.label}, ${lettersOf(variants)}` : input.label}
+              label={isSplit ? `${input.label}, ${numbersOf(variants)}` : input.label}
             />
             {keyOf(variants) && keyOf(variants) !== input.label && (
               <code className="input-key">
@@ -126,9 +129,22 @@ function InputRow({ input, groups, scenario, onSplit }: RowProps) {
   )
 }
 
-const lettersOf = (variants: readonly number[]): string => variants.map(letterOf).join(', ')
+/** `variant 2`, `variants 1 and 3`. A name can change with the field's value, so the field's label has the number. */
+const numbersOf = (variants: readonly number[]): string =>
+  `${variants.length > 1 ? 'variants' : 'variant'} ${formatList(variants.map((index) => `${index + 1}`))}`
 
 type GroupProps = Pick<RowProps, 'input' | 'scenario'> & { readonly variants: readonly number[] }
+
+function VariantNames({ scenario, variants }: Omit<GroupProps, 'input'>) {
+  const names = variants.map((index) => variantName(scenario, index))
+  return (
+    <small title={names.join('\n')}>
+      {names.map((name) => (
+        <span key={name}>{name}</span>
+      ))}
+    </small>
+  )
+}
 
 /** A field's error, the rejection that it causes in another setting, and the value that Kafka uses instead. */
 function Messages({ input, variants, scenario }: GroupProps) {
@@ -155,7 +171,8 @@ function Messages({ input, variants, scenario }: GroupProps) {
       {rejection && rejection.path !== path && <FieldError path={rejection.path} />}
       {groupVariants({ get: effective }, scenario).map((group) => (
         <p key={group[0]} className="in-force">
-          Effective value in {lettersOf(group)}: {formatInputValue(input, effective(scenario, group[0]) ?? '')}
+          Effective value in {formatVariants(scenario, group)}:{' '}
+          {formatInputValue(input, effective(scenario, group[0]) ?? '')}
         </p>
       ))}
     </>

@@ -3,11 +3,11 @@ import { createPortal } from 'react-dom'
 import { clipRange, type Range, rangeBetween, sameRange } from '../../../core/range.ts'
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { summarizeRange } from '../../../results/rangeSummary.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import { instantAfterKey } from '../../../timeline/axis/sliderKeys.ts'
 import { brushLayer } from '../../../timeline/overlay/brush.ts'
 import type { ViewStateSource } from '../../../timeline/renderer.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
-import { Badge } from '../../controls/Badge.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { appState, type Run, useAppState } from '../../state/state.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../state/view/markedRange.ts'
@@ -126,8 +126,7 @@ function RangeSummary({ run, range }: { readonly run: Run; readonly range: Range
   const several = texts.length > 1
   return texts.map((text, variant) => (
     <span key={variant} className="marked-variant">
-      {several && <Badge index={variant} />}
-      {several && <span className="unseen">{run.scenario.variants[variant]?.name}: </span>}
+      {several && <b>{variantName(run.scenario, variant)}: </b>}
       {text}
     </span>
   ))

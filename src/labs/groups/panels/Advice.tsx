@@ -1,12 +1,11 @@
 import { type ReactNode, useRef } from 'react'
 import { describeRejection, describeVerdict } from '../../../analysis/verify.ts'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { useVerdicts } from '../../../app/results/useVerdicts.ts'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { letterOf } from '../../../core/text/letter.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Fix } from '../advice/batches.ts'
 import { applyFix, checkBatches, fixesFor } from '../advice/batches.ts'
@@ -52,16 +51,14 @@ const fixedScenarios = (scenario: Scenario, variant: number): Scenario[] =>
 
 function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
   const summary = useRef<HTMLParagraphElement>(null)
-  const { name } = scenario.variants[variant]
+  const name = variantName(scenario, variant)
   const world = groupWorldOf(scenario, variant)
   const fixes = fixesIn(scenario, variant)
   const verdicts = useVerdicts(variant, fixedScenarios)
   const { verdict } = checkBatches(world)
   return (
     <>
-      <h3>
-        <Badge index={variant} /> {name}
-      </h3>
+      <h3>{name}</h3>
       <p ref={summary} tabIndex={-1}>
         <strong className={verdict === 'too long' ? 'bad' : undefined}>{verdictTexts[verdict]}</strong>{' '}
         <RichTextView richText={describeBatches(world)} />
@@ -86,7 +83,7 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
             <Option key={fix[0].key} world={groupWorldOf(change(scenario), variant)}>
               <div>
                 <code>{formatFix(fix)}</code>
-                <button type="button" aria-label={`Apply ${formatFix(fix)} to ${letterOf(variant)}`} onClick={apply}>
+                <button type="button" aria-label={`Apply ${formatFix(fix)} to variant ${variant + 1}`} onClick={apply}>
                   Apply
                 </button>
               </div>

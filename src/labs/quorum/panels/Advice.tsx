@@ -1,12 +1,11 @@
 import { useMemo } from 'react'
 import { describeRejection, describeVerdict } from '../../../analysis/verify.ts'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { focusField } from '../../../app/controls/focus.ts'
 import { useVerdicts } from '../../../app/results/useVerdicts.ts'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { letterOf } from '../../../core/text/letter.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { suggestedTimeoutsFor, type TimeoutAdvice, timeoutAdviceFor, withTimeouts } from '../scenario/advice.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
@@ -24,12 +23,7 @@ export default function AdvicePanel() {
       </h3>
       {groups.map(({ variants, advice }) => (
         <details key={variants.join()} className="more" open={groups.length < 3}>
-          <summary>
-            {variants.map((index) => (
-              <Badge key={index} index={index} />
-            ))}{' '}
-            {variants.map((index) => scenario.variants[index]?.name).join(' · ')}
-          </summary>
+          <summary>{variants.map((index) => variantName(scenario, index)).join(' · ')}</summary>
           <Checks advice={advice.filter(isAlwaysShown)} variant={variants[0] ?? 0} />
           {variants.map((index) => (
             <Suggestions key={index} scenario={scenario} variant={index} />
@@ -83,19 +77,20 @@ const suggestedScenarios = (scenario: Scenario, variant: number): Scenario[] =>
 function Suggestions({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
   const verdicts = useVerdicts(variant, suggestedScenarios)
   const suggested = suggestedTimeoutsFor(scenario, variant)
+  const name = variantName(scenario, variant)
   if (suggested.length === 0) return null
-  if (!verdicts) return <p className="quiet">Testing other values for {letterOf(variant)}…</p>
+  if (!verdicts) return <p className="quiet">Testing other values for {name}…</p>
   const index = verdicts.findIndex((verdict) => verdict && !verdict.worse)
   const [verdict, timeouts] = [verdicts[index], suggested[index]]
   if (!verdict)
     return (
       <p>
-        <Badge index={variant} /> {describeRejection(verdicts)}
+        <b>{name}:</b> {describeRejection(verdicts)}
       </p>
     )
   return (
     <p>
-      <Badge index={variant} /> Use{' '}
+      <b>{name}:</b> Use{' '}
       <code>
         {FETCH}={timeouts.fetchTimeout}
       </code>{' '}
@@ -104,8 +99,13 @@ function Suggestions({ scenario, variant }: { readonly scenario: Scenario; reado
         {REQUEST}={timeouts.requestTimeout}
       </code>
       . {describeVerdict(verdict)}{' '}
-      <button type="button" className="link" onClick={() => edit((before) => withTimeouts(before, variant, timeouts))}>
-        Apply to {letterOf(variant)}
+      <button
+        type="button"
+        className="link"
+        aria-label={`Apply to variant ${variant + 1}`}
+        onClick={() => edit((before) => withTimeouts(before, variant, timeouts))}
+      >
+        Apply
       </button>
     </p>
   )

@@ -2,12 +2,12 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { raftNodeName } from '../explain/events.ts'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { type Run, useAppState } from '../../../app/state/state.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
+import { variantNamesOf } from '../../../results/variantNames.ts'
 import { fetchTimeouts } from '../results/elections.ts'
 import { type FetchTimerReset, leadershipsOf, marginsOf, type NodeMargins, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -33,15 +33,13 @@ function RunMargins({ run }: { readonly run: Run }) {
           Show as a table
         </button>
       </div>
-      {run.scenario.variants.map(({ name }, variant) => {
+      {variantNamesOf(run.scenario).map((name, variant) => {
         const trace = run.traces[variant]
         const world = worlds[variant]
         if (!trace || !world) return null
         return (
           <section key={variant} className="margins-of" aria-label={`Margins and elections, ${name}`}>
-            <h3>
-              <Badge index={variant} /> <span>{name}</span>
-            </h3>
+            <h3>{name}</h3>
             <VariantMargins variant={variant} trace={trace} world={world} table={table} />
           </section>
         )

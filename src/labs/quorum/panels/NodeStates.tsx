@@ -1,5 +1,4 @@
 import { Fragment } from 'react'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
@@ -32,7 +31,7 @@ export default function NodeStates({ run }: { readonly run: Run }) {
           {run.traces.map((trace, variant) => (
             <Fragment key={variant}>
               {nodeStatesAt(trace, at).map((state) => (
-                <Line key={state.node} state={state} variant={variant} trace={trace} among={run.traces.length} />
+                <Line key={state.node} state={state} variant={variant} trace={trace} />
               ))}
             </Fragment>
           ))}
@@ -46,11 +45,9 @@ type LineProps = {
   readonly state: NodeState
   readonly variant: number
   readonly trace: Trace
-  /** The number of variants. */
-  readonly among: number
 }
 
-function Line({ state, variant, trace, among }: LineProps) {
+function Line({ state, variant, trace }: LineProps) {
   const { name, role, epoch, leader, logEnd, left, paused, row } = state
   const description =
     role === 'ABSENT'
@@ -60,9 +57,7 @@ function Line({ state, variant, trace, among }: LineProps) {
         : role
   return (
     <tr>
-      <th scope="row">
-        {among > 1 && <Badge index={variant} />} {name}
-      </th>
+      <th scope="row">{name}</th>
       <td>
         {row < 0 ? (
           description

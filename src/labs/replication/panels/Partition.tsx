@@ -8,13 +8,13 @@ import './sections.css'
 import './partition.css'
 import './logs.css'
 import { type CSSProperties, Fragment, useDeferredValue } from 'react'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { type Run, useAppState } from '../../../app/state/state.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import { describeRealDifference } from '../realBrokers/differences.ts'
 import { realRunsOfVariant, realStepCount } from '../realBrokers/realBrokers.ts'
 import type { RealRun } from '../realBrokers/realRun.ts'
@@ -109,9 +109,8 @@ function Diagrams({ shown }: { readonly shown: RunSnapshots }) {
       {scenes.map((moments, variant) => {
         const question = questions[variant]
         const trace = run.traces[variant]
-        const spec = run.scenario.variants[variant]
-        if (!question || !trace || !spec || !compared.includes(variant)) return null
-        const { name } = spec
+        if (!question || !trace || !compared.includes(variant)) return null
+        const name = variantName(run.scenario, variant)
         return <VariantDiagram key={variant} {...{ moments, variant, question, trace, name, step, slots, shown }} />
       })}
     </div>
@@ -139,9 +138,7 @@ function VariantDiagram({ moments, variant, question, trace, name, step, slots, 
   return (
     <section className="picture-of" aria-label={`Partition, ${name}`}>
       <div className="picture-logs">
-        <h3>
-          <Badge index={variant} /> <span>{name}</span>
-        </h3>
+        <h3>{name}</h3>
         <Logs {...{ name, moments, acks, lost, step, slots }} />
         <RealRunNotes {...{ variant, shown }} />
       </div>

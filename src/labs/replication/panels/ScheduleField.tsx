@@ -1,6 +1,5 @@
 import { useTypedText } from '../../../app/controls/useTypedText.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { nameVariants } from '../results/variantLetters.ts'
 import { scheduleInWords } from '../scenario/scheduleText.ts'
 import './schedule.css'
 import { useId, useState } from 'react'
@@ -11,6 +10,7 @@ import { useAppState } from '../../../app/state/state.ts'
 import { applyInput } from '../../../app/state/typing.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { linkedText } from '../../../core/text/richText.ts'
+import { formatVariants } from '../../../results/variantNames.ts'
 import { skippedSteps } from '../results/skippedSteps.ts'
 import { SCHEDULE_PATH as PATH, replicationOf, setReplication } from '../scenario/edit.ts'
 import { validateSchedule } from '../scenario/read.ts'
@@ -80,7 +80,7 @@ function SkippedSteps() {
     <div role="status">
       {all.slice(0, MAX_LISTED).map(({ description, row, variants }) => (
         <p key={description} className="quiet kind-help">
-          {variants.length < run.variants.length && `In ${nameVariants(variants)}: `}
+          {variants.length < run.variants.length && `In ${formatVariants(run.scenario, variants)}: `}
           <RichTextView richText={[linkedText(description, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}

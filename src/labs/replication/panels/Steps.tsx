@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { letterOf } from '../../../core/text/letter.ts'
-import { limits } from '../../../scenario/scenario.ts'
-import { nameVariants } from '../results/variantLetters.ts'
+import { variantName } from '../../../results/variantNames.ts'
+import { limits, type Scenario } from '../../../scenario/scenario.ts'
 import { scheduleInWords, stepsOf } from '../scenario/scheduleText.ts'
 import { describeStep } from '../scenario/stepWords.ts'
 import type { StepChoice } from '../simulation/play.ts'
@@ -72,7 +72,7 @@ export function Steps({ shown, step, last }: Props) {
         ))}
       </div>
       <output className="step-details">
-        {hinted ? describeOption(offer(hinted.words), full) : defaultHint(step, last)}
+        {hinted ? describeOption(shown.run.scenario, offer(hinted.words), full) : defaultHint(step, last)}
       </output>
     </section>
   )
@@ -109,13 +109,13 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
   const { where, words } = chosen
   const possible = where.length > 0 && !full
   const why = `why-${words.replace(' ', '-')}`
-  const onlyIn = possible && where.length < variants
+  const onlyIn = possible && where.length < variants && `(${where.length} of ${variants} variants)`
   return (
     <button
       type="button"
       className="choice"
       aria-disabled={!possible}
-      aria-label={`${name}${onlyIn ? ` (${nameVariants(where)})` : ''}`}
+      aria-label={onlyIn ? `${name} ${onlyIn}` : name}
       aria-describedby={possible ? undefined : why}
       onClick={() => onTake(chosen)}
       onFocus={() => onTell(chosen)}
@@ -123,7 +123,7 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
       onMouseLeave={() => onTell(undefined)}
     >
       {label}
-      {onlyIn && <span className="quiet">({nameVariants(where)})</span>}
+      {onlyIn && <span className="quiet">{onlyIn}</span>}
       {!possible && (
         <span className="unseen" id={why}>
           {disabledReason(chosen, full)}
@@ -136,11 +136,11 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
 const disabledReason = ({ refusals }: StepOption, full: boolean): string =>
   full ? `A schedule has at most ${limits.steps} steps.` : [...new Set(refusals.flatMap((why) => why ?? []))].join(' ')
 
-function describeOption(option: StepOption, full: boolean): string {
+function describeOption(scenario: Scenario, option: StepOption, full: boolean): string {
   const { words, where, refusals } = option
   if (where.length === 0 || full) return `You cannot ${scheduleInWords(words)} now. ${disabledReason(option, full)}`
   const skipped = refusals.flatMap((why, variant) =>
-    why === undefined ? [] : [`Variant ${letterOf(variant)} skips this step. ${why}`],
+    why === undefined ? [] : [`“${variantName(scenario, variant)}” skips this step. ${why}`],
   )
   return [`${describeStep(stepsOf(words)[0])}.`, ...skipped].join(' ')
 }

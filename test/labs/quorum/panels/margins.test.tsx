@@ -119,7 +119,7 @@ test('the timers section shows the timers and node states at the cursor', async 
   const lines = within(nodes)
     .getAllByRole('row')
     .map((row) => row.textContent)
-  expect(lines).toContain('B n2Follower of n11150 ms')
+  expect(lines).toContain('n2Follower of n11150 ms')
   const fuses = screen.getAllByRole('button', { name: /fetch timer/ }).map(({ textContent }) => textContent)
   expect(fuses[0]).toBe('B n2’s fetch timer 50 ms left')
 })

@@ -222,7 +222,7 @@ test('a step that is not possible stays, says why, and does nothing', async () =
 test('a step that is possible in one variant only says where', async () => {
   await open('p; f B; f B; f C; f C', ['0.9', fix], ['3.9', fix])
   await on(5)
-  expect(screen.getByRole('button', { name: 'B: slow (variant A)' })).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: 'B: slow (1 of 2 variants)' })).toBeInTheDocument()
 })
 
 test('arrows go from step to step', async () => {

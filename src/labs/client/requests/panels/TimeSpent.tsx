@@ -1,7 +1,6 @@
 import { componentOf } from '../../../index.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
-import { Badge } from '../../../../app/controls/Badge.tsx'
 import { focusField } from '../../../../app/controls/focus.ts'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import { type Run, useAppState } from '../../../../app/state/state.ts'
@@ -10,6 +9,7 @@ import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { causeOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { settingPath } from '../../../../kafka/settings/settings.ts'
+import { variantName, variantNamesOf } from '../../../../results/variantNames.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
 import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../timeSpent/worstCase.ts'
@@ -38,14 +38,12 @@ function RunTimeSpent({ run }: { readonly run: Run }) {
       <button type="button" aria-pressed={table} onClick={() => setTable(!table)}>
         Show as a table
       </button>
-      {run.scenario.variants.map(({ name }, variant) => {
+      {variantNamesOf(run.scenario).map((name, variant) => {
         const lives = all[variant]
         return (
           lives && (
             <section key={variant} className="lives-of" aria-label={`Where the time went, ${name}`}>
-              <h3>
-                <Badge index={variant} /> <span>{name}</span>
-              </h3>
+              <h3>{name}</h3>
               <WorstCaseLine run={run} variant={variant} lives={lives} />
               {table ? (
                 <TimeSpentTable run={run} variant={variant} lives={lives} />
@@ -164,7 +162,8 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
   const setting = rule.setting === undefined ? undefined : settingInForce(run.scenario, variant, rule.setting)
   return (
     <p className="life-details" aria-hidden="true">
-      <Badge index={variant} /> {lifetimeGroupName(lives)}: {parts > 1 && `${parts} short intervals, the longest is `}
+      {variantName(run.scenario, variant)} · {lifetimeGroupName(lives)}:{' '}
+      {parts > 1 && `${parts} short intervals, the longest is `}
       <strong>{describeInterval(stretch)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
       <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}
       <code>{setting ? `${setting.key}=${setting.value}` : decidedByLabel(rule)}</code>

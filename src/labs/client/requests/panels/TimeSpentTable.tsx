@@ -2,6 +2,7 @@ import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import type { Run } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
+import { variantName } from '../../../../results/variantNames.ts'
 import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
 import {
   decidedByLabel,
@@ -19,7 +20,7 @@ export function TimeSpentTable({ run, variant, lives }: Props) {
   return (
     <table className="lab-table">
       <caption className="unseen">
-        Where the time {isCall ? 'of the call' : 'of each record'} went, {run.scenario.variants[variant]?.name}, in ms
+        Where the time {isCall ? 'of the call' : 'of each record'} went, {variantName(run.scenario, variant)}, in ms
       </caption>
       <thead>
         <tr>
