@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
+import { describeBatches } from '../../../src/labs/groups/advice/texts.ts'
+import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { setGroup } from '../../../src/labs/groups/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
@@ -112,3 +114,8 @@ test('the result of a long run says how much time is skipped', () => {
   const { caller = [] } = variantResult(tracesOf(scenario)[0], scenario, 0)
   expect(toPlainText(caller)).toMatch(/The simulation skips .+ in which nothing changes/)
 })
+
+test('the advice says that its number of records includes a margin', () =>
+  expect(toPlainText(describeBatches(groupWorldOf(presetScenario('endless-rebalances'), 0)))).toMatch(
+    /allows 300 s\. With the margin, that is enough for 212 records\.$/,
+  ))

@@ -39,7 +39,9 @@ export function describeBatches(world: GroupWorld): RichTextParts {
     config.protocol === 'cooperative'
       ? ` A cooperative consumer sends no heartbeats while it joins, so a batch must also fit into the session timeout of ${time(config.sessionTimeout)}.`
       : '',
-    slowBatch === 0 && fit >= 1 && Number.isFinite(fit) ? ` That is enough for ${formatCount(fit, 'record')}.` : '',
+    slowBatch === 0 && fit >= 1 && Number.isFinite(fit)
+      ? ` With the margin, that is enough for ${formatCount(fit, 'record')}.`
+      : '',
   ]
 }
 
