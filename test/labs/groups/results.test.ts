@@ -6,6 +6,7 @@ import type { Value } from '../../../src/kafka/settings/types.ts'
 import { describeBatches } from '../../../src/labs/groups/advice/texts.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { setGroup } from '../../../src/labs/groups/scenario/edit.ts'
+import { figureOf } from '../../../src/results/measures.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
@@ -119,3 +120,10 @@ test('the advice says that its number of records includes a margin', () =>
   expect(toPlainText(describeBatches(groupWorldOf(presetScenario('endless-rebalances'), 0)))).toMatch(
     /allows 300 s\. With the margin, that is enough for 212 records\.$/,
   ))
+
+test.each([
+  ['endless-rebalances', /^356 s unread in the longest gap$/],
+  ['consumer-crash', /^\d+ s unread$/],
+])('the unread time of %s says whether there are other gaps', (id, expected) =>
+  expect(figureOf(runOf(presetScenario(id)), 'unread', 0)).toMatch(expected),
+)

@@ -10,6 +10,7 @@ import { decidingRowOf } from './decidingEvent.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
+import type { Gap } from './metrics.ts'
 
 const subject = 'the group'
 
@@ -39,7 +40,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
           severity: isOpen && growth === 0 ? 'failure' : 'problem',
           subject: 'nobody',
           predicate: `reads ${describeUnread(run)} #`,
-          figure: '# unread',
+          figure: run.gaps.some((other) => isSeparateGap(other, gap)) ? '# unread in the longest gap' : '# unread',
         }
       : {
           value: 0,
@@ -90,6 +91,9 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
     },
   }
 }
+
+const isSeparateGap = (other: Gap, longest: Gap): boolean =>
+  lengthOf(other) >= NOTABLE_STOP_MS && (other.to <= longest.from || other.from >= longest.to)
 
 /** The partitions that are unread for more than half of the longest gap: `2 partitions for`, `5 partitions for up to`. */
 export function describeUnread({ gaps, longestGap: longest }: GroupRun): string {
