@@ -4,6 +4,7 @@ import { formatMillis } from '../core/text/duration.ts'
 import { formatCount, formatList } from '../core/text/grammar.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
+import { INT_MAX, settingOf } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { componentOf } from '../labs/index.ts'
 import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
@@ -18,6 +19,8 @@ import { shortSwitchText } from '../scenario/switchLabels.ts'
 const MAX_PARTS = 2
 /** A longer list of names is replaced by a count. */
 const MAX_LIST_LENGTH = 40
+
+const UNLIMITED_RETRIES = 'unlimited retries'
 
 const cache = new WeakMap<Scenario, readonly string[]>()
 
@@ -55,10 +58,23 @@ function nameVariants(scenario: Scenario): string[] {
         ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
         : parts
     const own = variant.name.trim() ? variant.name : `Variant ${index + 1}`
+    if (isDefault(variant) && parts.length === 0 && isAloneUnlimited(scenario, index))
+      return `${own}, ${UNLIMITED_RETRIES}`
     return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [own]), ...shown].join(', ')
   })
   return names.map((name, index) =>
     names.filter((other) => other === name).length > 1 ? `${name} (${index + 1})` : name,
+  )
+}
+
+/** Whether the variant's retries are unlimited, and all other variants set a limit. */
+function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean {
+  const component = componentOf(world.workload)
+  const limits = variants.map(({ config }) => Number(config[component]?.retries ?? INT_MAX))
+  return (
+    variants.length > 1 &&
+    limits.every((limit, each) => (each === index) === (limit === INT_MAX)) &&
+    settingOf(variants[index].kafka, 'retries', component)?.default === INT_MAX
   )
 }
 
@@ -97,6 +113,7 @@ export function describeValue(input: Input, value: Value, all: readonly Value[])
   const { id, label, bounds } = input
   if (id === 'kernel')
     return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
+  if (id === 'retries' && value === INT_MAX) return UNLIMITED_RETRIES
   if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
   const amount =
     bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)

@@ -138,3 +138,13 @@ test('another release gets the settings that the variants share', async () => {
   })
   expect(screen.getByRole('button', { name: 'Edit variant 4' })).toHaveFocus()
 })
+
+test.each([1, 2])(
+  'revision %i of the preset about retries has their fields, and names unlimited retries',
+  (revision) => {
+    open(presetOfLink('retries', revision)!.scenario)
+    expect(field('Retries, variant 2')).toHaveValue('1')
+    expect(screen.getByRole('region', { name: 'Variants' })).toHaveTextContent('Kafka 2.7, unlimited retries')
+    expect(currentScenario().variants[3].name).toBe('Kafka 2.7')
+  },
+)

@@ -111,7 +111,7 @@ export const requestPresets: readonly Preset[] = [
     next: 'Set delivery.timeout.ms=3000 in all variants. Those with 3 and unlimited retries then fail at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
-    inputs: [REQUEST, DELIVERY, 'retry.backoff.ms'],
+    inputs: ['retries', REQUEST, DELIVERY, 'retry.backoff.ms'],
     compare: [0, 3],
     until: 12_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker]),
