@@ -190,3 +190,20 @@ test('a call that gets a response is shown as returned', async () => {
   const table = of('Kafka 3.9').getByRole('table', { name: 'Where the time of the call went, Kafka 3.9, in ms' })
   expect(within(table).getByRole('cell', { name: 'returned' })).toBeVisible()
 })
+
+const bracketOf = (name: string) => of(name).queryByText('delivery.timeout.ms', { selector: '.life-bracket > code' })
+
+test('the delivery timeout is a bracket around all attempts, and the last attempt is cut short', () => {
+  open(presetScenario('delivery-budget'))
+  for (const what of ['response', 'leader', 'connection']) {
+    const name = `Kafka 3.9 with no ${what}`
+    expect(bracketOf(name)?.parentElement?.style.getPropertyValue('--from')).toBe('0%')
+    for (const group of of(name).getAllByRole('group')) expect(group).not.toHaveTextContent('delivery.timeout.ms')
+  }
+  expect(of('Kafka 3.9 with no response').getByText(/^attempt \d, cut short$/)).toBeVisible()
+})
+
+test('a record that another timeout ends has no bracket', () => {
+  open(both)
+  expect(bracketOf('Kafka 2.0')).toBeNull()
+})

@@ -7,7 +7,7 @@ import { type Run, useAppState } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'
 import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
-import { causeOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import type { Trace } from '../../../../core/trace/trace.ts'
 import { settingPath } from '../../../../kafka/settings/settings.ts'
 import { variantName, variantNamesOf } from '../../../../results/variantNames.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
@@ -15,7 +15,7 @@ import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
 import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../timeSpent/worstCase.ts'
 import { Bars, type HoveredSegment, type VariantProps } from './TimeSpentBars.tsx'
 import { TimeSpentTable } from './TimeSpentTable.tsx'
-import { advanceLifetimes, lifetimesOf } from './timeSpentOfRun.ts'
+import { advanceLifetimes, isEndedBy, lifetimesOf } from './timeSpentOfRun.ts'
 import { decidedByLabel, describeInterval, lifetimeGroupName } from './timeSpentTexts.ts'
 
 /** Shows how each record or call spent its time, as a bar of intervals that add up to its lifetime. */
@@ -48,7 +48,7 @@ function RunTimeSpent({ run }: { readonly run: Run }) {
               {table ? (
                 <TimeSpentTable run={run} variant={variant} lives={lives} />
               ) : (
-                <Bars {...{ variant, lives, longest }} onPoint={point} />
+                <Bars {...{ run, variant, lives, longest }} onPoint={point} />
               )}
               {!lives.isDone && <p role="status">Calculating…</p>}
             </section>
@@ -144,8 +144,7 @@ function longestIntervalRow({ groups }: RunLifetimes, key: string): number | und
 /** The first row at which a setting ended a record or call, or undefined if there is none. */
 function firstRowEndedBy(trace: Trace | undefined, { groups }: RunLifetimes, key: string): number | undefined {
   if (trace === undefined) return undefined
-  const ends = groups.map(({ row }) => row).filter((row) => row >= 0)
-  return ends.find((row) => [row, causeOf(trace, row)].some((each) => each >= 0 && ruleOf(trace, each).setting === key))
+  return groups.find(({ row }) => isEndedBy(trace, row, key))?.row
 }
 
 /** Describes the hovered segment. Screen readers get this information from the segment's own label. */

@@ -1,6 +1,6 @@
 // The bars that show how each record or call spent its time.
 
-import { type KeyboardEvent, useMemo, useState } from 'react'
+import { type CSSProperties, type KeyboardEvent, useMemo, useState } from 'react'
 import { Icon } from '../../../../app/controls/Icon.tsx'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import { type Run, useAppState } from '../../../../app/state/state.ts'
@@ -8,6 +8,7 @@ import { selectEvent, selectedEvent } from '../../../../app/state/view/view.ts'
 import { formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { Rule } from '../../../../core/trace/rules.ts'
+import { DELIVERY } from '../presets/parts.ts'
 import {
   type BarSegment,
   barSegmentsOf,
@@ -15,6 +16,7 @@ import {
   type LifetimeGroup,
   type RunLifetimes,
 } from '../timeSpent/lifetimes.ts'
+import { isEndedBy } from './timeSpentOfRun.ts'
 import {
   decidedByLabel,
   describeOutcome,
@@ -24,6 +26,7 @@ import {
   isUnbounded,
   lifetimeGroupName,
   segmentAriaLabel,
+  segmentLabel,
 } from './timeSpentTexts.ts'
 
 /** The bar segment that is hovered or focused. */
@@ -31,12 +34,12 @@ export type HoveredSegment = { readonly variant: number; readonly lives: Lifetim
 
 export type VariantProps = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
 
-type BarsProps = Omit<VariantProps, 'run'> & {
+type BarsProps = VariantProps & {
   readonly longest: number
   readonly onPoint: (pointed: HoveredSegment) => void
 }
 
-export function Bars({ variant, lives, longest, onPoint }: BarsProps) {
+export function Bars({ run, variant, lives, longest, onPoint }: BarsProps) {
   const [chosen, choose] = useState<number>()
   const { groups, count } = lives
   const opened = chosen ?? longestGroupIndex(groups)
@@ -46,7 +49,7 @@ export function Bars({ variant, lives, longest, onPoint }: BarsProps) {
       {groups.map((each, index) => (
         <li key={each.records[0]}>
           <LifetimeLine
-            {...{ variant, longest, onPoint }}
+            {...{ run, variant, longest, onPoint }}
             lives={each}
             open={opened === index}
             onOpen={() => choose(opened === index ? -1 : index)}
@@ -61,14 +64,14 @@ export function Bars({ variant, lives, longest, onPoint }: BarsProps) {
 const longestGroupIndex = (groups: readonly LifetimeGroup[]): number =>
   groups.reduce((best, { total }, index) => (total > (groups[best]?.total ?? -1) ? index : best), 0)
 
-type LineProps = Pick<BarsProps, 'variant' | 'longest' | 'onPoint'> & {
+type LineProps = Pick<BarsProps, 'run' | 'variant' | 'longest' | 'onPoint'> & {
   readonly lives: LifetimeGroup
   readonly open: boolean
   readonly onOpen: () => void
 }
 
 /** The bar, duration and outcome of a record, a group of similar records, or a call. Expands to show the breakdown. */
-function LifetimeLine({ variant, longest, onPoint, lives, open, onOpen }: LineProps) {
+function LifetimeLine({ run, variant, longest, onPoint, lives, open, onOpen }: LineProps) {
   const name = lifetimeGroupName(lives)
   return (
     <div className="life">
@@ -76,11 +79,23 @@ function LifetimeLine({ variant, longest, onPoint, lives, open, onOpen }: LinePr
         <Icon name="down" />
         <span>{name}</span>
       </button>
+      {isEndedBy(run.traces[variant], lives.row, DELIVERY) && <DeliveryBracket lives={lives} longest={longest} />}
       <div className="life-track">
         <Bar {...{ variant, lives, name, onPoint }} share={lives.total / longest} />
       </div>
       <LifetimeOutcome variant={variant} lives={lives} />
       {open && <Breakdown variant={variant} lives={lives} />}
+    </div>
+  )
+}
+
+/** Encloses the time that the delivery timeout counts. It starts when send() has added the record to a batch. */
+function DeliveryBracket({ lives: { stretches, total }, longest }: Pick<LineProps, 'lives' | 'longest'>) {
+  const blocked = stretches.reduce((sum, { batch, from, to }) => (batch < 0 ? sum + to - from : sum), 0)
+  const range = { '--from': `${(100 * blocked) / longest}%`, '--to': `${(100 * total) / longest}%` }
+  return (
+    <div className="life-bracket" style={range as CSSProperties}>
+      <code>{DELIVERY}</code>
     </div>
   )
 }
@@ -186,7 +201,7 @@ function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentPr
       onClick={() => selectEvent(variant, row)}
     >
       <span className="stretch-name" aria-hidden="true">
-        {decidedByLabel(rule)}
+        {segmentLabel(piece.stretch)}
       </span>
     </button>
   )

@@ -2,6 +2,7 @@
 // time slices, so that the page stays responsive.
 
 import type { Run } from '../../../../app/state/state.ts'
+import { causeOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { RunLifetimes } from '../timeSpent/lifetimes.ts'
 
 /** The number of records per variant that are always computed synchronously. */
@@ -33,3 +34,7 @@ export function advanceLifetimes(lives: readonly RunLifetimes[]): void {
       each.advance(RECORDS_PER_STEP)
     }
 }
+
+/** Whether a setting ended a record or call. `row` is its last row, or -1. */
+export const isEndedBy = (trace: Trace, row: number, key: string): boolean =>
+  row >= 0 && [row, causeOf(trace, row)].some((each) => each >= 0 && ruleOf(trace, each).setting === key)

@@ -3,6 +3,7 @@
 import { formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { DecidedBy, Rule } from '../../../../core/trace/rules.ts'
+import { DELIVERY } from '../presets/parts.ts'
 import type { IntervalKind, WaitInterval } from '../timeSpent/intervals.ts'
 import type { BarSegment, LifetimeGroup } from '../timeSpent/lifetimes.ts'
 import type { TimeShare } from '../timeSpent/record.ts'
@@ -44,16 +45,29 @@ const ruleLabels: { readonly [rule: string]: string } = {
 /** The name of what decides a wait: the key of a setting, or a label such as `latency` or `the kernel`. */
 export const decidedByLabel = ({ setting, id, owner }: Rule): string => setting ?? ruleLabels[id] ?? ownerLabels[owner]
 
+/** Whether the delivery timeout expired during an attempt. */
+const isCutShort = ({ what, rule }: Pick<WaitInterval, 'what' | 'rule'>): boolean =>
+  what === 'in flight' && rule.setting === DELIVERY
+
+/** The text in a segment. The delivery timeout covers all segments, so it names none of them. */
+export function segmentLabel(stretch: WaitInterval): string {
+  if (isCutShort(stretch)) return `attempt ${stretch.attempt}, cut short`
+  return stretch.rule.setting === DELIVERY ? intervalKindLabel(stretch) : decidedByLabel(stretch.rule)
+}
+
 /** Whether the wait has no timeout of its own. */
 export const isUnbounded = ({ id }: Rule): boolean => id === 'nothing-ends' || id === 'held-without-leader'
 
 /** `in flight, attempt 2`. The first attempt has no number. */
-export const describeInterval = (stretch: Pick<WaitInterval, 'what' | 'attempt' | 'forMetadata'>): string =>
+export const describeInterval = (stretch: WaitInterval): string =>
   stretch.attempt > 1 ? `${intervalKindLabel(stretch)}, attempt ${stretch.attempt}` : intervalKindLabel(stretch)
 
 /** The label of an interval kind. An admin client's attempts to fetch metadata first are marked. */
-export const intervalKindLabel = ({ what, forMetadata }: Pick<WaitInterval, 'what' | 'forMetadata'>): string =>
-  forMetadata ? `${kindLabels[what]} (metadata request)` : kindLabels[what]
+export function intervalKindLabel(stretch: Pick<WaitInterval, 'what' | 'forMetadata' | 'rule'>): string {
+  const label = kindLabels[stretch.what]
+  if (isCutShort(stretch)) return `${label} and cut short`
+  return stretch.forMetadata ? `${label} (metadata request)` : label
+}
 
 const intervalAriaLabel = (stretch: WaitInterval): string =>
   `${formatMillis(stretch.to - stretch.from)} of ${decidedByLabel(stretch.rule)}: ${describeInterval(stretch)}, ${formatNumber(stretch.from)} to ${formatMillis(stretch.to)}`
