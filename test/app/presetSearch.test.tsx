@@ -17,7 +17,7 @@ test.each([
   ['linger', 'linger.ms=5'],
   ['boundary', 'request.timeout.ms = 45000'],
   ['delivery', 'delivery.timeout.ms=300000'],
-  ['moves', 'retries=7'],
+  ['retries', 'retries=7'],
   ['block', 'max.block.ms'],
   ['memory', 'buffer.memory'],
   ['twice', 'enable.idempotence=false'],
