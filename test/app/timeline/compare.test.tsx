@@ -100,7 +100,7 @@ test('X selects and describes the first difference', async () => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'x', bubbles: true }))
   })
   end()
-  expect(await screen.findByText('Kafka 2.6 and Kafka 2.7:')).toBeVisible()
+  expect(await screen.findByText('2.6 and 2.7:')).toBeVisible()
   expect(appState().selected).toEqual({ variant: 1, row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] })
   expect(screen.getByRole('status').textContent).toMatch(/^The first difference is at 10,047 ms\. 2\.7: /)
 })
