@@ -1,10 +1,10 @@
 // The names under which variants are shown. A scenario keeps the names that it stores.
 
 import { formatMillis } from '../core/text/duration.ts'
-import { formatCount } from '../core/text/grammar.ts'
-import { letterOf } from '../core/text/letter.ts'
+import { formatCount, formatList } from '../core/text/grammar.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
+import { INT_MAX, settingOf } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { componentOf } from '../labs/index.ts'
 import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
@@ -17,12 +17,16 @@ import { shortSwitchText } from '../scenario/switchLabels.ts'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2
+/** A longer list of names is replaced by a count. */
+const MAX_LIST_LENGTH = 40
+
+const UNLIMITED_RETRIES = 'unlimited retries'
 
 const cache = new WeakMap<Scenario, readonly string[]>()
 
 /**
  * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
- * states what differs. Variants that differ in nothing get their letters.
+ * states what differs. Variants that differ in nothing get their numbers.
  */
 export function variantNamesOf(scenario: Scenario): readonly string[] {
   const names = cache.get(scenario) ?? nameVariants(scenario)
@@ -31,6 +35,13 @@ export function variantNamesOf(scenario: Scenario): readonly string[] {
 }
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
+
+/** `Kafka 2.6 and Kafka 2.7`, `2 of 4 variants`. */
+export function formatVariants(scenario: Scenario, variants: readonly number[]): string {
+  const list = formatList(variants.map((index) => variantName(scenario, index)))
+  const isLong = variants.length > 1 && list.length > MAX_LIST_LENGTH
+  return isLong ? `${variants.length} of ${scenario.variants.length} variants` : list
+}
 
 function nameVariants(scenario: Scenario): string[] {
   const { variants } = scenario
@@ -46,10 +57,24 @@ function nameVariants(scenario: Scenario): string[] {
       parts.length > MAX_PARTS
         ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
         : parts
-    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [variant.name]), ...shown].join(', ')
+    const own = variant.name.trim() ? variant.name : `Variant ${index + 1}`
+    if (isDefault(variant) && parts.length === 0 && isAloneUnlimited(scenario, index))
+      return `${own}, ${UNLIMITED_RETRIES}`
+    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [own]), ...shown].join(', ')
   })
   return names.map((name, index) =>
-    names.filter((other) => other === name).length > 1 ? `${name} (${letterOf(index)})` : name,
+    names.filter((other) => other === name).length > 1 ? `${name} (${index + 1})` : name,
+  )
+}
+
+/** Whether the variant's retries are unlimited, and all other variants set a limit. */
+function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean {
+  const component = componentOf(world.workload)
+  const limits = variants.map(({ config }) => Number(config[component]?.retries ?? INT_MAX))
+  return (
+    variants.length > 1 &&
+    limits.every((limit, each) => (each === index) === (limit === INT_MAX)) &&
+    settingOf(variants[index].kafka, 'retries', component)?.default === INT_MAX
   )
 }
 
@@ -88,6 +113,7 @@ export function describeValue(input: Input, value: Value, all: readonly Value[])
   const { id, label, bounds } = input
   if (id === 'kernel')
     return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
+  if (id === 'retries' && value === INT_MAX) return UNLIMITED_RETRIES
   if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
   const amount =
     bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)

@@ -118,7 +118,11 @@ test('groups keep their indexes in another order', () => {
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
   const upper = laneGroupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
-  const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'bracket'))
+  const lower = laneGroupOf(
+    lane('caller', 'span', 'dot'),
+    lane('only below', 'span'),
+    lane('broker 1', 'span', 'bracket'),
+  )
   const [first, second] = layoutOf([upper, lower], { narrow, overlay: [0, 1] }).groups
 
   test('cover the same area, below both headers', () => {

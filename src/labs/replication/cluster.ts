@@ -77,9 +77,10 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
     isHub: true,
     stateAt(at) {
       const { isr, elr, epoch, leader } = snapshots[stepAt(at)].state
+      const inSync = `ISR ${[...isr].join(' ') || 'empty'}`
       const facts = [
         `epoch ${epoch}`,
-        leader ? `leader ${leader}` : 'no leader',
+        leader ? `leader ${leader}` : inSync,
         ...(elr ? [`ELR ${[...elr].join(' ')}`] : []),
       ]
       return { state: leader ? inSync : 'no leader', tone: leader ? 'plain' : 'failed', row: -1, facts }

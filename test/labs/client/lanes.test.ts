@@ -96,8 +96,12 @@ describe('a connection', () => {
   ])('%s', (_, scenario, spans) => expect(marks(scenario, 'broker 1', 'span')).toEqual(spans))
 
   test('carries no request timeout in 0.8.2', () => {
-    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'bracket')).toEqual(['101-103 kernel kernel timeout 131 s'])
-    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'bracket')).toContain('202-300 setting request timeout 30 s')
+    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'bracket')).toEqual([
+      '101-103 kernel kernel timeout 131 s',
+    ])
+    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'bracket')).toContain(
+      '202-300 setting request timeout 30 s',
+    )
   })
 
   test('of the KIP-601 draft is timed out by the kernel if its timeout is not checked', () => {

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
+import { variantName } from '../../../results/variantNames.ts'
 import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
 import { formatShortInstant, isStepBased } from './instantText.ts'
@@ -17,7 +18,7 @@ export function describeCursor(at: number): string {
     return formatShortInstant(run?.scenario, at)
   const ago = at - timeOfRow(trace, row)
   const context = [
-    ...(run.scenario.variants.length > 1 ? [run.scenario.variants[variant]?.name] : []),
+    ...(run.scenario.variants.length > 1 ? [variantName(run.scenario, variant)] : []),
     ...(ago > 0 && !isStepBased(run.scenario) ? [`${formatDuration(ago)} earlier`] : []),
   ].join(', ')
   return `${formatShortInstant(run.scenario, at)}. ${context && `${context}: `}${description}`
