@@ -29,10 +29,11 @@ export const describeMachine = ({ title, from, to, diagram }: MachineState): str
 const UNLISTED_FIELDS = ['message', 'api', 'to', 'nth', 'fate', 'half', 'request', 'lost']
 
 /** The fields of a message's event that have a value: `epoch 5`. */
-export function messageFields(trace: Trace, { row }: ClusterMessage): string[] {
-  return declarationOf(trace, row).fields.flatMap(([name, type]) => {
+export function messageFields(trace: Trace, { row, text }: ClusterMessage): string[] {
+  const fields = declarationOf(trace, row).fields.flatMap(([name, type]) => {
     const value = fieldOf(trace, row, name)
     if (UNLISTED_FIELDS.includes(name) || !Number.isFinite(value)) return []
     return type === 'count' ? `${name} ${value}` : type === 'word' ? `${name} ${wordAt(trace, row, name)}` : []
   })
+  return fields.filter((field) => !text.includes(field) && field !== 'error NONE')
 }

@@ -63,7 +63,7 @@ export class FaultTarget {
 }
 
 /** Adds a fault to all variants, from an instant in ms. */
-export const faultAction = ({ label, ...fault }: Offer, at: number): Action => ({
+const faultAction = ({ label, ...fault }: Offer, at: number): Action => ({
   label,
   apply: (scenario) => addFault(scenario, { ...fault, at, on: true }),
 })

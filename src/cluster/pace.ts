@@ -1,6 +1,5 @@
 // The automatic speed of playback: slow while a message travels, and fast in the waits between messages.
 
-import { sum } from 'd3'
 import type { Range } from '../core/range.ts'
 import { piecewiseLinear } from '../timeline/axis/axis.ts'
 import type { ClusterMessage } from './cluster.ts'
@@ -15,6 +14,8 @@ const ROUTINE_SHARE = 0.3
 /** Simulated instants, and the real time that it takes to reach each. Both ascend, and are in ms. */
 export type Schedule = { readonly simulated: readonly number[]; readonly real: readonly number[] }
 
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
+
 /** A wait gets time by the square root of its length, so that a short one is still seen. */
 export function scheduleOf(messages: readonly ClusterMessage[], { from, to }: Range): Schedule {
   const flights: { from: number; to: number; weight: number }[] = []
@@ -26,7 +27,7 @@ export function scheduleOf(messages: readonly ClusterMessage[], { from, to }: Ra
   }
   flights.push({ from: to, to, weight: 0 })
   const waits = flights.map((flight, n) => Math.sqrt(flight.from - (flights[n - 1]?.to ?? from)))
-  const perMessage = Math.min(MESSAGE_MS, ALL_MESSAGES_MS / sum(flights, ({ weight }) => weight))
+  const perMessage = Math.min(MESSAGE_MS, ALL_MESSAGES_MS / sum(flights.map(({ weight }) => weight)))
   const perWait = ALL_WAITS_MS / Math.max(sum(waits), 1)
   let elapsed = 0
   const after = (ms: number): number => (elapsed += ms)

@@ -41,6 +41,8 @@ export const STILL = 0.5
 const MAX_NODES = 5
 /** Of the messages that travel on a link at once, the latest are shown. */
 const MAX_MESSAGES = 4
+/** A lost message stays until the next one, but on a working link only this long. */
+const LOSS_SHOWN_MS = 500
 
 const keyOf = (ends: readonly string[]): string => ends.toSorted().join('\n')
 
@@ -64,9 +66,11 @@ export function stateReader(cluster: Cluster): (at: number, choice: ClusterChoic
       nodes: nodes.map((each) => ({ ...each.stateAt(at), node: each })),
       links: links.flatMap((link) => {
         const state = link.stateAt(at)
-        const messages = messagesAt(traffic.get(keyOf(link.ends)) ?? [], exact).filter(({ message }) =>
-          isShown(message),
-        )
+        const messages = messagesAt(
+          traffic.get(keyOf(link.ends)) ?? [],
+          exact,
+          state?.isDashed ? Infinity : LOSS_SHOWN_MS,
+        ).filter(({ message }) => isShown(message))
         return state ? { ...state, link, messages } : []
       }),
       machine: chosen ?? latest(),
@@ -79,13 +83,13 @@ export function stateReader(cluster: Cluster): (at: number, choice: ClusterChoic
 const isLatest = ({ name, row }: ArmedTimer, _: number, all: readonly ArmedTimer[]): boolean =>
   all.every((other) => other.name !== name || other.row <= row)
 
-function messagesAt(messages: readonly ClusterMessage[], at: number): ShownMessage[] {
+function messagesAt(messages: readonly ClusterMessage[], at: number, lossShownFor: number): ShownMessage[] {
   const end = countUpTo(messages, at, ({ sentAt }) => sentAt)
   const recent = messages.slice(Math.max(end - MAX_MESSAGES, 0), end)
   return recent.flatMap((message) => {
     const { sentAt, endsAt, isLost } = message
     if (at < endsAt) return { message, progress: (at - sentAt) / (endsAt - sentAt) }
-    return isLost && message === recent.at(-1) ? { message, progress: 1 } : []
+    return isLost && message === recent.at(-1) && at < endsAt + lossShownFor ? { message, progress: 1 } : []
   })
 }
 

@@ -1,11 +1,11 @@
 // The cluster view of an image: the compared variants side by side, in their state at the cursor.
 
-import { formatExactInstant } from '../app/timeline/cursor/instantText.ts'
 import { buildCluster } from '../cluster/build.ts'
 import { drawCluster } from '../cluster/picture.ts'
 import { STILL, stateReader } from '../cluster/state.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
+import { formatExactInstant } from '../results/instantText.ts'
 import type { Block } from './block.ts'
 import { MARGIN, moved, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'

@@ -2,9 +2,9 @@
 
 import { finishTracks, Labels, TrackColumns } from '../core/lanes/columns.ts'
 import type { Lane, Tone } from '../core/lanes/lane.ts'
-import { capitalize } from '../core/text/grammar.ts'
+import { capitalize, formatList } from '../core/text/grammar.ts'
 import { labOf } from '../labs/index.ts'
-import { faultHasDuration } from '../scenario/faultFields.ts'
+import { faultHasDuration, hostName } from '../scenario/faultFields.ts'
 import type { Fault } from '../scenario/faults.ts'
 import { isFaultEnabledIn, nameFault } from '../scenario/faultTexts.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -12,8 +12,13 @@ import type { Run } from './run.ts'
 
 type Entry = { readonly from: number; readonly to: number; readonly tone: Tone; readonly label: string }
 
+type FaultEntry = Entry & { readonly host: string }
+
 /** Entries take turns in the rows, so that the label of a short one has room next to it. */
-const MAX_ROWS = 3
+const USUAL_ROWS = 3
+/** Entries that overlap get more rows. */
+const MAX_ROWS = 6
+const MAX_NAMED_HOSTS = 4
 
 /** Undefined if there is nothing to show. */
 export function faultLaneOf({ scenario, until }: Pick<Run, 'scenario' | 'until'>): Lane | undefined {
@@ -24,7 +29,8 @@ export function faultLaneOf({ scenario, until }: Pick<Run, 'scenario' | 'until'>
   const rows: TrackColumns[] = []
   const endOf = (row: TrackColumns): number => row.endOf(row.length - 1)
   for (const { from, to, tone, label } of entries) {
-    if (rows.length < MAX_ROWS) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
+    const isFull = rows.length < MAX_ROWS && rows.every((row) => endOf(row) > from)
+    if (rows.length < USUAL_ROWS || isFull) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
     const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
     row.push(from, to, tone, label, -1)
   }
@@ -47,18 +53,26 @@ function faultEntries(scenario: Scenario, until: number): Entry[] {
   const { world, variants, lab } = scenario
   const endOf = (fault: Fault): number =>
     fault.until ?? (faultHasDuration(scenario, fault.kind) && fault.kind !== 'lose message' ? until : fault.at)
-  const entries = world.faults.flatMap((fault, index): Entry[] => {
+  const entries = world.faults.flatMap((fault, index): FaultEntry[] => {
     const { length } = variants.filter((variant) => isFaultEnabledIn(variant, index, fault))
     if (length === 0 || fault.node >= world.nodes.length || fault.at > until) return []
     const share = length < variants.length ? ` · in ${length} of ${variants.length} variants` : ''
-    return [
-      {
-        from: fault.at,
-        to: endOf(fault),
-        tone: 'fault',
-        label: capitalize(nameFault(fault, world.nodes, lab)) + share,
-      },
-    ]
+    const name = nameFault(fault, world.nodes, lab)
+    const label = (/^n\d/.test(name) ? name : capitalize(name)) + share
+    return [{ from: fault.at, to: endOf(fault), tone: 'fault', label, host: hostName(fault.node, world.nodes, lab) }]
   })
-  return entries.sort((a, b) => a.from - b.from)
+  return (entries.length > USUAL_ROWS ? merged(entries) : entries).sort((a, b) => a.from - b.from)
+}
+
+/** Joins equal faults of several hosts. */
+function merged(entries: readonly FaultEntry[]): Entry[] {
+  const rest = ({ label, host }: FaultEntry): string =>
+    label.toLowerCase().startsWith(host.toLowerCase()) ? label.slice(host.length) : label
+  const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
+  return [...new Set(entries.map(keyOf))].map((key) => {
+    const [first, ...others] = entries.filter((entry) => keyOf(entry) === key)
+    const hosts = [...new Set([first, ...others].map(({ host }) => host))]
+    const names = hosts.length > MAX_NAMED_HOSTS ? `${hosts[0]} and ${hosts.length - 1} others` : formatList(hosts)
+    return hosts.length > 1 ? { ...first, label: `Each of ${names}${rest(first)}` } : first
+  })
 }

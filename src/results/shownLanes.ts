@@ -2,7 +2,7 @@
 // and the lane that it is in.
 
 import { innerLanesOf } from '../core/lanes/innerLanes.ts'
-import type { Lane, LaneGroup } from '../core/lanes/lane.ts'
+import type { Lane, LaneGroup, Track } from '../core/lanes/lane.ts'
 import { selectLanes } from '../core/lanes/selectLanes.ts'
 import type { EventRef } from './result.ts'
 
@@ -17,8 +17,8 @@ export type LaneChoice = {
   readonly open: readonly (number | undefined)[]
   /** The id of the headline's measure. */
   readonly measure: string
-  /** The minor lanes are left out. */
-  readonly isTight?: boolean
+  /** The ids of the minor lanes that are left out. */
+  readonly folded?: readonly string[]
   readonly allLanes: boolean
   readonly revealed: readonly Revealed[]
   readonly opened: ExpandedLane | undefined
@@ -28,21 +28,52 @@ const idsOf = (lanes: readonly Lane[]): string[] => lanes.map(({ id }) => id)
 
 const drawsMeasure = ({ measures }: Lane, measure: string): boolean => measures?.includes(measure) ?? false
 
-/** The lane that stands for a whole variant. */
+/** The lane that stands for a whole variant, without its timeouts. */
 function summaryLane(group: LaneGroup, measure: string): LaneGroup {
-  const lane = group.lanes.find((each) => drawsMeasure(each, measure))
-  return selectLanes(group, idsOf(lane ? [lane] : group.lanes.filter(({ role }) => role === 'summary')))
+  const own = group.lanes.filter((each) => drawsMeasure(each, measure))
+  const { lanes } = selectLanes(
+    group,
+    idsOf(own.length > 0 ? own : group.lanes.filter(({ role }) => role === 'summary')),
+  )
+  const brief = (lane: Lane): Lane => ({
+    ...lane,
+    isBrief: true,
+    tracks: briefTracks(lane.tracks),
+  })
+  return { ...group, lanes: lanes.map(brief) }
+}
+
+/** A row of spans is left out if its longest is shorter than this fraction of the lane's longest. */
+const MIN_ROW_FRACTION = 0.02
+
+function briefTracks(tracks: readonly Track[]): Track[] {
+  const longest = tracks.map(({ mark, from, to }) =>
+    mark === 'span' ? from.reduce((most, at, i) => Math.max(most, to[i] - at), 0) : 0,
+  )
+  const least = MIN_ROW_FRACTION * Math.max(...longest)
+  return tracks.filter(({ mark }, n) => mark !== 'bracket' && (mark !== 'span' || longest[n] >= least))
+}
+
+function openLanes(groups: readonly LaneGroup[], { open, revealed }: LaneChoice): Lane[] {
+  const variants = [...open, ...revealed.map(({ variant }) => variant)]
+  return groups.flatMap((group, variant) => (variants.includes(variant) ? group.lanes : []))
 }
 
 /** The ids of the lanes that play a part in any of the open variants. */
-export function mainLaneIds(groups: readonly LaneGroup[], { open, revealed, measure, isTight }: LaneChoice): string[] {
-  const isFolded = ({ role }: Lane): boolean => role === 'detail' || (role === 'minor' && isTight === true)
-  const variants = [...open, ...revealed.map(({ variant }) => variant)]
-  const lanes = groups.flatMap((group, variant) => (variants.includes(variant) ? group.lanes : []))
-  // A lane that draws the measure makes the summary a minor lane.
-  const hasMeasure = lanes.some((lane) => drawsMeasure(lane, measure))
-  const isReplaced = ({ role }: Lane): boolean => role === 'summary' && hasMeasure && isTight === true
-  return idsOf(lanes.filter((lane) => !(isFolded(lane) || isReplaced(lane)) || drawsMeasure(lane, measure)))
+export function mainLaneIds(groups: readonly LaneGroup[], choice: LaneChoice): string[] {
+  const lanes = openLanes(groups, choice).filter((lane) => lane.role !== 'detail' || drawsMeasure(lane, choice.measure))
+  return [...new Set(idsOf(lanes))].filter((id) => !choice.folded?.includes(id))
+}
+
+/** The ids of the lanes that no open variant needs, the least important first. A lane of the measure replaces the summary. */
+export function foldableLaneIds(groups: readonly LaneGroup[], choice: LaneChoice): string[] {
+  const lanes = openLanes(groups, choice)
+  const ofMeasure = lanes.filter((lane) => drawsMeasure(lane, choice.measure))
+  const others = lanes.filter(({ role }) => !role || (role === 'summary' && ofMeasure.length === 0))
+  const needed = idsOf([...ofMeasure, ...others])
+  return mainLaneIds(groups, choice)
+    .filter((id) => !needed.includes(id))
+    .reverse()
 }
 
 /** The visible lanes of each variant. `groups` has all lanes. */

@@ -49,11 +49,11 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   const focus = topRankedVariants(run, compared).map(({ opens }) => opens)
   const isCount = measures[measureOf(run)].unit === 'count'
   const parts = variants.flatMap(({ opens }, variant): Range[] => {
-    if (opens) return isCount ? [opens, opens.counted ?? opens] : compared.includes(variant) ? [opens] : []
+    if (opens) return isCount && opens.counted ? [opens.counted] : []
     const own = progress[variant]
     return focus.length > 0 ? [] : [{ from: 0, to: 'settledAt' in own ? LABEL_ROOM * own.settledAt : until }]
   })
-  const all = spanning([...parts, ...starts.map((at) => ({ from: at, to: at }))])
+  const all = spanning([...focus, ...parts, ...starts.map((at) => ({ from: at, to: at }))])
   const least = MIN_FOCUS_FRACTION * lengthOf(all)
   const { from, to } = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
   const margin = Math.ceil(MARGIN * (to - from))

@@ -170,11 +170,14 @@ const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool 
       )}
       <ul>
         {group.group.lanes.map((lane, i) => {
-          if (!lane.name) return null
           const { top, states, isNameAbove } = box.lanes[i] as LaneBox
           const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
           return (
-            <li key={lane.id} className={isNameAbove ? 'timeline-name above' : 'timeline-name'} style={style}>
+            <li
+              key={lane.id}
+              className={`timeline-name${isNameAbove ? ' above' : lane.isBrief ? ' brief' : ''}`}
+              style={style}
+            >
               <span>
                 {marker}
                 {lane.name}

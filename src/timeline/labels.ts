@@ -27,7 +27,7 @@ export type LabelSlot = {
   readonly ink: string
   readonly texts: readonly string[]
   /** Of the labels with one key, only the first is shown. By default, it is the shortest text. */
-  readonly key?: string
+  readonly key?: string | undefined
   /** The range that a click on the label zooms to. */
   readonly zoom?: Range
   /** Replaces the font of the request. */

@@ -57,7 +57,9 @@ const NARROW_LEFT_MARGIN = 16
 /** In an overlay, each name starts with a marker for its variant. */
 const MARKER_WIDTH = 16
 /** The most space that is added between 2 lanes for arrows. */
-const MAX_ARROW_SPACE = 32
+const MAX_ARROW_SPACE = 48
+/** Arrows leave this much of the room for the row below the lanes. */
+const BELOW_LANES = 32
 /** The space above and below the rows of a lane. */
 const LANE_PADDING = 6
 /** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
@@ -73,7 +75,7 @@ const hasArrows = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark 
 export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
   const tight = layoutWith(groups, options, 0)
   const gaps = groups.flatMap(({ lanes }) => lanes.slice(0, -1).filter(hasArrows)).length
-  const space = Math.min(Math.floor(((options.room ?? 0) - tight.height) / gaps), MAX_ARROW_SPACE)
+  const space = Math.min(Math.floor(((options.room ?? 0) - BELOW_LANES - tight.height) / gaps), MAX_ARROW_SPACE)
   return gaps > 0 && space > 0 ? layoutWith(groups, options, space) : tight
 }
 

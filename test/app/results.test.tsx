@@ -6,7 +6,7 @@ import { Notices } from '../../src/app/frame/Notices.tsx'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
 import Results from '../../src/app/sections/Results.tsx'
-import Timers from '../../src/app/sections/Timers.tsx'
+
 import { edit } from '../../src/app/state/edits.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { compareVariants } from '../../src/app/state/view/compared.ts'

@@ -8,10 +8,10 @@ import { stateReader } from '../../cluster/state.ts'
 import type { Palette } from '../../image/palette.ts'
 import { palettes } from '../../image/palette.ts'
 import type { Attributes } from '../../image/xml.ts'
+import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { exactCursor } from '../state/view/playback.ts'
-import { clusterIn } from './clusters.ts'
 
 type Props = { readonly run: Run; readonly variant: number; onPick(target: Target): void }
 

@@ -4,12 +4,12 @@ import { useEffect, useRef } from 'react'
 import type { Action } from '../../cluster/cluster.ts'
 import { describeLink, describeMessage, describeNode, messageFields } from '../../cluster/describe.ts'
 import type { Target } from '../../cluster/shapes.ts'
+import { formatExactInstant, isStepBased } from '../../results/instantText.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { edit } from '../state/edits.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 import { seek } from '../state/view/view.ts'
-import { formatExactInstant, isStepBased } from '../timeline/cursor/instantText.ts'
 
 /** `at` is the time of the cursor in ms. */
 export type Picked = { readonly variant: number; readonly target: Target; readonly at: number }

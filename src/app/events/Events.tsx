@@ -2,12 +2,12 @@ import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
 import { formatNumber } from '../../core/text/number.ts'
+import { formatExactInstant } from '../../results/instantText.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import {
   type EventFilter,
   type EventList,

@@ -1,9 +1,9 @@
 import { toPlainText } from '../../core/text/richText.ts'
+import { formatExactInstant } from '../../results/instantText.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
-import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import { firstDifferenceText, goToFirstDifference, isFirstDifference, useComparison } from './differences.ts'
 import './firstDifference.css'
 

@@ -3,13 +3,13 @@ import { WhatChanges } from './WhatChanges.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
+import { formatExactInstant } from '../../results/instantText.ts'
 import type { CauseLink, DecidingFactor } from '../../results/result.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 
 const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),

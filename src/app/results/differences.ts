@@ -3,12 +3,12 @@
 import { useEffect, useMemo, useState } from 'react'
 import { type RichTextParts, toPlainText } from '../../core/text/richText.ts'
 import { describeFirstDifference } from '../../results/firstDifference.ts'
+import { isStepBased } from '../../results/instantText.ts'
 import { comparisonOf, EVENTS_PER_SLICE, type PairComparison } from '../state/comparisons.ts'
 import { useFoundDifference } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
-import { isStepBased } from '../timeline/cursor/instantText.ts'
 import { centerCursor } from '../timeline/zoom.ts'
 
 /** Compares the compared variants in the background, if `needed`, and renders again as results arrive. */

@@ -1,9 +1,9 @@
 import { sameRange } from '../../core/range.ts'
 import { formatDuration } from '../../core/text/duration.ts'
+import { formatRange, isStepBased } from '../../results/instantText.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { zoomOutTo } from '../state/view/markedRange.ts'
 import { showsMinimap, visibleRange } from '../state/view/view.ts'
-import { formatRange, isStepBased } from './cursor/instantText.ts'
 
 type Props = {
   readonly run: Run

@@ -3,10 +3,10 @@
 import { formatNumber } from '../../core/text/number.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { formatExactInstant, isStepBased } from '../../results/instantText.ts'
 import type { TooltipContent } from '../../timeline/overlay/overlay.ts'
 import { appState, type Run } from '../state/state.ts'
 import { lastEvent } from '../state/view/view.ts'
-import { formatExactInstant, isStepBased } from './cursor/instantText.ts'
 
 export function tooltipOf(run: Run, variant: number, row: number): TooltipContent {
   const trace = run.traces[variant]

@@ -100,6 +100,8 @@ export type Lane = {
   readonly role?: 'summary' | 'minor' | 'detail'
   /** The ids of the measures that it draws. For those, it comes first and takes the place of the summary lane. */
   readonly measures?: readonly string[]
+  /** It stands for a closed variant, and has no row for labels. */
+  readonly isBrief?: true
   /** A label can be shortened at each ` · `, which is drawn as a comma. */
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]

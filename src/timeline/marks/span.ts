@@ -63,7 +63,8 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
       else fillSpan(paint, track, i, look, { left, right, ...box })
       words.addSpan(centerY(box), left, right)
-      const below = track.refers || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
+      const below =
+        track.refers || track.within || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
       const label = {
         left,
         right,
@@ -170,7 +171,9 @@ function requestLabel(
   { left, right, text, room, font, ink, isInFaultLane }: SpanLabel,
 ): void {
   if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane)) return
-  const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text) } as const
+  // Equal faults each have their label.
+  const key = isInFaultLane ? `${box.top} ${left}` : undefined
+  const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text), key } as const
   const inside = {
     ...common,
     from: Math.max(left, 0) + INSET,

@@ -35,8 +35,6 @@ type CachedSelection = {
 const DOT_OUTLINE_RADIUS = 8
 /** The minimum width of the outline around a slanted message. */
 const MIN_MESSAGE_WIDTH = 9
-/** The padding between an arrow and its outline. */
-const ARROW_PADDING = 4
 
 export class MarkHighlighter {
   private readonly parts: Parts
@@ -172,14 +170,7 @@ export function outlineOf(
     return pointBox(layout.left + start + (end - start) * part, course.startY + (course.endY - course.startY) * part)
   }
   if (course && head) return pointBox(layout.left + axis.x(columns.to[index] as number), course.endY)
-  if (course) {
-    const top = Math.min(course.startY, course.endY)
-    return {
-      x: x - ARROW_PADDING,
-      y: top,
-      width: width + 2 * ARROW_PADDING,
-      height: Math.max(Math.abs(course.endY - course.startY), ARROW_PADDING),
-    }
-  }
+  // An outline around a whole arrow would cross the labels next to it.
+  if (course) return pointBox(x, course.startY)
   return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
 }

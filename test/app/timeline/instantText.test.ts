@@ -6,7 +6,7 @@ import {
   formatExactInstant,
   formatRunLength,
   formatShortInstant,
-} from '../../../src/app/timeline/cursor/instantText.ts'
+} from '../../../src/results/instantText.ts'
 
 test('the padding at the end belongs to the last step', () => {
   const six = { lab: 'replication', until: 7000 } as const

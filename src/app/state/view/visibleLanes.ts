@@ -4,28 +4,32 @@ import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { faultLaneOf } from '../../../results/faultLane.ts'
 import { measureOf } from '../../../results/measures.ts'
 import type { LaneChoice } from '../../../results/shownLanes.ts'
-import { mainLaneIds, type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
+import { foldableLaneIds, mainLaneIds, type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
 import { layoutOf } from '../../../timeline/layout.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
 
 /** Less room than this, in pixels, is for the compared variants alone. */
 const LARGE_ROOM = 700
+/** A first view that shows only part of the run has this row below it. */
+const ZOOM_HISTORY_HEIGHT = 32
 
 function choiceOf(run: Run, state: AppState): LaneChoice {
   const { room, allLanes, opened, revealed } = state
   const open = room === 0 && !allLanes && !state.overlay ? [] : comparedIn(run, state.compared)
   const choice = { open, measure: measureOf(run), allLanes, opened, revealed }
   if (room === undefined || room === 0) return choice
-  const fits = (each: LaneChoice): boolean => {
-    const shown = shownLanes(lanesFor(run, each), each)
-    return layoutOf(shown, { faults: faultLaneOf(run) }).height <= room
-  }
+  const faults = faultLaneOf(run)
+  const height = typeof state.opens === 'object' ? room - ZOOM_HISTORY_HEIGHT : room
+  const fits = (each: LaneChoice): boolean =>
+    layoutOf(shownLanes(lanesFor(run, each), each), { faults }).height <= height
   // What the user has opened must not fold other lanes.
   const plain = { ...choice, allLanes: false, revealed: [], opened: undefined }
   const all = [...run.variants.keys()]
   if (room >= LARGE_ROOM && fits({ ...plain, open: all })) return { ...choice, open: all }
-  return { ...choice, isTight: !fits(plain) }
+  const foldable = foldableLaneIds(lanesFor(run, plain), plain)
+  const count = foldable.findIndex((_, n) => fits({ ...plain, folded: foldable.slice(0, n) }))
+  return { ...choice, folded: count < 0 ? foldable : foldable.slice(0, count) }
 }
 
 /** The lanes from the worker, unless they lack one that is shown. */

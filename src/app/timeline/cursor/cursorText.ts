@@ -2,10 +2,10 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
+import { formatShortInstant, isStepBased } from '../../../results/instantText.ts'
 import { variantName } from '../../../results/variantNames.ts'
 import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
-import { formatShortInstant, isStepBased } from './instantText.ts'
 
 /** The time and the selected variant's last event at or before it, such as `10 s. Kafka 2.7: The client …`. */
 export function describeCursor(at: number): string {

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useState } fr
 import { createPortal } from 'react-dom'
 import { clipRange, type Range, rangeBetween, sameRange } from '../../../core/range.ts'
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatRange, isStepBased } from '../../../results/instantText.ts'
 import { summarizeRange } from '../../../results/rangeSummary.ts'
 import { variantName } from '../../../results/variantNames.ts'
 import { instantAfterKey } from '../../../timeline/axis/sliderKeys.ts'
@@ -12,7 +13,6 @@ import { Icon } from '../../controls/Icon.tsx'
 import { appState, type Run, useAppState } from '../../state/state.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../state/view/markedRange.ts'
 import { markedRange, visibleRange } from '../../state/view/view.ts'
-import { formatRange, isStepBased } from '../cursor/instantText.ts'
 
 type Props = { readonly run: Run; readonly live: ViewStateSource; readonly timeline: TimelineHandle }
 

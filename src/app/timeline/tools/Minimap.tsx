@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { assert } from '../../../core/assert.ts'
+import { formatRange, formatRunLength } from '../../../results/instantText.ts'
 import type { View } from '../../../timeline/axis/axis.ts'
 import { wholeRunView } from '../../../timeline/axis/view.ts'
 import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
@@ -9,7 +10,6 @@ import { allLanesOf, headlineTimes } from '../../state/results.ts'
 import { type Run, setAppState } from '../../state/state.ts'
 import { setMarkedRange } from '../../state/view/markedRange.ts'
 import { seek, setVisibleRange } from '../../state/view/view.ts'
-import { formatRange, formatRunLength } from '../cursor/instantText.ts'
 
 const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
 

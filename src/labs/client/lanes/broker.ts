@@ -59,14 +59,16 @@ export class BrokerLane {
     if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.spans.markAsDetail()
     const { bands, setups, requests, out, back, dots, labels } = this
     if (isOfProducer || !tried.some((connection) => connection.hasRequestTimedOut)) requests.markAsDetail()
+    const hasFailedAttempt = tried.some((connection) => connection.hasFailedAttempt)
     const spans = tried.map((connection) => connection.spans)
     return {
       id: `broker ${this.index + 1}`,
       // A host name keeps its spelling.
       name: this.name.includes(' ') ? capitalize(this.name) : this.name,
       about: '',
-      ...(isOfProducer && !tried.some((connection) => connection.hasFailedAttempt) && { role: 'detail' }),
-      ...(tried.length === 0 && { placeholder: 'not tried', role: isOfProducer ? 'detail' : 'minor' }),
+      ...(!hasFailedAttempt &&
+        (isOfProducer || bands.length === 0 || tried.length === 0) && { role: isOfProducer ? 'detail' : 'minor' }),
+      ...(tried.length === 0 && { placeholder: 'not tried' }),
       labels: labels.texts,
       tracks: finishTracks([bands, ...spans, setups, requests, out, back, dots], until),
     }

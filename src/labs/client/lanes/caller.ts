@@ -36,6 +36,7 @@ function kernelTimeIn(brokers: readonly Lane[], start: number, end: number): num
 export class CallerLane {
   private readonly labels = new Labels()
   private readonly spans = new TrackColumns('span', this.labels)
+  private readonly waits = new TrackColumns('span', this.labels)
   private readonly brackets = new TrackColumns('bracket', this.labels)
   private readonly dots = new TrackColumns('dot', this.labels)
   /** The outcomes of requests that also have the span of an attempt. */
@@ -120,12 +121,12 @@ export class CallerLane {
     // For an API call, the attempt spans already show this wait.
     if (this.wanted >= 0 || (this.call && this.call !== 'send()')) return
     this.wanted = node
-    this.wantedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', `waits for ${name}`, row)
+    this.wantedSpan = this.waits.push(at, Number.POSITIVE_INFINITY, 'pending', `waits for ${name}`, row)
   }
 
   onNodeReady(at: number, row: number, node: number, name: string): void {
     if (node !== this.wanted) return
-    this.spans.setEnd(this.wantedSpan, at)
+    this.waits.setEnd(this.wantedSpan, at)
     this.dots.push(at, at, 'healthy', `${name} connected`, row)
     this.wanted = -1
   }
@@ -146,17 +147,18 @@ export class CallerLane {
   }
 
   /** A wait that is mostly spent in attempts that the kernel decides gets the kernel's color. */
-  private colorByKernel(span: number, until: number, brokers: readonly Lane[]): void {
-    const { spans } = this
+  private colorByKernel(spans: TrackColumns, span: number, until: number, brokers: readonly Lane[]): void {
+    if (span < 0) return
     const [start, end] = [spans.startOf(span), Math.min(spans.endOf(span), until)]
     if (2 * kernelTimeIn(brokers, start, end) > end - start) spans.setToneAndLabel(span, 'kernel', spans.textOf(span))
   }
 
   finish(until: number, brokers: readonly Lane[]): Lane {
-    for (const span of [this.metadataSpan, this.wantedSpan]) if (span >= 0) this.colorByKernel(span, until, brokers)
+    this.colorByKernel(this.spans, this.metadataSpan, until, brokers)
+    this.colorByKernel(this.waits, this.wantedSpan, until, brokers)
     const { labels, call, spans, brackets, dots, callAttempts, metadataAttempts, backoffs } = this
     const tracks = finishTracks(
-      [spans, brackets, callAttempts.spans, metadataAttempts.spans, backoffs, dots, this.attemptDots],
+      [spans, this.waits, brackets, callAttempts.spans, metadataAttempts.spans, backoffs, dots, this.attemptDots],
       until,
     )
     return {

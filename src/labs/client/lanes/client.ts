@@ -25,6 +25,9 @@ const detectedTimeoutLabels = new Map<number, string>([
   [rule.REBOOTSTRAP_TRIGGERED, 'rebootstrap trigger'],
 ])
 
+/** The lanes of further brokers are minor. */
+const MAX_MAIN_BROKERS = 2
+
 export type Network = { readonly latency: number; readonly addresses: readonly number[] }
 
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
@@ -247,8 +250,10 @@ class ClientLanePass implements RowPass {
   finish(): LaneGroup {
     const { until } = this.trace
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
+    const further = brokers.filter(({ role }) => !role).slice(MAX_MAIN_BROKERS)
+    const foldFurther = (lane: Lane): Lane => (further.includes(lane) ? { ...lane, role: 'minor' } : lane)
     const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers), ...producerIdLanes(this.trace)]
-    return { lanes: [...above, this.loop.finish(until), ...brokers] }
+    return { lanes: [...above, this.loop.finish(until), ...brokers.map(foldFurther)] }
   }
 
   private requestName(row: number): string {

@@ -119,7 +119,7 @@ export class ApplicationLane {
     traits: Pick<Track, 'toneLabels'> = {},
   ): TrackColumns {
     const track = new TrackColumns(mark, this.labels, undefined, traits)
-    for (const each of calls) pushCalls(track, each, mark === 'density')
+    for (const each of calls) pushCalls(track, each, this.calls.length > MAX_CALL_TRACKS)
     return track
   }
 
@@ -133,9 +133,9 @@ export class ApplicationLane {
 
 /**
  * Draws the time that a call blocks its thread, then the time that its record is pending. A call that ends immediately
- * gets a mark of zero length. In a stack, pending records have the color of their outcome.
+ * gets a mark of zero length. Among many calls, pending records have the color of their outcome.
  */
-function pushCalls(track: TrackColumns, calls: CallGroup, isStacked: boolean): void {
+function pushCalls(track: TrackColumns, calls: CallGroup, isOneOfMany: boolean): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
   const lastRow = outcome === undefined ? row : endRow
   const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
@@ -149,7 +149,7 @@ function pushCalls(track: TrackColumns, calls: CallGroup, isStacked: boolean): v
       hasRecord ? row : lastRow,
     )
   if (!hasRecord) return
-  const tone = !isStacked ? 'pending' : outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
+  const tone = !isOneOfMany ? 'pending' : outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
   track.push(blocksUntil, to, tone, `${count > 1 ? `${formatNumber(count)} records` : 'record'} pending`, lastRow)
 }
 

@@ -2,8 +2,8 @@
 
 import { buildCluster } from '../../cluster/build.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { memoizePerRun } from '../state/perRun.ts'
-import type { Run } from '../state/state.ts'
+import { memoizePerRun } from './perRun.ts'
+import type { Run } from './state.ts'
 
 const built = memoizePerRun(() => new Map<number, Cluster>())
 

@@ -1,12 +1,12 @@
 // Formats instants as times, or as steps in the replication lab, where steps take no time.
 
-import type { Range } from '../../../core/range.ts'
-import { formatDuration, formatPreciseDuration } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { labOf } from '../../../labs/index.ts'
-import { formatInstantIn } from '../../../results/instants.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { endOf } from '../../../scenario/scenario.ts'
+import type { Range } from '../core/range.ts'
+import { formatDuration, formatPreciseDuration } from '../core/text/duration.ts'
+import { formatNumber } from '../core/text/number.ts'
+import { labOf } from '../labs/index.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { endOf } from '../scenario/scenario.ts'
+import { formatInstantIn } from './instants.ts'
 
 type ScenarioTiming = Pick<Scenario, 'lab' | 'until'> | undefined
 
