@@ -47,7 +47,7 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
     fault.at <= until && scenario.variants.some((variant) => isFaultEnabledIn(variant, index, fault)) ? fault.at : [],
   )
   const focus = topRankedVariants(run, compared).map(({ opens }) => opens)
-  const isCount = measures[measureOf(run)].unit === 'count'
+  const isCount = measures[measureOf(run)]?.unit === 'count'
   const parts = variants.flatMap(({ opens }, variant): Range[] => {
     if (opens) return isCount && opens.counted ? [opens.counted] : []
     const own = progress[variant]

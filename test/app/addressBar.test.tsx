@@ -116,7 +116,7 @@ test('a link restores the view', async () => {
   expect(appState().brush).toEqual({ from: 9500, to: 10_200 })
   expect(appState().overlay).toEqual([1, 0])
   expect(appState().only).toBe('differences')
-  expect(appState().axis).toBe('linear')
+  expect(appState().axis).toBe('elastic')
   expect(appState().selected).toEqual({ variant: 1, row: 12 })
   expect(currentScenario()).toEqual(start)
 })

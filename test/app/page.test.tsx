@@ -27,9 +27,9 @@ const press = (key: string, more: KeyboardEventInit = {}) => fireEvent.keyDown(d
 
 test('L switches between the elastic and the linear axis', () => {
   press('l')
-  expect(appState().axis).toBe('linear')
-  press('L')
   expect(appState().axis).toBe('elastic')
+  press('L')
+  expect(appState().axis).toBe('linear')
 })
 
 test('? opens the help', () => {
@@ -49,14 +49,14 @@ test('letter shortcuts are ignored in fields, and everywhere once they are turne
   const user = userEvent.setup()
   const field = document.body.appendChild(document.createElement('input'))
   fireEvent.keyDown(field, { key: 'l', bubbles: true })
-  expect(appState().axis).toBe('elastic')
+  expect(appState().axis).toBe('linear')
   field.remove()
   const { unmount } = render(<Help onClose={() => undefined} />)
   await user.click(screen.getByLabelText(/single-letter shortcuts/))
   // An open dialog takes all keys.
   unmount()
   press('l')
-  expect(appState().axis).toBe('elastic')
+  expect(appState().axis).toBe('linear')
   press('.')
   expect(appState().selected).toBeDefined()
 })
@@ -80,8 +80,8 @@ test('the cursor is described by its time and the last event', () => {
 test('the View menu sets the playback speed', async () => {
   render(<Toolbar run={shown()} />)
   await userEvent.click(screen.getByRole('button', { name: 'View' }))
-  const pace = await screen.findByRole('combobox', { name: 'Play 1 s in' })
-  await userEvent.selectOptions(pace, '10 s')
+  const pace = await screen.findByRole('combobox', { name: 'Speed' })
+  await userEvent.selectOptions(pace, '1 s in 10 s')
   expect(appState().pace).toBe(10_000)
 })
 

@@ -60,7 +60,7 @@ test.each([
   ['margins and elections', 'Margins and elections'],
   ['where the time went', 'Where the time went'],
   ['what each release promises', 'What each release promises'],
-  ['timers at the cursor', 'Timers at the cursor'],
+  ['running timers', 'Cluster'],
   ['random seeds', 'Results in detail'],
   ['the counterexample search', 'What each release promises'],
   ['what is modeled', 'What is modeled'],
@@ -100,7 +100,7 @@ test.each([
   ['outage', /unreachable|crash|down|drop/i],
   ['region', /latency|fetch|WAN/i],
   ['WAN', /WAN/],
-  ['state machine', /Timers at the cursor/],
+  ['state machine', /Cluster/],
 ])('"%s" finds the nearest scenarios or examples', (query, title) =>
   expect(
     search(query)

@@ -132,15 +132,6 @@ test('the time of a cause selects its event', async () => {
   expect(cursorTime(appState())).toBe(0)
 })
 
-test('running timers are listed in the order in which they expire', () => {
-  act(() => seek(5000))
-  render(<Timers />)
-  const left = screen.getAllByText(/ms left$/).map((time) => Number(time.textContent.replace(/\D/g, '')))
-  expect(left.length).toBeGreaterThan(2)
-  expect(left).toEqual([...left].sort((a, b) => a - b))
-  expect(screen.getByText(/setup timeout.*broker \d/i)).toHaveTextContent('5000 ms left')
-})
-
 test('the selection stays on its event after an edit', () => {
   render(<Why />)
   act(() => seek(10_047))

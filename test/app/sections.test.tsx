@@ -18,7 +18,7 @@ test.each([
   ['client', 'Results in detail'],
   ['requests', 'Where the time went'],
   ['quorum', 'Margins and elections'],
-  ['quorum', 'Timers at the cursor'],
+
   ['replication', 'Partition'],
   ['replication', 'What each release promises'],
 ])('in the %s lab, "%s" is closed at first and opens from the menu', async (lab, name) => {

@@ -40,10 +40,10 @@ for (const { name, presets } of labs) {
 }
 
 test('the image follows the range, the axis and the overlay', () => {
-  expect(textOf(drawn({}))).toMatch(/skips.*TimeoutException/)
-  expect(textOf(drawn({ axis: 'linear' }))).not.toContain('skips')
+  expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*TimeoutException/)
+  expect(textOf(drawn({}))).not.toContain('skips')
   expect(textOf(drawn({ range: { from: 0, to: 5000 } }))).not.toContain('TimeoutException')
-  expect(textOf(drawn({ overlay: [0, 1] }))).toContain('B: Broker 1')
+  expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ Broker 1')
 })
 
 test('the playhead, the selection and the marked range are drawn only if they are in view', () => {

@@ -1,6 +1,7 @@
 // Shorthand for lanes. A track is a mark type and one line per mark.
 
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
+import { shownLanes } from '../../src/results/shownLanes.ts'
 
 /** One mark. If `row` is omitted, it is numbered automatically. */
 export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]
@@ -61,3 +62,13 @@ export function busyLaneGroup(lanes: number, count: number, length: number, name
   ]
   return laneGroupOf(...Array.from({ length: lanes }, (_, lane) => each(lane)))
 }
+
+/** The lanes of a variant that is open (`main`), shows all lanes, or is closed (`summary`). */
+export const lanesAt = (group: LaneGroup, level: 'summary' | 'main' | 'all', measure = ''): LaneGroup =>
+  shownLanes([group], {
+    open: level === 'summary' ? [] : [0],
+    measure,
+    allLanes: level === 'all',
+    revealed: [],
+    opened: undefined,
+  })[0]

@@ -15,10 +15,10 @@ const WIDTH = layoutOf([]).left + RUN + RIGHT_MARGIN
 
 const caller = laneGroupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
 const groups = [
-  { name: 'Kafka 2.6', letter: 'A', group: caller },
+  { name: 'Kafka 2.6', group: caller },
   {
     name: 'Kafka 2.7',
-    letter: 'B',
+
     group: laneGroupOf(['broker 1', 'healthy', ['span', [0, 10, 'healthy', 'READY', 3]]]),
   },
 ]
@@ -107,7 +107,7 @@ function press(root: HTMLElement, from: { clientX: number; clientY: number }, to
 
 test('names every variant and every lane', async () => {
   await mount()
-  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['A Kafka 2.6', 'B Kafka 2.7'])
+  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['Kafka 2.6', 'Kafka 2.7'])
   expect(screen.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
     'callerwaits',
     'broker 1healthy',
@@ -212,17 +212,15 @@ test('the first frame paints once, and hovering, playing and scrolling do not pa
 
 test('printing draws the lanes that are outside the window', async () => {
   const lanes = Array.from({ length: 100 }, (_, i) => caller.lanes.map((lane) => ({ ...lane, id: `${i}` }))).flat()
-  await mount({ groups: [{ name: 'Tall', letter: 'A', group: { lanes } }] })
+  await mount({ groups: [{ name: 'Tall', group: { lanes } }] })
   expect(canvas.texts.length).toBeLessThan(50)
   fireEvent(window, new Event('beforeprint'))
   expect(canvas.texts).toHaveLength(100)
 })
 
-test('headers follow the order, and a press on one does not move the playhead', async () => {
-  const headed = groups.map((each) => ({ ...each, header: <h3>{each.letter}</h3> }))
-  const { onCursor } = await mount({ groups: headed, order: [1, 0] })
-  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['B', 'A'])
-  press(screen.getByText('B'), pointAt(700))
+test('a press on a header does not move the playhead', async () => {
+  const { onCursor } = await mount()
+  press(screen.getByText('Kafka 2.7'), pointAt(700))
   expect(onCursor).not.toHaveBeenCalled()
 })
 
@@ -350,7 +348,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
     ['batch 0', '', ['span', [0, 400, 'failed', 'in flight', 7]]],
     ['broker 1', '', ['span', [0, 400, 'setting', 'READY', 7]]],
   )
-  const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', letter: 'A', group }] })
+  const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', group }] })
   const layout = layoutOf([group])
   const box = layout.groups[0]?.lanes[1]?.tracks[0]
   press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10 })

@@ -13,7 +13,7 @@ import { arrowTracksOf } from '../../src/timeline/marks/arrow.ts'
 import { arrowPathOf, pathFractionAt } from '../../src/timeline/marks/arrowPath.ts'
 import { minTimeLeft } from '../../src/timeline/marks/minTimeLeft.ts'
 import { type MessageChoice, withShownMessages } from '../../src/timeline/shownMessages.ts'
-import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
+import { laneGroupOf, lanesAt, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 1000
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
@@ -86,7 +86,7 @@ describe('a lane of a node', () => {
       expect(one?.top).toBeGreaterThanOrEqual(bottomOf(left))
       expect(two?.top).toBeGreaterThanOrEqual(bottomOf(one))
       expect(left?.top).toBeGreaterThanOrEqual(bottomOf(states))
-      expect(timer).toEqual(left)
+      expect(bottomOf(timer)).toBeLessThanOrEqual(states.top)
       expect(first?.rows.words).toBeGreaterThan(bottomOf(two))
       expect(first?.rows.words).toBeLessThan(bottomOf(first))
     }
@@ -190,14 +190,14 @@ describe('selecting lanes', () => {
   }
 
   test('leaves out details, and arrows still point to their lanes', () => {
-    const main = selectLanes(group, 'main')
+    const main = lanesAt(group, 'main')
     expect(arrowsOf(main).map(({ other = 0 }) => main.lanes[other].id)).toEqual(['n3', 'n1'])
     expect(main.lanes.map((lane) => lane.tracks.length)).toEqual([1, 2, 1])
     expect(main.step).toBe(1000)
   })
 
   test('keeps a requested lane with its details, but not its arrows to hidden lanes', () => {
-    const { lanes } = selectLanes(group, 'summary', ['n3'])
+    const { lanes } = selectLanes(group, [leader.id, 'n3'], ['n3'])
     expect(lanes.map((lane) => lane.tracks.map(({ mark }) => mark))).toEqual([['span'], ['span']])
   })
 })

@@ -43,9 +43,9 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
       expect(box.top + box.height).toBeLessThanOrEqual((boxes?.top ?? 0) + (boxes?.height ?? 0))
     }
     expect(band?.top).toBe(boxes?.top)
-    expect(bracket?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
-    expect(message?.top).toBeGreaterThanOrEqual((bracket?.top ?? 0) + (bracket?.height ?? 0))
-    expect(dot).toEqual(bracket)
+    expect(span.top).toBeGreaterThanOrEqual(bracket.top + bracket.height)
+    expect(message.top).toBeGreaterThanOrEqual(span.top + span.height)
+    expect(dot).toEqual(span)
   })
 
   test('gives a second track of states a row of its own', () => {
@@ -62,12 +62,11 @@ describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
   const boxes = layoutOf([{ lanes: [{ ...(batch as Lane), tracks }] }], { narrow }).groups[0]?.lanes[0]
   const [span, bracket, over, dot, end] = boxes?.tracks ?? []
 
-  test('has a row of its own for the timer that runs over all attempts, and its dot there', () => {
-    expect(bracket?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
-    expect(over?.top).toBeGreaterThanOrEqual((bracket?.top ?? 0) + (bracket?.height ?? 0))
-    expect(dot).toEqual(bracket)
-    expect(end).toEqual(over)
-    expect((over?.top ?? 0) + (over?.height ?? 0)).toBeLessThanOrEqual((boxes?.top ?? 0) + (boxes?.height ?? 0))
+  test('has the timeout of all attempts above that of one, and its dots on the attempts', () => {
+    expect(over.top).toBeGreaterThanOrEqual(boxes.top)
+    expect(bracket.top).toBeGreaterThanOrEqual(over.top + over.height)
+    expect(span.top).toBeGreaterThanOrEqual(bracket.top + bracket.height)
+    expect([dot, end]).toEqual([span, span])
   })
 })
 
@@ -111,9 +110,17 @@ test('sizes follow the font size', () => {
   expect([header, groups[0].lanes[0].states.height]).toEqual([66, 36])
 })
 
-test('groups keep their indexes in another order', () => {
-  const { groups } = layoutOf(Array(3).fill(laneGroupOf(broker)), { order: [2, 0, 1] })
-  expect(groups.map(({ top, height }) => top / height)).toEqual([1, 2, 0])
+test('the lane of the faults is above the groups', () => {
+  const { faults, groups } = layoutOf([laneGroupOf(broker)], { faults: laneGroupOf(broker).lanes[0] })
+  expect(groups[0].top).toBe(faults.box.height)
+})
+
+test('arrows get the room that is left, and other lanes do not', () => {
+  const [withArrows, without] = ['arrow', 'dot'].map((mark) => [
+    laneGroupOf(lane('n1', 'span', mark), lane('n2', 'span')),
+  ])
+  expect(layoutOf(withArrows, { room: 600 }).height).toBeGreaterThan(layoutOf(withArrows).height + 30)
+  expect(layoutOf(without, { room: 600 })).toEqual(layoutOf(without))
 })
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {

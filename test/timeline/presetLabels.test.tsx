@@ -2,8 +2,8 @@
 
 import { afterEach, expect, test, vi } from 'vitest'
 import type { LaneGroup } from '../../src/core/lanes/lane.ts'
-import { selectLanes } from '../../src/core/lanes/selectLanes.ts'
 import { labOf } from '../../src/labs/index.ts'
+import { faultLaneOf } from '../../src/results/faultLane.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
@@ -14,6 +14,7 @@ import { type Layout, layoutOf, RIGHT_MARGIN } from '../../src/timeline/layout.t
 import { drawScene } from '../../src/timeline/scene.ts'
 import { withShownMessages } from '../../src/timeline/shownMessages.ts'
 import { type DrawnText, stubCanvas } from '../support/canvas.ts'
+import { lanesAt } from '../support/lanes.ts'
 import { lanesOfRun } from '../support/results.ts'
 import { run, runInputsOf } from '../support/run.ts'
 
@@ -64,16 +65,20 @@ test.each(allPresets.map(({ id, scenario }) => [id, scenario] as const))(
     const surface = new CanvasSurface(document.createElement('canvas'))
     const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
     const all = runInputsOf(scenario).map((input) => lanesOfRun(run(input).trace, input))
-    const steps = labOf(scenario).steps?.labels?.(scenario)
+    const steps = labOf(scenario).steps !== undefined
     const { until } = scenario
-    for (const group of all) expect(selectLanes(group, 'summary').lanes).toHaveLength(1)
+    for (const group of all) expect(lanesAt(group, 'summary').lanes).toHaveLength(1)
 
     for (const { width, narrow, scale } of screens)
       for (const { level, zoom } of views) {
-        const selected = all.map((group) => selectLanes(group, level))
-        const layout = layoutOf(selected, { narrow, scale })
+        const selected = all.map((group) => lanesAt(group, level))
+        const layout = layoutOf(selected, { narrow, scale, faults: faultLaneOf({ scenario, until }) })
         const view = { from: 0, to: until / zoom }
-        const axis = axisOf(axisLayoutOf(foldsOf(selected, until), until), view, width - layout.left - RIGHT_MARGIN)
+        const axis = axisOf(
+          axisLayoutOf(zoom > 1 ? foldsOf(selected, until) : [], until),
+          view,
+          width - layout.left - RIGHT_MARGIN,
+        )
         const groups = withShownMessages(selected, axis, { allMessages: level === 'all' })
         surface.resize(width, layout.height, scale)
         const marking = axisLabelsOf(axis, widthOf, [], steps)
@@ -83,7 +88,7 @@ test.each(allPresets.map(({ id, scenario }) => [id, scenario] as const))(
         const onAxis = [...marking.ticks, ...marking.cuts]
           .filter(({ text }) => text)
           .map(({ text, textX }) => ({ text, x: textX, y: 0, width: widthOf(text), size: 12 * scale }))
-        const lanes = layout.groups.flatMap((box) => box.lanes)
+        const lanes = [...layout.groups.flatMap((box) => box.lanes), ...(layout.faults ? [layout.faults.box] : [])]
         const isInLane = ({ y, size }: DrawnText) =>
           lanes.some(({ top, height }) => y - size / 2 >= top && y + size / 2 <= top + height)
         const where = `${width} px, ${level}, zoom ${zoom}`

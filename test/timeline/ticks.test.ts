@@ -147,18 +147,11 @@ test('no label lies over another, over an edge or under what covers it, in one u
   )
 })
 
-test('a step has its number, and what happens in it if that fits', () => {
+test('a step has its number', () => {
   const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
-    labels(
-      axisLabelsOf(
-        axisOf(axisLayoutOf([], until), view, 900),
-        widthOf,
-        [],
-        ['produce', 'A crashes', 'a label that is much too long for one step'],
-      ),
-    )
+    labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, [], true))
   // A run of 4 steps ends at the end of the fourth step's interval.
-  expect(stepped(5000)).toEqual(['start', '1 produce', '2 A crashes', '3', '4'])
+  expect(stepped(5000)).toEqual(['0', '1', '2', '3', '4'])
   expect(stepped(100_000).slice(0, 3)).toEqual(['0', '10', '20'])
-  expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['2 A crashes'])
+  expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['2'])
 })

@@ -17,6 +17,7 @@ import type { Trace } from '../../../src/core/trace/trace.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
 import { TraceWriter } from '../../../src/core/trace/writer.ts'
 import { METADATA } from '../../../src/labs/client/trace/events.ts'
+import { variantName } from '../../../src/results/variantNames.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { openLab, shown } from '../../support/page.ts'
 
@@ -117,10 +118,13 @@ test('the first difference belongs to the compared pair', async () => {
   )
   tools()
   for (const [pair, variant] of [
-    ['A and C', 0],
-    ['B and D', 3],
+    [[0, 2], 0],
+    [[1, 3], 3],
   ] as const) {
-    await user.selectOptions(screen.getByRole('combobox', { name: 'Compare' }), pair)
+    await user.selectOptions(
+      screen.getByRole('combobox', { name: 'Compare' }),
+      pair.map((each) => variantName(shown().scenario, each)).join(' and '),
+    )
     await user.click(screen.getByRole('button', { name: 'Go to the first difference' }))
     expect(appState().selected?.variant).toBe(variant)
   }
@@ -154,15 +158,15 @@ test('long runs are compared in slices', async () => {
 test('the command is disabled for equal runs', () => {
   openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
   tools()
-  expect(screen.getByRole('button', { name: 'A and B do not differ' })).toBeDisabled()
+  expect(screen.getByRole('button', { name: 'The compared variants do not differ' })).toBeDisabled()
 })
 
 test('a checkbox turns the overlay on and off', async () => {
   const user = userEvent.setup()
   tools()
-  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and B', checked: false }))
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants', checked: false }))
   expect(appState().overlay).toEqual([0, 1])
-  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and B', checked: true }))
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants', checked: true }))
   expect(appState().overlay).toBeUndefined()
 })
 
@@ -171,9 +175,12 @@ test('the overlay follows the compared pair', async () => {
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
   setAppState({ compared: [0, 2] })
   tools()
-  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and C' }))
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants' }))
   expect(appState().overlay).toEqual([0, 2])
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Compare' }), 'B and C')
+  await user.selectOptions(
+    screen.getByRole('combobox', { name: 'Compare' }),
+    [1, 2].map((each) => variantName(shown().scenario, each)).join(' and '),
+  )
   expect(appState().overlay).toEqual([1, 2])
 })
 

@@ -50,7 +50,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const band = (letter: string) => screen.getByRole('button', { name: new RegExp(`^${letter} Kafka`) })
+const band = (variant: number) => document.querySelectorAll<HTMLElement>('.band > button')[variant]
 const openVariants = () => visibleLaneGroups(appState()).flatMap(({ lanes }, i) => (lanes.length > 1 ? [i] : []))
 
 async function openLink(link: string) {
@@ -60,13 +60,13 @@ async function openLink(link: string) {
 }
 
 test('a band shows the result, and the previous one after an edit', () => {
-  expect(band('B')).toHaveTextContent(/^B Kafka 2\.7 .* 20(\.\d+)? s$/)
+  expect(band(1)).toHaveTextContent(/^Kafka 2\.7 .* 20(\.\d+)? s$/)
   act(() => edit((scenario) => removeFault(scenario, 1)))
-  expect(band('A')).toHaveTextContent(/before: 131(\.1)? s$/)
+  expect(band(0)).toHaveTextContent(/before: 131(\.1)? s$/)
 })
 
 test('an open band selects the event of its result, and its causes are the chain', () => {
-  fireEvent.click(band('A'))
+  fireEvent.click(band(0))
   const { row } = variantResultsOf(shown())[0]
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().selected).toEqual({ variant: 0, row })
@@ -75,8 +75,8 @@ test('an open band selects the event of its result, and its causes are the chain
 
 test('clicks on 2 closed bands compare these variants', () => {
   expect(openVariants()).toEqual([0, 1])
-  fireEvent.click(band('D'))
-  fireEvent.click(band('C'))
+  fireEvent.click(band(3))
+  fireEvent.click(band(2))
   expect(appState().compared).toEqual([2, 3])
   expect(openVariants()).toEqual([2, 3])
   expect([2, 3]).toContain(selectedEvent(appState())?.variant)

@@ -4,11 +4,12 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
 import { declarationOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { networkOf } from '../../../src/labs/client/engine.ts'
 import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
+import { presetScenario, run, runInputOf, runInputsOf, traceOf } from '../../support/run.ts'
 
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
@@ -49,10 +50,10 @@ describe('a connection', () => {
       'times out by a setting in 2.7, backs off and is retried',
       one(['2.7'], [1, 'black hole'], 10_200),
       [
-        '0-10047 setting connecting · 10 s timeout',
+        '0-10047 setting connecting',
         '10047-10097 backoff backoff · 50 ms',
         '10097-10148 plain disconnected',
-        '10148-10200 setting connecting · 20 s timeout',
+        '10148-10200 setting connecting',
       ],
     ],
     [
@@ -100,13 +101,13 @@ describe('a connection', () => {
       '101-103 kernel kernel timeout 131 s',
     ])
     expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'bracket')).toContain(
-      '202-300 setting request timeout 30 s',
+      '202-300 setting request.timeout.ms 30 s',
     )
   })
 
   test('of the KIP-601 draft is timed out by the kernel if its timeout is not checked', () => {
     const [first] = marks(presetScenario('dead-leader'), 'broker 1', 'span', 1)
-    expect(first).toBe('0-131000 kernel connecting · 10 s timeout is not checked')
+    expect(first).toBe('0-131000 kernel connecting · the setup timeout is not checked')
   })
 
   test('under both ids of one machine has a track for each', () => {
@@ -150,7 +151,7 @@ describe('marks beside a connection', () => {
   })
 
   test('the setup timeout is a wedge up to its deadline, and a dot where it is detected', () => {
-    expect(marks(scenario, 'broker 1', 'bracket')).toEqual(['0-10000 setting setup timeout 10 s'])
+    expect(marks(scenario, 'broker 1', 'bracket')).toEqual(['0-10047 setting setup timeout 10 s'])
     expect(marks(scenario, 'broker 1', 'dot')).toEqual(['10047-10047 failed setup timeout'])
   })
 
@@ -164,7 +165,7 @@ describe('marks beside a connection', () => {
       '3-4 plain ApiVersions response',
       '5-6 plain Metadata response',
     ])
-    expect(marks(healthy, 'broker 1', 'bracket').at(-1)).toBe('4-6 setting request timeout 30 s')
+    expect(marks(healthy, 'broker 1', 'bracket').at(-1)).toBe('4-6 setting request.timeout.ms 30 s')
   })
 
   test('a lost response is a cross', () => {
@@ -184,18 +185,20 @@ describe('marks beside a connection', () => {
 
 test('lanes have short names, and the poll loop is a detail', () => {
   const { lanes } = lanesOf(traceOf(presetScenario('two-dead-of-three')))
-  expect(lanes.map(({ name, role, placeholder }) => [name, role ?? placeholder])).toEqual([
+  expect(lanes.map(({ name, role }) => [name, role])).toEqual([
     ['send()', 'summary'],
     ['Poll loop', 'detail'],
-    ['Broker 1', 'not tried'],
+    ['Broker 1', 'minor'],
     ['Broker 2', undefined],
-    ['Broker 3', undefined],
+    ['Broker 3', 'minor'],
   ])
 })
 
-test('an instantaneous fault has a dot', () => {
-  expect(marks(one(['2.6'], [1, 'forget connections', 1_000]), 'broker 1', 'dot')).toContain(
-    '1000-1000 failed loses its connections',
+test('each attempt names its address if the host has several', () => {
+  const input = runInputOf(presetScenario('dns-one-dead-address'), 1)
+  const { labels } = laneOf(lanesOf(run(input).trace, networkOf(input.world)), 'broker 1')
+  expect(labels).toEqual(
+    expect.arrayContaining(['connecting to address 1 · no timeout in Kafka', 'connected to address 2']),
   )
 })
 
@@ -206,21 +209,26 @@ test('a timer that is stopped early keeps its deadline', () => {
 })
 
 describe('the caller', () => {
-  test('that waits for the kernel has its color, and a dot for the exception', () => {
+  test('blocks until its own timeout, and then the kernel decides when the metadata arrives', () => {
     const scenario = presetScenario('two-dead-of-three')
-    expect(marks(scenario, 'caller', 'span')).toEqual(['0-60000 kernel waits for metadata'])
-    expect(marks(scenario, 'caller', 'dot')).toEqual(['60000-60000 failed TimeoutException'])
+    expect(marks(scenario, 'caller', 'bracket')).toEqual(['0-60000 setting max.block.ms 60 s'])
+    expect(marks(scenario, 'caller', 'span')).toEqual([
+      '0-60000 setting send() blocks · waits for metadata',
+      expect.stringMatching(/^60000-131\d+ kernel no metadata yet/),
+    ])
+    expect(marks(scenario, 'caller', 'dot')[0]).toBe('60000-60000 failed TimeoutException')
   })
 
-  test('that times out after setup timeouts is red', () => {
+  test('does not get the color of the kernel after setup timeouts', () => {
     expect(marks(one(['2.7'], [1, 'black hole'], 61_000), 'caller', 'span')).toEqual([
-      '0-60000 failed waits for metadata',
+      '0-60000 setting send() blocks · waits for metadata',
+      '60000-61000 pending no metadata yet',
     ])
   })
 
   test('that gets its metadata continues', () => {
     const scenario = clientScenario(1, 50, [['2.6']])
-    expect(marks(scenario, 'caller', 'span')).toEqual(['0-6 setting waits for metadata'])
+    expect(marks(scenario, 'caller', 'span')).toEqual(['0-6 setting send() blocks · waits for metadata'])
     expect(marks(scenario, 'caller', 'dot')).toEqual(['6-6 healthy metadata received'])
   })
 })
@@ -247,7 +255,7 @@ function always(law: (lane: Lane, until: number) => void): void {
     fc.property(anyClientScenario, (scenario) => {
       for (const input of runInputsOf(scenario, ROWS)) {
         const { trace } = run(input)
-        for (const lane of lanesOf(trace, scenario.world.latency).lanes) law(lane, trace.until)
+        for (const lane of lanesOf(trace, networkOf(input.world)).lanes) law(lane, trace.until)
       }
     }),
     { numRuns: 60 },

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { armedTimersInVariant } from '../../../src/labs/client/explain/timers.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { firstMetadataRow } from '../../../src/labs/client/results/headlineEvent.ts'
@@ -15,7 +16,7 @@ import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { fault } from '../../support/client/scenario.ts'
 import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
-import { modelOf, presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
+import { presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
 
 const variants = [variant('Kafka 3.9', '3.9'), variant('Kafka 2.8', '2.8')]
 const running = { ...presetScenario('two-dead-of-three'), seed: 4, until: 30_000, variants }
@@ -139,11 +140,9 @@ test('causes and timers explain a late ID', () => {
       "Fault: broker 2 drops all packets.",
     ]
   `)
-  expect(
-    modelOf(trace)
-      .events.timers(trace, 5000, twoDead, 0)
-      .map(({ name }) => name),
-  ).toContain('request.timeout.ms, node for the producer ID')
+  expect(armedTimersInVariant(trace, 5000, twoDead, 0).map(({ name }) => name)).toContain(
+    'request.timeout.ms, node for the producer ID',
+  )
 })
 
 test('a producer stays new in a file and in the other lab', () => {

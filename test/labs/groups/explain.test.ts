@@ -3,9 +3,10 @@ import { toPlainText } from '../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../src/core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
-import { eventDetails } from '../../../src/labs/groups/explain/details.ts'
 import { events } from '../../../src/labs/groups/explain/events.ts'
+import { timersAt } from '../../../src/labs/groups/explain/timers.ts'
 import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'
+import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { notableRows } from '../../../src/results/notableEvents.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
@@ -39,7 +40,7 @@ function explain(kafka: string, group: Settings, ...faults: Fault[]) {
     decided: (text: string) => events.decided(trace, find(text), scenario, 0),
     causes: (text: string) =>
       events.causes(trace, find(text), scenario, 0).map(({ description }) => toPlainText(description)),
-    timers: (at: number) => eventDetails.timers(trace, at, scenario, 0),
+    timers: (at: number) => timersAt(trace, at, groupWorldOf(scenario, 0)),
   }
 }
 

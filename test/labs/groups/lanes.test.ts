@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { LaneGroup, Mark } from '../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
-import { selectLanes } from '../../../src/core/lanes/selectLanes.ts'
 import { groupLanes } from '../../../src/labs/groups/lanes/group.ts'
 import { groupPresets } from '../../../src/labs/groups/presets.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
@@ -12,6 +11,7 @@ import type { GroupWorld } from '../../../src/labs/groups/scenario/world.ts'
 import { labOf } from '../../../src/labs/index.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import { foldsOf } from '../../../src/timeline/axis/folds.ts'
+import { lanesAt } from '../../support/lanes.ts'
 import { run } from '../../support/run.ts'
 
 const DAY = 86_400_000
@@ -52,7 +52,7 @@ const marksOf = ({ lanes }: LaneGroup, id: string, mark: Mark) =>
         ),
     )
 
-const mainNames = (group: LaneGroup) => selectLanes(group, 'main').lanes.map(({ name }) => name)
+const mainNames = (group: LaneGroup) => lanesAt(group, 'main').lanes.map(({ name }) => name)
 const expiriesOf = (group: LaneGroup) =>
   marksOf(group, 'consumer 2', 'saw').filter(({ to, deadline = 0 }) => to >= deadline)
 
@@ -74,16 +74,16 @@ describe('gaps', () => {
 })
 
 describe('partition lanes', () => {
-  test('partitions to which nothing happens share a lane', () => {
+  test('without a gap, the summary stands for all partitions', () => {
     const { group, opens } = draw(worldOf([]))
-    expect(mainNames(group)).toEqual(['Partition 0-2', 'Consumer 1'])
-    expect(marksOf(group, 'partition 0', 'span')).toMatchObject([{ from: 0, label: 'consumers 1, 2 and 3' }])
+    expect(mainNames(group)).toEqual(['3 partitions', 'Consumer 1'])
+    expect(marksOf(group, 'group', 'span')).toMatchObject([{ from: 0, label: 'all read' }])
     expect(opens).toBeUndefined()
   })
 
   test.each(groupPresets)('$id: spans follow each other, and show the longest gap to scale', ({ scenario }) => {
     const { group, metrics } = draw(groupWorldOf(scenario, 0))
-    const main = selectLanes(group, 'main')
+    const main = lanesAt(group, 'all')
     const lanes = main.lanes.filter(({ id }) => id.startsWith('partition')).map(({ id }) => marksOf(main, id, 'span'))
     for (const spans of lanes)
       expect(spans.map(({ to }) => to)).toEqual([...spans.slice(1).map(({ from }) => from), scenario.until])
@@ -93,12 +93,37 @@ describe('partition lanes', () => {
     expect(foldsOf([main], scenario.until)).toEqual([])
   })
 
-  test('a day with 20 consumers and 200 partitions opens at the crash, with 6 lanes', () => {
+  test('a day with 20 consumers and 200 partitions opens at the crash, with 5 lanes', () => {
     const { group, opens } = draw(worldOf([fault('crash', DAY / 2)], { consumers: 20, partitions: 200, until: DAY }))
-    expect(mainNames(group).slice(3)).toEqual([expect.stringMatching(/^1\d\d others$/), 'Consumer 2', 'Skipped time'])
+    expect(mainNames(group)).toEqual([
+      '200 partitions',
+      expect.stringMatching(/^Partition/),
+      'Consumer 2',
+      'Rebalances',
+      'Skipped time',
+    ])
     expect(marksOf(group, 'group', 'span')[1]).toMatchObject({ from: DAY / 2, label: '10 unread' })
     expect(opens?.from).toBeGreaterThan(DAY / 2 - 30_000)
     expect(opens?.to).toBeLessThan(DAY / 2 + 90_000)
+  })
+})
+
+describe('amounts', () => {
+  test('the lag grows while nobody reads a partition, and the new owner catches up', () => {
+    const { group, metrics } = draw(worldOf([fault('crash', 10_000)], { until: 100_000 }))
+    const [{ from, value }] = group.lanes.find(({ id }) => id === 'lag').tracks
+    const gap = metrics.longestGap
+    // 1 record arrives per second.
+    expect(Math.abs(Math.max(...value) - (gap.to - gap.from) / 1000)).toBeLessThanOrEqual(3)
+    expect(Math.max(...value.filter((_, i) => from[i] < gap.from || from[i] > gap.to + 5000))).toBeLessThanOrEqual(3)
+  })
+
+  test('the records that are read twice are those from the last commit to the crash', () => {
+    const { group, metrics } = draw(worldOf([fault('crash', 14_500)]))
+    const [range] = marksOf(group, 'repeats', 'span')
+    expect(range).toMatchObject({ to: 14_500, label: `${metrics.processedTwice} records` })
+    expect(Math.abs((range.to - range.from) / 1000 - metrics.processedTwice)).toBeLessThanOrEqual(1)
+    expect(marksOf(group, 'repeats', 'dot')[0]).toMatchObject({ from: range.from, label: 'last commit' })
   })
 })
 

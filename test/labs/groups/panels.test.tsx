@@ -6,13 +6,13 @@ import { appState } from '../../../src/app/state/state.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
 import type { LaneGroup } from '../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
-import { selectLanes } from '../../../src/core/lanes/selectLanes.ts'
 import { engine } from '../../../src/labs/groups/engine.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import Advice from '../../../src/labs/groups/panels/Advice.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
 import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { enter } from '../../support/form.tsx'
+import { lanesAt } from '../../support/lanes.ts'
 import { openLab, shown } from '../../support/page.ts'
 import { runInputOf } from '../../support/run.ts'
 import { stubWorker } from '../../support/workerStub.ts'
@@ -42,8 +42,12 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
   const [variant] = comparedIn(shown())
   const [trace, { group }] = [shown().traces[variant], shown().variants[variant]]
   const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
-  expect(selectLanes(group, 'main').lanes).toEqual(selectLanes(all, 'main').lanes)
-  expect(visibleLaneGroups({ ...appState(), allLanes: true })[variant]).toEqual(all)
+  expect(lanesAt(group, 'main').lanes).toEqual(lanesAt(all, 'main').lanes)
+  expect(
+    visibleLaneGroups({ ...appState(), allLanes: true })
+      [variant].lanes.map(({ id }) => id)
+      .sort(),
+  ).toEqual(all.lanes.map(({ id }) => id).sort())
 })
 
 test('selecting an event opens a lane that the worker has left out', () => {

@@ -178,7 +178,7 @@ test.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
 
 test('a thread spins until it waits again, whatever comes in between', () => {
   const { group } = drawn(presetScenario('spinning-follower'), 1)
-  expect(marks(group, 'node 2', 'bracket')).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
+  expect(marks(group, 'node 2', 'span', true)).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
 })
 
 test('a paused or stopped node says so in place of its role', () => {
@@ -202,7 +202,7 @@ test('a paused or stopped node says so in place of its role', () => {
 test('an unnecessary election is shown below the leader', () => {
   const { trace, world } = drawn(asked('one-lost-answer', '3.9.0'))
   const group = buildLanes(
-    quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], inNameOnly: [] }),
+    quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], elections: [], inNameOnly: [] }),
   )
   expect(marks(group, 'leader', 'span', true)).toEqual(['2000-2020 failed unnecessary election'])
 })
@@ -212,7 +212,7 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
 
   test('spans of a node and of the leader neither overlap nor leave gaps', () => {
     for (const { group, trace } of all)
-      for (const lane of group.lanes) {
+      for (const lane of group.lanes.slice(0, -1)) {
         const [spans] = tracksOf(lane, 'span')
         expect(spans?.from[0]).toBe(0)
         expect(spans?.to.at(-1)).toBe(trace.until)
@@ -289,7 +289,7 @@ test('the engine builds lanes whose buffers can be transferred', async () => {
   const scenario = presetScenario('one-lost-answer')
   const input = runInputOf(scenario, 0)
   const group = buildLanes(engineFor(input).lanes(run(input).trace, input).builder)
-  expect(group.lanes.map(({ id }) => id)).toEqual(['leader', 'node 1', 'node 2', 'node 3'])
+  expect(group.lanes.map(({ id }) => id)).toEqual(['leader', 'node 1', 'node 2', 'node 3', 'elections'])
   const buffers = laneBuffers(group)
   const deadlines = group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ deadline }) => deadline?.buffer ?? []))
   expect(deadlines.length).toBeGreaterThan(0)

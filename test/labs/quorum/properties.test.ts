@@ -9,7 +9,7 @@ import { LIMIT, RUN } from '../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
-import { nodeStatesAt, quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
+import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { describeElectionReason, electionsOf, skippedEpochCount } from '../../../src/labs/quorum/results/elections.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leadershipsOf, quorumHistory, totalDuration } from '../../../src/labs/quorum/results/history.ts'
@@ -181,7 +181,6 @@ test('results, elections and conditions are complete, and running timers started
         expect(armedAt).toBeLessThanOrEqual(at)
         expect(name).toSatisfy(isWhole)
       }
-      expect(nodeStatesAt(trace, at).map(({ node: id }) => id)).toEqual(world.voters)
     }
   })
 })

@@ -43,6 +43,7 @@ describe('the loss of KIP-101 in 0.8.2', () => {
       '1-5 m0 · waiting (setting)',
       '5-9 m0 · acknowledged (healthy)',
       '9-10 m0 lost (failed)',
+      '7-10 writes blocked (failed)',
       // The record's own row, which is drawn on demand.
       '1-5 m0 · waiting (setting)',
       '5-9 m0 · acknowledged (healthy)',
@@ -70,16 +71,16 @@ describe('the loss of KIP-101 in 0.8.2', () => {
   })
 
   test('the time in which writes are blocked', () =>
-    expect(marks(lane(group, 'producer'), 'band')).toEqual(['7-10 writes blocked']))
+    expect(marks(lane(group, 'producer'), 'span')).toContain('7-10 writes blocked'))
 })
 
 test('a rejected write is not shown as a record', () => {
   const group = lanesOf('min-isr-rejects', 2)
-  expect(marks(lane(group, 'producer'), 'span')).toEqual(['5-9 rejected'])
+  expect(marks(lane(group, 'producer'), 'span').filter((mark) => !mark.endsWith('blocked'))).toEqual(['5-6 rejected'])
 })
 
 test('a write without a leader is not shown as rejected', () =>
-  expect(marks(lane(lanesOf('unclean-election', 1), 'producer'), 'span')).toContain('6-11 no leader'))
+  expect(marks(lane(lanesOf('unclean-election', 1), 'producer'), 'span')).toContain('6-7 no leader'))
 
 test('with acks=0 a record is sent, and never acknowledged', () => {
   const producer = lane(lanesOf('kafka-1555-case-1', 0), 'producer')

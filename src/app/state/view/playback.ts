@@ -23,14 +23,8 @@ export function playOrPause(): void {
   const isUnmoved = appState().playhead === undefined && appState().selected === undefined
   if (isUnmoved || cursor < from || cursor >= to) seek(from)
   setAppState({ playing: true, playedTo: cursorTime(appState()) })
-  import('./automaticPace.ts').then(
-    ({ advanceAutomatically }) =>
-      requestAnimationFrame((now) => playFrame(advanceAutomatically, ++lastPlayback, now, now)),
-    (error) => {
-      setAppState({ playing: false })
-      reportLoadError(error)
-    },
-  )
+  const playback = ++lastPlayback
+  requestAnimationFrame((now) => playFrame(playback, now, now))
 }
 
 /** Unless a range is marked, the automatic speed plays what the first view shows. */
@@ -43,7 +37,24 @@ function rangeToPlay(state: AppState, run: Run): Range {
 /** The number of the playback that may draw frames. */
 let lastPlayback = 0
 
-function playFrame(advanceAutomatically: Advance, playback: number, before: number, now: number): void {
+let advanceAutomatically: Advance | undefined
+
+/** The cursor waits until the automatic speed is loaded. */
+const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
+  if (advanceAutomatically) return advanceAutomatically(state, range, at, elapsed)
+  import('./automaticPace.ts').then(
+    (loaded) => {
+      advanceAutomatically = loaded.advanceAutomatically
+    },
+    (error) => {
+      setAppState({ playing: false })
+      reportLoadError(error)
+    },
+  )
+  return at
+}
+
+function playFrame(playback: number, before: number, now: number): void {
   const state = appState()
   const { playing, pace, run, playedTo, playhead } = state
   if (!playing || run === undefined || playback !== lastPlayback) return
@@ -51,12 +62,12 @@ function playFrame(advanceAutomatically: Advance, playback: number, before: numb
   // If the user moved the cursor since the last frame, continue from there.
   const from = playhead === shownAt(run, playedTo, range) ? playedTo : cursorTime(state)
   const next =
-    pace === undefined ? advanceAutomatically(state, range, from, now - before) : from + ((now - before) * 1000) / pace
+    pace === undefined ? advanceOnceLoaded(state, range, from, now - before) : from + ((now - before) * 1000) / pace
   const isOver = next >= range.to && !state.brush
-  const at = next < range.to ? next : isOver ? range.to : range.from
+  const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
   seek(isOver ? at : shownAt(run, at, range))
   setAppState({ playedTo: at, playing: !isOver })
-  requestAnimationFrame((later) => playFrame(advanceAutomatically, playback, now, later))
+  requestAnimationFrame((later) => playFrame(playback, now, later))
 }
 
 const shownAt = (run: Run, at: number, { from }: Range): number =>

@@ -18,14 +18,14 @@ function callerOf(preset: string, variant: number) {
 test('a consumer’s call: the timer of default.api.timeout.ms, two attempts, and the backoff between them', () => {
   const { name, tracks } = callerOf('mute-call', 3)
   expect(name).toBe('partitionsFor()')
-  expect(tracks).toContainEqual(['span', '0-60001 waits for the result'])
-  expect(tracks).toContainEqual(['bracket', '0-60000 default.api.timeout.ms 60 s'])
+  expect(tracks).toContainEqual(['span', '0-60001 partitionsFor() blocks · waits for the result'])
+  expect(tracks).toContainEqual(['bracket', '0-60001 default.api.timeout.ms 60 s'])
   expect(tracks).toContainEqual([
     'span',
     '0-30014 attempt 1 · broker 1 · request timeout',
     '30114-60001 attempt 2 · broker 1',
   ])
-  expect(tracks).toContainEqual(['bracket', '30014-30114 retry.backoff.ms 100 ms'])
+  expect(tracks).toContainEqual(['span', '30014-30114 backoff · retry.backoff.ms'])
 })
 
 test('an admin client’s metadata has attempts of its own', () => {

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
+import { armedTimersInVariant } from '../../../../src/labs/client/explain/timers.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
 import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
@@ -17,7 +18,7 @@ import { parse } from '../../../../src/scenario/parse/parse.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { causesOf, firstEventOf, headlineLine, lanesOfRun, sentence } from '../../../support/results.ts'
-import { modelOf, presetScenario, rowTexts, runInputOf, runOf, traceOf, tracesOf } from '../../../support/run.ts'
+import { presetScenario, rowTexts, runInputOf, runOf, traceOf, tracesOf } from '../../../support/run.ts'
 
 const timeSpent = (trace: Trace): string[] =>
   timeSharesOf(recordIntervalsOf(trace, 0)).map(
@@ -75,11 +76,7 @@ describe('a broker that does not respond to InitProducerId', () => {
   })
 
   test('the request timeout and the overdue delivery timeout are listed as timers', () => {
-    expect(
-      modelOf(trace)
-        .events.timers(trace, 130_000, scenario, 0)
-        .map(({ name }) => name),
-    ).toMatchInlineSnapshot(`
+    expect(armedTimersInVariant(trace, 130_000, scenario, 0).map(({ name }) => name)).toMatchInlineSnapshot(`
       [
         "delivery.timeout.ms, batch 0",
         "poll timeout, retry.backoff.ms",

@@ -104,7 +104,7 @@ describe('a batch', () => {
         '3905-4006 backoff backoff · retry.backoff.ms',
         '4006-5007 setting attempt 4 · request.timeout.ms',
         '5007-5108 backoff backoff · retry.backoff.ms',
-        '5108-6000 plain attempt 5 · in flight',
+        '5108-6000 pending attempt 5 · in flight',
       ],
     ],
     [
@@ -117,7 +117,7 @@ describe('a batch', () => {
       'is in flight to the end of the run where nothing ends it (0.8.2)',
       producerOrder({ kafka: '0.8.2', until: 900, calls: [send(0), send(300)], faults: [mute(290)] }),
       'batch 1',
-      ['300-900 plain attempt 1 · in flight'],
+      ['300-900 pending attempt 1 · in flight'],
     ],
   ])('%s', async (_, input, id, spans) => {
     const { group } = await drawn(input)
@@ -177,10 +177,10 @@ describe('a batch', () => {
     const lane = laneOf(group, 'batch 1')
     const fuses = lane.tracks.filter(({ mark }) => mark === 'bracket')
     expect(fuses.filter(({ apart }) => !apart).flatMap((track) => linesOf(lane, track))).toEqual([
-      '60-1060 setting request timeout 1 s',
+      '60-1061 setting request.timeout.ms 1 s',
     ])
     expect(fuses.filter(({ apart }) => apart).flatMap((track) => linesOf(lane, track))).toEqual([
-      '60-3560 setting delivery.timeout.ms 3.5 s',
+      '60-3561 setting delivery.timeout.ms 3.5 s',
     ])
     expect(marksOf(lane, 'dot')).toContain('3561 failed TimeoutException · delivery.timeout.ms')
   })
@@ -205,7 +205,7 @@ describe('a batch', () => {
     const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100 }))
     expect(marks(group, 'broker 1', 'message')).toContain('4-5 plain Produce · batch 0')
     expect(marks(group, 'broker 1', 'message')).toContain('5-6 plain Produce response')
-    expect(marks(group, 'broker 1', 'dot')).toContain('5 healthy appended · offset 0')
+    expect(marks(group, 'log', 'span')).toEqual(['5-100 healthy batch 0 · offset 0'])
   })
 
   test('that a broker writes again after a pause is a duplicate', async () => {
@@ -216,11 +216,11 @@ describe('a batch', () => {
       calls: [send(0), send(60)],
       faults: [fault(1, 'pause', 50, 2_000)],
     })
-    const appended = marks((await drawn(input)).group, 'broker 1', 'dot').filter((line) => line.includes('appended'))
-    expect(appended.map((line) => line.replace(/^\d+ /, ''))).toEqual([
-      'healthy appended · offset 0',
-      'healthy appended · offset 1',
-      'failed duplicate appended · offset 2',
+    const appended = marks((await drawn(input)).group, 'log', 'span')
+    expect(appended.map((line) => line.replace(/^\S+ /, ''))).toEqual([
+      'healthy batch 0 · offset 0',
+      'healthy batch 1 · offset 1',
+      'failed duplicate · batch 1 · offset 2',
     ])
   })
 })
@@ -239,38 +239,33 @@ describe('records without a batch', () => {
     const { group } = await drawn(input)
     expect(laneOf(group, 'record 0').about).toBe('3 records')
     expect(laneOf(group, 'record 3').about).toBe('')
-    expect(marks(group, 'record 0', 'span')).toEqual(['0-3000 failed waits for metadata · max.block.ms'])
+    expect(marks(group, 'record 0', 'span')).toEqual(['0-3000 setting waits for metadata · max.block.ms'])
     expect(marks(group, 'record 0', 'bracket')).toEqual(['0-3000 setting max.block.ms 3 s'])
     expect(marks(group, 'record 3', 'dot')).toEqual(['3060 failed TimeoutException · max.block.ms'])
   })
 
   test('are blocked calls that end in an exception', async () => {
     const { group } = await drawn(input)
-    expect(marks(group, 'caller', 'span')).toEqual(['0-3000 failed send() ×3 blocked', '60-3060 failed send() blocked'])
+    expect(marks(group, 'caller', 'span')).toEqual(['0-3000 setting send() ×3 blocks', '60-3060 setting send() blocks'])
   })
 })
 
 describe('the application', () => {
   test.each<readonly [name: string, calls: readonly ProduceCall[], spans: readonly string[], about: string]>([
-    ['sends that share a batch are one mark', [send(0, { count: 3 })], ['0-6 healthy send() ×3 succeeds'], '3 records'],
+    ['sends that share a batch are one mark', [send(0, { count: 3 })], ['0-6 pending 3 records pending'], '3 records'],
     [
       'flush() returns when what it waits for is done',
       [send(0), flush(1)],
-      ['0-6 healthy send() succeeds', '1-6 healthy flush() returns'],
+      ['0-6 pending record pending', '1-6 setting flush() blocks'],
       '',
     ],
     [
       'close() returns when the Sender has ended',
       [send(0), close(2)],
-      ['0-6 healthy send() succeeds', '2-6 healthy close() returns'],
+      ['0-6 pending record pending', '2-6 setting close() blocks'],
       '',
     ],
-    [
-      'a send() after close() throws',
-      [close(0), send(10)],
-      ['0-0 healthy close() returns', '10-10 failed send() fails'],
-      '',
-    ],
+    ['a send() after close() throws', [close(0), send(10)], ['0-0 plain close()', '10-10 plain send()'], ''],
   ])('%s', async (_, calls, spans, about) => {
     const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100, calls }))
     const caller = laneOf(group, 'caller')
@@ -314,6 +309,7 @@ describe('more than fifty batches', () => {
       'caller',
       'partition 0',
       'partition 1',
+      'log',
       'poll loop',
       'broker 1',
       'broker 2',
@@ -344,7 +340,7 @@ describe('more than fifty batches', () => {
       producerOrder({ kafka: '3.9', until: 4_000, calls: [send(0, { count: 50, every: 20 })] }),
     )
     expect(group.lanes.filter(({ id }) => id.startsWith('batch'))).toHaveLength(50)
-    expect(group.lanes.filter(({ id, role }) => id.startsWith('batch') && !role)).toHaveLength(4)
+    expect(group.lanes.filter(({ id, role }) => id.startsWith('batch') && role !== 'detail')).toHaveLength(4)
   })
 
   test('can be transferred from the worker', async () => {

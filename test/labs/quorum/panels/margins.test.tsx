@@ -1,8 +1,8 @@
-import { act, render, screen, within } from '@testing-library/react'
+import { render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import Results from '../../../../src/app/sections/Results.tsx'
-import { appState, setAppState } from '../../../../src/app/state/state.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { fieldOf, kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import MarginsPanel from '../../../../src/labs/quorum/panels/Margins.tsx'
 import { FETCH_TIMER, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
@@ -108,17 +108,4 @@ test('the detailed results have the figure and the consequences', async () => {
     within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /900.ms/ }),
   ).toBeInTheDocument()
   expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election fewer')
-})
-
-test('the timers section shows the timers and node states at the cursor', async () => {
-  openLab(enough)
-  act(() => setAppState({ playhead: 950 }))
-  render(<Timers />)
-  const nodes = await screen.findByRole('table', { name: 'The state of each node at the cursor' })
-  const lines = within(nodes)
-    .getAllByRole('row')
-    .map((row) => row.textContent)
-  expect(lines).toContain('n2Follower of n11150 ms')
-  const fuses = screen.getAllByRole('button', { name: /fetch timer/ }).map(({ textContent }) => textContent)
-  expect(fuses[0]).toBe('B n2’s fetch timer 50 ms left')
 })

@@ -140,14 +140,9 @@ function pushCalls(track: TrackColumns, calls: CallGroup, isOneOfMany: boolean):
   const lastRow = outcome === undefined ? row : endRow
   const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
   const hasRecord = what === 'send' && appendedAt <= to
-  if (blocksUntil > from || !hasRecord)
-    track.push(
-      from,
-      blocksUntil,
-      'setting',
-      `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''} blocks`,
-      hasRecord ? row : lastRow,
-    )
+  const name = `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''}`
+  if (blocksUntil > from) track.push(from, blocksUntil, 'setting', `${name} blocks`, hasRecord ? row : lastRow)
+  else if (!hasRecord) track.push(from, from, 'plain', name, lastRow)
   if (!hasRecord) return
   const tone = !isOneOfMany ? 'pending' : outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
   track.push(blocksUntil, to, tone, `${count > 1 ? `${formatNumber(count)} records` : 'record'} pending`, lastRow)

@@ -1,0 +1,209 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { buildCluster } from '../../src/cluster/build.ts'
+import { advance, scheduleOf } from '../../src/cluster/pace.ts'
+import { drawCluster } from '../../src/cluster/picture.ts'
+import { STILL, stateReader } from '../../src/cluster/state.ts'
+import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
+import { kinds } from '../../src/core/trace/eventKinds.ts'
+import { kindOf, wordAt } from '../../src/core/trace/trace.ts'
+import { palettes } from '../../src/image/palette.ts'
+import { headlessLabs } from '../../src/labs/headless.ts'
+import { labOf } from '../../src/labs/index.ts'
+import { parse } from '../../src/library/index.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
+import { setNodeCount } from '../../src/scenario/edit/edit.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+
+function clusterOf(scenario, variant = 0) {
+  const run = runScenario(scenario, { extend: false })
+  const trace = run.traces[variant]
+  const { builder } = headlessLabs[scenario.lab].engine.lanes(trace, run.model.compile(scenario, variant))
+  const cluster = buildCluster(run, variant, buildLanes(builder))
+  const read = stateReader(cluster)
+  return { run, trace, cluster, stateAt: (at, choice = {}) => read(at + STILL, choice) }
+}
+
+const preset = (id) => allPresets.find((each) => each.id === id).scenario
+const blank = (lab, until = 20_000) => ({ ...labOf({ lab }).blank, until })
+const statesOf = ({ nodes }) => Object.fromEntries(nodes.map(({ node, state }) => [node.name, state]))
+
+/** The scenario after an action, as a link or file would store it. */
+function act(scenario, actions, label) {
+  const action = actions.find((each) => each.label === label)
+  return parse(JSON.stringify(action.apply(scenario)))
+}
+
+describe.each(allPresets)('$id', ({ scenario }) => {
+  const variants = () => scenario.variants.map((_, variant) => clusterOf(scenario, variant))
+
+  test('every transition is an edge of its diagram, and the picture is well-formed', () => {
+    for (const { run, trace, cluster, stateAt } of variants()) {
+      const machines = cluster.nodes.flatMap(({ machineAt }) => machineAt ?? [])
+      const [diagram] = machines.map((machineAt) => machineAt(0).diagram)
+      const transitions = transitionsOf(trace)
+      expect(transitions.length > 0).toBe(scenario.lab !== 'replication')
+      // The other states mean that there is no connection, no process or no loaded group.
+      for (const [from, to] of transitions.filter((ends) => !ends.some((end) => ['ABSENT', 'Loading'].includes(end))))
+        expect(diagram[from], `${from} to ${to}`).toContain(to)
+
+      const names = cluster.nodes.map(({ name }) => name)
+      expect(cluster.messages.filter(({ from, to }) => !names.includes(from) || !names.includes(to))).toEqual([])
+      for (const share of [0, 0.1, 0.5, 1]) {
+        const sentence = (row) => run.model.events.sentence(trace, row)
+        const { shapes } = drawCluster(stateAt(share * trace.until), { width: 340, palette: palettes.light, sentence })
+        expect(
+          JSON.stringify(
+            shapes
+              .map(({ attributes, text, label }) => [attributes, text, label ?? ''])
+              .map((each) => each.filter(Boolean)),
+          ),
+        ).not.toMatch(/NaN|null|undefined/)
+        expect(new Set(shapes.map(({ key }) => key)).size).toBe(shapes.length)
+      }
+    }
+  })
+})
+
+/** The state changes of a trace, read without the cluster. */
+function transitionsOf(trace) {
+  const found = []
+  let group
+  for (let row = 0; row < trace.rows; row++) {
+    const { name, positions } = kinds[kindOf(trace, row)]
+    if (name !== 'STATE' && name !== 'ROLE') continue
+    if (positions.has('to')) found.push([wordAt(trace, row, 'from'), wordAt(trace, row, 'to')])
+    else {
+      const state = wordAt(trace, row, 'state')
+      if (state !== group) found.push([group ?? 'ABSENT', state])
+      group = state
+    }
+  }
+  return found
+}
+
+describe('a client that tries a broker that drops all packets', () => {
+  const { stateAt } = clusterOf(preset('two-dead-of-three'), 1)
+
+  test('shows its wait, the lost SYN and its timers, earliest first', () => {
+    const state = stateAt(5000)
+    expect(statesOf(state)).toMatchObject({
+      client: 'send() blocks',
+      'broker 1': 'drops all packets',
+      'broker 3': 'not tried',
+    })
+    expect(state.links).toMatchObject([{ state: 'CONNECTING', messages: [{ message: { isLost: true } }] }])
+    const deadlines = state.timers.map(({ deadline }) => deadline)
+    expect(deadlines).toEqual(deadlines.toSorted((a, b) => a - b))
+    expect(state.timers).toContainEqual(expect.objectContaining({ name: 'setup timeout, broker 1', deadline: 10_000 }))
+  })
+
+  test('shows the connection that changed last, or the selected one', () => {
+    expect(stateAt(15_000).machine).toMatchObject({ title: 'Bootstrap connection to broker 2', to: 'CONNECTING' })
+    expect(stateAt(15_000, { node: 'broker 1' }).machine).toMatchObject({ from: 'CONNECTING', to: 'DISCONNECTED' })
+  })
+})
+
+test('replicas show their logs and high watermarks', () => {
+  const { nodes } = clusterOf(preset('unclean-election'), 2).stateAt(6000)
+  expect(
+    nodes.slice(2).map(({ state, items, highWatermark }) => [state, items.map(({ label }) => label), highWatermark]),
+  ).toEqual([
+    ['down', ['m0'], 1],
+    ['leader', ['m1'], 1],
+    ['out of sync', [], 0],
+  ])
+})
+
+test('a large group keeps the consumer with the fault, and summarizes others', () => {
+  const scenario = setNodeCount(preset('consumer-crash'), 20)
+  const [fault] = scenario.world.faults
+  const moved = { ...scenario, world: { ...scenario.world, faults: [{ ...fault, node: 16 }] } }
+  expect(statesOf(clusterOf(moved).stateAt(12_000))).toMatchObject({ 'consumer 17': 'down', '16 others': '16 polling' })
+})
+
+test('routine fetches can be hidden', () => {
+  const { cluster, stateAt } = clusterOf(blank('quorum', 3000))
+  const { sentAt } = cluster.messages.findLast(({ text }) => text === 'Fetch')
+  const fetches = (choice) =>
+    stateAt(sentAt, choice)
+      .links.flatMap(({ messages }) => messages)
+      .filter(({ message }) => message.text === 'Fetch')
+  expect(fetches({})).not.toEqual([])
+  expect(fetches({ hideRoutine: true })).toEqual([])
+})
+
+describe('edits in the picture', () => {
+  test.each([
+    ['client', 'broker 1', 'Stop', 'stops'],
+    ['requests', 'broker 1', 'Pause', 'pauses'],
+    ['quorum', 'n1', 'Stop', 'stopped'],
+    ['quorum', 'n2', 'Pause', 'paused'],
+    ['groups', 'consumer 2', 'Crash', 'down'],
+    ['groups', 'coordinator', 'Move to another broker', 'moves'],
+  ])('%s: %s, %s, and Restore', (lab, name, label, state) => {
+    const actions = (scenario, at) =>
+      clusterOf(scenario)
+        .cluster.nodes.find((node) => node.name === name)
+        .actionsAt(at)
+    const broken = act(blank(lab), actions(blank(lab), 2000), label)
+    const restored = act(broken, actions(broken, 4000), 'Restore')
+    const { stateAt } = clusterOf(restored)
+    expect([1999, 2000, 3999, 9000].map((at) => statesOf(stateAt(at))[name] === state)).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ])
+    expect(act(broken, actions(broken, 2000), 'Restore').world.faults).toEqual([])
+  })
+
+  test('a cut affects only its link', () => {
+    const scenario = blank('quorum')
+    const cut = act(scenario, clusterOf(scenario).cluster.links[1].actionsAt(1000), 'Cut the link')
+    expect(
+      clusterOf(cut)
+        .stateAt(1000)
+        .links.map(({ state }) => state),
+    ).toEqual(['working', 'cut', 'working'])
+  })
+
+  test('a crash becomes the step after the cursor', () => {
+    const scenario = preset('unclean-election')
+    const crashed = act(scenario, clusterOf(scenario).cluster.nodes[3].actionsAt(1000), 'Crash')
+    expect(crashed.world.workload.schedule).toBe(scenario.world.workload.schedule.replace('p; ', 'p; c B; '))
+  })
+
+  test.each([
+    ['client', blank('client')],
+    ['requests', blank('requests')],
+    ['quorum', blank('quorum', 3000)],
+    ['replication', preset('kafka-1555-case-1')],
+  ])('%s: the message that is chosen is the first that is lost', (_, scenario) => {
+    const { messages } = clusterOf(scenario).cluster
+    const property = fc.property(
+      fc.constantFrom(...messages.filter(({ lose }) => lose)),
+      ({ lose, from, to, sentAt }) => {
+        const edited = parse(JSON.stringify(lose().apply(scenario)))
+        const [lost] = clusterOf(edited)
+          .cluster.messages.filter(({ isLost }) => isLost)
+          .sort((a, b) => a.sentAt - b.sentAt)
+        // A step loses the response of its fetch.
+        if (scenario.lab === 'replication') expect(Math.abs(lost.sentAt - sentAt)).toBeLessThan(500)
+        else expect(lost).toMatchObject({ from, to, sentAt })
+      },
+    )
+    fc.assert(property, { seed: 5, numRuns: 25 })
+  })
+})
+
+test('a run of minutes with a latency of 1 ms plays in about 20 s, and each message is seen', () => {
+  const { cluster, trace } = clusterOf(preset('two-dead-of-three'))
+  const schedule = scheduleOf(cluster.messages, { from: 0, to: trace.until })
+  const frames = [0]
+  while (frames.at(-1) < trace.until) frames.push(advance(schedule, frames.at(-1), 1000 / 60))
+  expect(frames.length / 60).toBeGreaterThan(15)
+  expect(frames.length / 60).toBeLessThan(21)
+  for (const { sentAt, endsAt } of cluster.messages)
+    expect(frames.filter((at) => at >= sentAt && at < endsAt).length).toBeGreaterThan(10)
+})

@@ -1,0 +1,91 @@
+// What the first view of the timeline shows.
+
+import { expect, test } from 'vitest'
+import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
+import { headlessLabs } from '../../src/labs/headless.ts'
+import { faultLaneOf } from '../../src/results/faultLane.ts'
+import { chooseCompared, measureOf } from '../../src/results/measures.ts'
+import { foldableLaneIds, shownLanes } from '../../src/results/shownLanes.ts'
+import { initialRange } from '../../src/results/view.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+
+function firstView(scenario) {
+  const plain = runScenario(scenario, { extend: false })
+  const variants = plain.traces.map((trace, variant) => {
+    const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, plain.model.compile(scenario, variant))
+    return { group: buildLanes(builder), opens }
+  })
+  const run = { ...plain, variants }
+  const open = chooseCompared(run)
+  const groups = variants.map(({ group }) => group)
+  const choice = { open, measure: measureOf(run), allLanes: false, revealed: [], opened: undefined }
+  const tight = shownLanes(groups, { ...choice, folded: foldableLaneIds(groups, choice) })
+  return {
+    run,
+    open,
+    tight,
+    shown: shownLanes(groups, choice),
+    range: initialRange(run, open) ?? { from: 0, to: run.until },
+  }
+}
+
+const preset = (id) => allPresets.find((each) => each.id === id).scenario
+const marksOf = ({ tracks, labels }, mark) =>
+  tracks.flatMap((track) =>
+    track.mark === mark
+      ? Array.from(track.from, (from, i) => ({
+          from,
+          to: track.to[i],
+          deadline: track.deadline?.[i],
+          label: labels[track.label[i]],
+        }))
+      : [],
+  )
+const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
+
+test.each(allPresets)(
+  '$id: the first view has the faults and all that is counted, in the same lanes',
+  ({ scenario }) => {
+    const { run, open, shown, tight, range } = firstView(scenario)
+    const faults = faultLaneOf(run)
+    const counted = shown.flatMap((group, variant) => {
+      const lane = ['elections', 'rebalances'].includes(measureOf(run)) && laneOf(group, measureOf(run))
+      if (lane) expect(marksOf(lane, 'dot')).toHaveLength(run.readings[variant][measureOf(run)].value)
+      return lane ? marksOf(lane, 'dot') : []
+    })
+    for (const { from, label } of [...(faults ? marksOf(faults, 'span') : []), ...counted])
+      expect(from >= range.from && from <= range.to, label).toBe(true)
+
+    // A lane can be missing from a run, such as that of a batch that never exists.
+    const exists = (id) => open.every((variant) => laneOf(run.variants[variant].group, id))
+    for (const groups of [shown, tight]) {
+      const [first, second = first] = open.map((variant) => groups[variant].lanes.map(({ id }) => id).filter(exists))
+      expect(first).not.toEqual([])
+      expect(second).toEqual(first)
+    }
+  },
+)
+
+test('a timeout that is noticed late has its limit and its end', () => {
+  const [late, onTime] = firstView(preset('exact-boundary')).shown.map((group) =>
+    marksOf(laneOf(group, 'batch 0'), 'bracket').find(({ label }) => label.startsWith('request')),
+  )
+  expect(Math.round((late.to - late.deadline) / 1000)).toBe(30)
+  expect(onTime.to - onTime.deadline).toBeLessThan(10)
+})
+
+test('a closed variant shows the wait for metadata beyond the failure of send()', () => {
+  const { run, shown } = firstView(preset('old-kernel-new-kernel'))
+  for (const [variant, { lanes }] of shown.entries())
+    expect(marksOf(lanes[0], 'span').at(-1).to).toBe(run.readings[variant].metadata.value)
+})
+
+test('equal faults share a band, and a fault of some variants says so', () => {
+  expect(faultLaneOf(firstView(preset('fan-out')).run).labels).toEqual([
+    'Each of broker 1, broker 2, broker 3 and broker 4 drops all packets',
+  ])
+  expect(faultLaneOf(firstView(preset('refused-unreachable-black-hole')).run).labels[0]).toBe(
+    'Broker 1 refuses connections · in 1 of 4 variants',
+  )
+})
