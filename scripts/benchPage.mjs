@@ -1,4 +1,5 @@
-// npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`).
+// npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`), and the
+// frames per second while the cluster view plays.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withBuiltPage } from './builtPage.mjs'
@@ -13,6 +14,21 @@ const scenarios = [
     200,
   ],
 ]
+
+const clusters = [
+  ['9 voters', 'c1.e.return.1&nodes=9&tab=cluster.e5270e58'],
+  ['20 consumers', 'c1.e.crash.1&nodes=20&partitions=60&tab=cluster.94bda43e'],
+]
+const PLAY_MS = 8000
+
+/** Runs in the page. The time between each 2 frames, for `length` ms. */
+async function frameTimes(length) {
+  const times = []
+  const first = await new Promise(requestAnimationFrame)
+  for (let before = first; before < first + length; before += times.at(-1))
+    times.push((await new Promise(requestAnimationFrame)) - before)
+  return times
+}
 
 /** Runs in the page. Collects the time in ms that each edit waits for a picture that includes it. */
 function recordWaits() {
@@ -54,6 +70,20 @@ const gestures = {
 }
 
 await withBuiltPage(async (open) => {
+  const played = {}
+  for (const [name, link] of clusters) {
+    const page = await open(link)
+    await page.locator('.reason[aria-busy=false]').waitFor()
+    await page.getByRole('button', { name: 'Play' }).click()
+    const times = await page.evaluate(frameTimes, PLAY_MS)
+    played[name] = {
+      'frames per second': Math.round((1000 * times.length) / PLAY_MS),
+      'longest frame, ms': Math.round(Math.max(...times)),
+    }
+    await page.close()
+  }
+  console.table(played)
+
   const rows = {}
   for (const [name, link, partitions] of scenarios)
     for (const [gesture, perform] of Object.entries(gestures)) {

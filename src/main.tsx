@@ -4,6 +4,7 @@ import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
+import { followRoom } from './app/frame/screenSize.ts'
 import { labInUrl, openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
 import { analyzeRuns } from './app/state/analysis.ts'
 import { firstResult, runCurrentScenario, startWorker } from './app/state/run.ts'
@@ -30,7 +31,10 @@ async function firstScreen(): Promise<ReactNode> {
   const [embed] = await Promise.all([isEmbedded && import('./app/embed/Embed.tsx'), openInitialUrl()])
   await nextTask()
   runCurrentScenario()
-  if (!embed) startUrlSync()
+  if (!embed) {
+    startUrlSync()
+    followRoom()
+  }
   await firstResult
   return embed ? <embed.default /> : <App />
 }

@@ -59,7 +59,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     await page.keyboard.press('Enter')
     await page.locator('.fault-name').first().click()
     await page.getByRole('tab', { name: 'Events' }).click()
-    for (const title of ['Explanation', 'Results in detail', 'Timers']) await openSection(page, title)
+    for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
     await expect(page.getByText('With other seeds').first()).toBeVisible()
     await expectAccessible(page, '.scenario-card', '.side-card', '.sections')

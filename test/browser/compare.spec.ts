@@ -11,7 +11,8 @@ const FOUR_VARIANTS = 'c1.leader.1'
 const clock = (page: Page): Locator => page.locator('.timelines .clock')
 /** The names of the variants that show more than their summary lane. */
 const openVariants = (page: Page): Locator => page.locator('.timeline-group:has(li + li) .band-name')
-const overlaySwitch = async (page: Page): Promise<Locator> => (await openViewMenu(page)).getByLabel('Overlay A and B')
+const overlaySwitch = async (page: Page): Promise<Locator> =>
+  (await openViewMenu(page)).getByLabel('Overlay the compared variants')
 
 test('a click on a closed band compares its variant, and a link restores the pair', async ({ page }) => {
   await openLab(page, FOUR_VARIANTS)
@@ -36,9 +37,9 @@ test('X goes to the first difference of the compared variants, and Why describes
   await expect(note).toContainText(`${NEW} and Kafka 3.9: The first difference is at`)
 
   const menu = await openViewMenu(page)
-  await menu.getByLabel('Compare').selectOption('A and B')
-  await expect(menu.getByRole('button', { name: 'A and B do not differ' })).toBeDisabled()
-  await menu.getByLabel('Compare').selectOption('B and C')
+  await menu.getByRole('combobox', { name: 'Compare' }).selectOption({ index: 0 })
+  await expect(menu.getByRole('button', { name: 'The compared variants do not differ' })).toBeDisabled()
+  await menu.getByRole('combobox', { name: 'Compare' }).selectOption(`KIP-601 draft and ${NEW}`)
   await page.keyboard.press('Escape')
   await page.keyboard.press('x')
   await expect(clock(page)).toHaveText('30.001 s')

@@ -32,11 +32,11 @@ async function pull(page: Page, x: number, y: number, by: number): Promise<void>
 const BROKER_1 = 'broker 1 drops all packets from 0 s'
 const BROKER_2 = 'broker 2 drops all packets from 0 s'
 
-/** Opens the lab with a linear axis: a run of 150 s on about 460 pixels. */
+/** Opens a run of 150 s on about 460 pixels. */
 async function open(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, 'c1.two-dead.1')
-  await page.keyboard.press('l')
+
   await expect(band(page, BROKER_1)).toBeVisible()
   await framesLater(page)
 }
@@ -155,6 +155,7 @@ test('a drag stays on its lane when the headline wraps', async ({ page }) => {
 test('drawing shows a hint and a linear axis, and undo keeps the focus on a fault', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page)
+  await page.keyboard.press('l')
   await expect(page.locator('.timeline-cut').first()).toBeVisible()
   await (await drawCommand(page)).click()
   await expect(page.locator('.fault-hint')).toContainText('Drag along the lane of a broker')
@@ -238,7 +239,7 @@ test('Enter on a fault opens the Scenario tab', async ({ page }) => {
 
 test('faults can be dragged in an overlay', async ({ page }) => {
   await open(page)
-  await (await openViewMenu(page)).getByLabel('Overlay A and B').check()
+  await (await openViewMenu(page)).getByLabel('Overlay the compared variants').check()
   await page.keyboard.press('Escape')
   await framesLater(page)
   const holds = page.locator('.timeline').getByRole('button', { name: BROKER_1, exact: true })
@@ -292,7 +293,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   const page = await context.newPage()
   await openLab(page)
   await tested(page)
-  await headline(page).tap()
+  await page.locator('.band > button').first().tap()
   await expect(page.locator('.timeline-fault').first()).toBeAttached()
   const touch = await context.newCDPSession(page)
   const at = (type: string, x?: number, y?: number) =>
@@ -316,7 +317,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   await expect(page.locator('html')).not.toHaveAttribute('data-asked')
 
   const lane = page.locator('.timeline-name', { hasText: 'broker 3' }).first()
-  await lane.scrollIntoViewIfNeeded()
+  await lane.evaluate((element) => element.scrollIntoView({ block: 'center' }))
   const empty = await boxOf(lane)
   await at('touchStart', empty.x + 60, empty.y + 34)
   await expect(said(page)).toHaveText(/^Fault added: broker 3 drops all packets/)

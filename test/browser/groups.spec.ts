@@ -5,7 +5,7 @@ test('a slow batch shows its consumer, and a longer poll interval keeps it in th
   await openLab(page, 'c1.slow-batch.1')
   const names = page.locator('.timeline-group').first().locator('.timeline-name')
   await expect(headline(page)).toContainText('removes 1 consumer')
-  await expect(names.last()).toHaveText(/^Consumer 2\s*poll timer$/)
+  await expect(names.filter({ hasText: 'Consumer' })).toHaveText(['Consumer 2'])
   await expectAccessible(page, '.timeline')
 
   await page.getByRole('textbox', { name: /Max poll interval/ }).fill('6000')

@@ -64,7 +64,7 @@ test('letter keys zoom, pan and switch the axis, except in a field', async ({ pa
   await page.getByRole('button', { name: 'Edit variant 1' }).click()
   await page.getByRole('textbox', { name: 'Name of variant 1' }).focus()
   await page.keyboard.type('walk')
-  await expect((await openViewMenu(page)).getByLabel('Linear time axis')).toBeChecked()
+  await expect((await openViewMenu(page)).getByLabel('Compress idle time')).toBeChecked()
   expect(await ticks()).toBe(whole)
 })
 

@@ -74,7 +74,7 @@ test.describe('in a wide window', () => {
   test('a new quorum fault starts in the view and has an end', async ({ page }) => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()
-    await expect(page.locator('.fault-name').last()).toHaveText(/670\sms to 1\ss/)
+    await expect(page.locator('.fault-name').last()).toHaveText(/680\sms to 1020\sms/)
   })
 
   test('"Add a step" shows the next steps together with the partition', async ({ page }) => {
@@ -137,11 +137,10 @@ for (const width of [1440, 390]) {
     await expect(page.locator('.measures')).toBeInViewport()
     await expect(page.locator('#results')).toBeFocused()
     await page.getByTitle('Choose a preset').click()
-    await page.getByRole('searchbox').fill('timers cursor')
+    await page.getByRole('searchbox').fill('running timers')
     await page.keyboard.press('Enter')
-    await expect(page.locator('.timers li').last()).toBeInViewport()
-    await expect(page.locator('#timers > h2')).toBeInViewport()
-    await expect(page.locator('#timers')).toBeFocused()
+    await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeFocused()
+    await expect(page.locator('.cluster-picture').first()).toBeInViewport()
   })
 
   test(`printing from ${width} px gives 2 pages and restores the screen`, async ({ page }) => {
@@ -176,14 +175,18 @@ test('a low window has one column and room for the lanes', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the headline and the compared variants come first, and the axis stays in view', async ({ page }) => {
+  test('the name, the headline, the fault and each variant come first, and the axis stays in view', async ({
+    page,
+  }) => {
     await openLab(page, FOUR)
     await expect(headline(page)).toBeInViewport({ ratio: 1 })
     await expect(page.getByRole('combobox', { name: 'Lab' })).toBeInViewport({ ratio: 1 })
-    await expect(page.locator('.band')).toHaveText([/^B/, /^D/, /^A/, /^C/])
+    await expect(page.getByText('Timeout Lab simulates Apache Kafka')).toBeInViewport()
+    await expect(page.locator('p.timeline-name')).toContainText('A Fetch response from n1 to n2 is lost')
     await expect(band(page, LAST)).toBeInViewport()
     expect(await layoutShiftOf(page)).toBe(0)
     await expectNoHorizontalScroll(page)
+    await band(page, LAST).getByRole('button').tap()
     await page.evaluate(() => scrollTo(0, 600))
     expect((await boxOf(page.locator('.timeline-axis'))).top).toBe(0)
   })

@@ -25,7 +25,7 @@ test('a shared link restores the scenario and the view', async ({ page, context 
   await expect(other.locator('html')).toHaveAttribute('data-ready', '1')
   await expect(figure(other, NEW)).toHaveText(shown ?? '')
   await expect(other.locator('.clock')).toHaveText(playhead ?? '')
-  await expect((await openViewMenu(other)).getByLabel('Linear time axis')).toBeChecked()
+  await expect((await openViewMenu(other)).getByLabel('Compress idle time')).toBeChecked()
   await expect(setupTimeout(other)).toHaveValue('4 s')
 })
 

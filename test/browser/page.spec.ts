@@ -133,7 +133,7 @@ test('Why explains the selected event back to the fault', async ({ page }) => {
 
 test('playback stops at the end of the run', async ({ page }) => {
   await openLab(page)
-  await (await openViewMenu(page)).getByLabel('Play 1 s in').selectOption('10')
+  await (await openViewMenu(page)).getByLabel('Speed').selectOption('10')
   await page.keyboard.press('Escape')
   const playhead = page.getByRole('slider', { name: 'Playhead' })
   await page.getByRole('button', { name: 'Play' }).click()
@@ -164,7 +164,7 @@ test('a run that reaches the event limit stops with a notice', async ({ page }) 
   await openAllSettings(page)
   await setting(page, 'reconnect.backoff.ms', 'Kafka 2.6').fill('1')
   await page.getByRole('dialog').getByRole('textbox', { name: 'Run length' }).fill('86400000')
-  await expect(page.getByText(/Kafka 2\.6: the run was stopped at .* limit of 1.000.000 events/)).toBeVisible({
+  await expect(page.getByText(/Kafka 2\.6.*: the run was stopped at .* limit of 1.000.000 events/)).toBeVisible({
     timeout: 60_000,
   })
   await page.getByRole('button', { name: 'Done' }).click()

@@ -37,7 +37,7 @@ test('the table of promises stays open when the window is resized', async ({ pag
 test('playback stops at the last step', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await open(page, ELR)
-  await (await openViewMenu(page)).getByLabel('Play 1 step in').selectOption('10')
+  await (await openViewMenu(page)).getByLabel('Speed').selectOption('10')
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(page.locator('.where')).toContainText('After step 9 of 9')
@@ -159,7 +159,7 @@ test.describe('on a phone', () => {
     for (const { link, revision, scenario } of partitionPresets) {
       // Only the fragment changes, so the page is not loaded again.
       await page.goto(`/#c1.${link}.${revision}`)
-      await expect(page.locator('.answer')).toContainText(scenario.title)
+      await expect(page.locator('.scenario-bar')).toContainText(scenario.title)
       await pictured(page)
       await openSection(page, 'Partition')
       const bands = page.locator('.band > button')

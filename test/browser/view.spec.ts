@@ -34,8 +34,8 @@ async function openWithMinimap(page: Page): Promise<void> {
 test('a click on a label keeps the View menu open, and Escape closes it', async ({ page }) => {
   await openLab(page)
   const menu = await openViewMenu(page)
-  await menu.getByText('Linear time axis').click()
-  await expect(menu.getByRole('checkbox', { name: 'Linear time axis' })).toBeChecked()
+  await menu.getByText('Compress idle time').click()
+  await expect(menu.getByRole('checkbox', { name: 'Compress idle time' })).toBeChecked()
   await page.keyboard.press('Escape')
   await expect(menu).toBeHidden()
   await expect(page.getByRole('button', { name: 'View', exact: true })).toBeFocused()
@@ -149,7 +149,7 @@ test('a link restores the visible range, the marked range, the cursor and the se
 
 test('the view follows playback, and a marked range plays in a loop', async ({ page }) => {
   await openWithMinimap(page)
-  await (await openViewMenu(page)).getByRole('combobox', { name: 'Play 1 s in' }).selectOption('20')
+  await (await openViewMenu(page)).getByRole('combobox', { name: 'Speed' }).selectOption('20')
   await page.keyboard.press('Escape')
   await page.keyboard.press('Home')
   await drag(page, strip, 0.03, 0.1)

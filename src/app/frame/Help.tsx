@@ -14,7 +14,7 @@ const timelineKeys: readonly KeyGroup[] = [
     [['D', '→'], 'Pan right'],
     [['0', 'Home'], 'Show the whole run'],
     [['F'], 'Center the selection. Press again for the whole run.'],
-    [['L'], 'Switch the linear axis on or off'],
+    [['L'], 'Compress idle time, or draw it to scale'],
     [['Ctrl', 'wheel'], 'Zoom at the pointer'],
     [['Shift', 'wheel'], 'Pan'],
   ],

@@ -1,5 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
+import { setAppState } from '../state/state.ts'
 
 export type ScreenSize = 'wide' | 'middle' | 'narrow'
 
@@ -49,4 +50,16 @@ export function usePrinting(): boolean {
     return () => listeners.abort()
   }, [])
   return printing
+}
+
+/** The page above the lanes takes about this many pixels. */
+const ABOVE_LANES = 276
+
+/** Keeps the room for the lanes in the state. It follows only the size class, so that lanes do not come and go. */
+export function followRoom(): void {
+  const measure = (): void => {
+    if (!matches(PRINT)) setAppState({ room: size() === 'narrow' ? 0 : Math.max(innerHeight - ABOVE_LANES, 1) })
+  }
+  measure()
+  subscribe(measure)
 }

@@ -30,7 +30,7 @@ export const destinationsOf = (own: readonly Section[]): readonly Destination[] 
   {
     title: 'Cluster',
     keywords: 'running timers deadline node states state machine messages',
-    open: () => setAppState({ tab: 'cluster' }),
+    open: showCluster,
   },
   ...sectionsOf(own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
@@ -45,3 +45,9 @@ export const destinationsOf = (own: readonly Section[]): readonly Destination[] 
   },
   { title: 'Help and keys', keywords: 'keyboard shortcuts touch colors legend', open: () => openDialog('help') },
 ]
+
+function showCluster(): void {
+  setAppState({ tab: 'cluster' })
+  // A dialog that closes gives the focus back first.
+  setTimeout(() => document.getElementById('tab-cluster')?.focus())
+}

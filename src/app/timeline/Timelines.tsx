@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
+import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { Lane } from '../../core/lanes/lane.ts'
 import { faultLaneOf } from '../../results/faultLane.ts'
 import { variantName } from '../../results/variantNames.ts'
@@ -9,7 +9,7 @@ import { registerShortcuts } from '../frame/shortcuts.ts'
 import { showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
-import { type Run, setAppState, useAppState } from '../state/state.ts'
+import { type Run, useAppState } from '../state/state.ts'
 import { followVariants } from '../state/view/compared.ts'
 import { activeOverlay, seek, selectEvent, setVisibleRange } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
@@ -32,7 +32,7 @@ const ClusterView = lazy(() => import('../cluster/ClusterView.tsx'))
 export function Timelines() {
   const run = useAppState((state) => state.run)
   useEffect(followVariants, [])
-  useRoom()
+
   return (
     <section className="card timelines" id="timeline" aria-label="Timeline">
       <h2 className="unseen">Timeline</h2>
@@ -40,15 +40,6 @@ export function Timelines() {
       {run && <RunView run={run} />}
     </section>
   )
-}
-
-/** The page above the lanes takes about this many pixels. */
-const AROUND_LANES = 290
-
-/** Keeps the room for the lanes in the state. It does not follow a resize, so that no variant closes meanwhile. */
-function useRoom(): void {
-  const isNarrow = useScreenSize() === 'narrow'
-  useLayoutEffect(() => setAppState({ room: isNarrow ? 0 : Math.max(innerHeight - AROUND_LANES, 1) }), [isNarrow])
 }
 
 type Props = { readonly run: Run; readonly isEmbedded?: boolean | undefined }

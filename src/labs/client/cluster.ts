@@ -169,11 +169,10 @@ function brokerOf(
   }
 }
 
-/** The type by which a fault counts a message. Undefined if none can lose it. */
+/** The type by which a fault counts a message. Undefined if none can lose it. A trace has a lost SYN-ACK as a lost SYN. */
 function lossTypeOf({ text, isResponse }: SequenceMessage): string | undefined {
-  if (text.startsWith('SYN')) return isResponse ? 'SYN-ACK' : 'SYN'
-  if (['RST', 'ICMP'].includes(text) || text.endsWith('retransmitted')) return undefined
-  return isResponse ? 'answer' : 'request'
+  if (['SYN-ACK', 'RST', 'ICMP'].includes(text) || text.endsWith('retransmitted')) return undefined
+  return isResponse ? 'answer' : text.startsWith('SYN') ? 'SYN' : 'request'
 }
 
 function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
@@ -181,15 +180,6 @@ function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
     const { at, endsAt = at, from, to, isResponse, isLost, row } = each
     const message = lossTypeOf(each)
     const { host: node = 0 } = trace.subjects[isResponse ? from : to]
-    // The fate of a SYN-ACK is decided when its SYN is sent.
-    const startOf = (): number =>
-      message === 'SYN-ACK'
-        ? Math.max(
-            ...messages.flatMap((other) =>
-              other.to === from && other.row < row && lossTypeOf(other) === 'SYN' ? other.at : [],
-            ),
-          )
-        : at
     const isAhead = (other: SequenceMessage): boolean =>
       other.at === at && other.row < row && other.from === from && other.to === to && lossTypeOf(other) === message
     return {
@@ -199,9 +189,7 @@ function messagesOf({ trace, messages }: ClusterSource): ClusterMessage[] {
       sentAt: at,
       endsAt: Math.max(endsAt, at + 1),
       lose:
-        message && !isLost
-          ? () => lossAction({ node, message }, startOf(), messages.filter(isAhead).length + 1)
-          : undefined,
+        message && !isLost ? () => lossAction({ node, message }, at, messages.filter(isAhead).length + 1) : undefined,
     }
   })
 }

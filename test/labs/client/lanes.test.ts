@@ -195,7 +195,7 @@ test('lanes have short names, and the poll loop is a detail', () => {
 })
 
 test('each attempt names its address if the host has several', () => {
-  const input = runInputOf(presetScenario('dns-one-dead-address'), 1)
+  const input = runInputOf(presetScenario('three-addresses'), 1)
   const { labels } = laneOf(lanesOf(run(input).trace, networkOf(input.world)), 'broker 1')
   expect(labels).toEqual(
     expect.arrayContaining(['connecting to address 1 · no timeout in Kafka', 'connected to address 2']),

@@ -1,0 +1,64 @@
+import { expect, test } from '@playwright/test'
+import { expectAccessible, headline, openLab, pictured } from './lab.ts'
+
+const cluster = (page, variant: string) => page.getByRole('region', { name: variant })
+
+test('a broker that is stopped in the picture is a fault in the link, and the embed shows the same view', async ({
+  page,
+}) => {
+  await openLab(page)
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await cluster(page, 'Kafka 2.7').getByRole('button', { name: 'Broker 3: not tried' }).click()
+  await expectAccessible(page, '.timelines')
+  await page.getByRole('button', { name: 'Stop', exact: true }).click()
+  await pictured(page)
+  await expect(headline(page)).toContainText('at least')
+  await expect.poll(() => page.url()).toMatch(/stop,3,10047.*tab=cluster/)
+
+  await page.goto(page.url().replace('#', '?embed#'))
+  await cluster(page, 'Kafka 2.7').getByRole('button', { name: 'Broker 3: stops' }).click()
+  await expect(page.getByRole('group', { name: 'Selection' }).getByRole('button')).toHaveText(['Done'])
+})
+
+test('Play starts at the beginning, and stays on a message of 1 ms long enough to see it', async ({ page }) => {
+  await openLab(page, 'c1.mute.2')
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await page.getByRole('button', { name: 'Play' }).click()
+  await cluster(page, 'Kafka 3.9')
+    .getByRole('button', { name: /^Produce.* from client to broker 1/ })
+    .waitFor({ state: 'attached' })
+  await expect(page.locator('.clock')).toHaveText(/ms$|^0\.0/)
+})
+
+test('a click on the label of a short wait zooms in', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+      if (text.includes('↑'))
+        window.shortWait = this.getTransform()
+          .transformPoint({ x: x + 10, y })
+          .toJSON()
+      fillText.call(this, text, x, y)
+    }
+  })
+  await openLab(page, 'c1.mute.2')
+  const { x, y } = await page.evaluate(() => window.shortWait)
+  const box = await page.locator('.timeline-marks').boundingBox()
+  await page.mouse.click(box.x + x, box.y + y)
+  await expect
+    .poll(() => Number(/to=(\d+)/.exec(page.url())?.[1]) - Number(/from=(\d+)/.exec(page.url())?.[1]))
+    .toBeLessThan(3000)
+})
+
+test('on a phone, nothing of the cluster is cut off', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openLab(page, 'c1.e.return.1&nodes=9&tab=cluster.e5270e58')
+  await page.locator('.cluster-picture text').first().waitFor()
+  const edges = await page
+    .locator('.cluster-picture > *')
+    .evaluateAll((shapes) =>
+      shapes.flatMap((shape) => [shape.getBoundingClientRect().left, shape.getBoundingClientRect().right]),
+    )
+  expect(Math.min(...edges)).toBeGreaterThanOrEqual(0)
+  expect(Math.max(...edges)).toBeLessThanOrEqual(390)
+})
