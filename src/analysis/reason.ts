@@ -2,6 +2,7 @@
 
 import type { RichTextPart, RichTextParts } from '../core/text/richText.ts'
 import { asSentence, code, joinRichText, joinWithAnd, toPlainText } from '../core/text/richText.ts'
+import { timeOfRow } from '../core/trace/trace.ts'
 import { withVariant } from '../results/headline.ts'
 import { isBad, measureOf } from '../results/measures.ts'
 import { describeFaults } from '../results/reason.ts'
@@ -87,6 +88,7 @@ function clausesOf(run: Run, sides: readonly Explained[], gap: Gap | undefined):
       side.finding.faults.length === 0 &&
       !isBad(side.subject.base.readings[side.subject.measure]) &&
       sides.some(({ finding }) => finding.faults.length > 0)
+    if (isSpared && endsBeforeFaults(side.subject)) return { text: ['the result comes before the fault starts'] }
     if (hasOwnChoice)
       return isSpared ? { text: choices[n] } : withText(clauseOf(side), (text) => joinClauses([choices[n], text]))
     if (sides.some(isRelevant) && (isSpared || !isRelevant(side))) return undefined
@@ -96,6 +98,12 @@ function clausesOf(run: Run, sides: readonly Explained[], gap: Gap | undefined):
     const isAvoided = difference && !second && hasProblem(side) !== hasProblem(sides[1 - n])
     return (isAvoided && difference.kind !== 'world' && statementAbout(side, difference.id)) || clauseOf(side)
   })
+}
+
+function endsBeforeFaults({ scenario, base, measure, trace }: Subject): boolean {
+  const { row = -1, noun } = base.readings[measure] ?? {}
+  const starts = faultsOf(scenario).map((index) => scenario.world.faults[index].at)
+  return row >= 0 && noun === undefined && starts.length > 0 && timeOfRow(trace, row) < Math.min(...starts)
 }
 
 const withText = (clause: Clause, change: (text: RichTextParts) => RichTextParts): Clause => ({

@@ -110,9 +110,12 @@ export class Search {
     return this.ranked(least).find(({ changes }) => changes.length === 1 && changes[0].input?.keyIn)
   }
 
-  /** A timeout so short that it expires without a fault can preempt the fault, and would look like an improvement. */
+  /**
+   * Leaves out shorter values that only look like an improvement: a timeout that expires even without a fault, and a
+   * wait that is then over before the fault starts.
+   */
   private *withoutHarmful(effects: readonly Effect[]): Experiment<readonly Effect[]> {
-    const { scenario } = this.subject
+    const { scenario, measure } = this.subject
     const faults = faultsOf(scenario)
     const shorter = effects.filter(
       ({ gain, changes: [{ kind, input, value }] }) =>
@@ -122,7 +125,14 @@ export class Search {
     const scenarios = [scenario, ...shorter.map(({ changes }) => this.changed(changes))]
     const results = yield* this.tester.measure(scenarios.map((each) => ({ scenario: withoutFaults(each, faults) })))
     const [hasProblem, ...harms] = results.map((result) => Object.values(result?.readings ?? {}).some(isBad))
-    return effects.filter((effect) => hasProblem || !harms[shorter.indexOf(effect)])
+    const firstFaultAt = Math.min(...faults.map((index) => scenario.world.faults[index].at))
+    const isMisleading = ({ after }: Effect, n: number): boolean => {
+      const { value = 0, noun } = after.readings[measure] ?? {}
+      const isEarly = noun === undefined && value > 0 && value < firstFaultAt
+      return (harms[n] && !hasProblem) || (isEarly && value === results[n + 1]?.readings[measure]?.value)
+    }
+    const misleading = shorter.filter(isMisleading)
+    return effects.filter((effect) => !misleading.includes(effect))
   }
 
   /** A change also shifts the random timing, so a gain with one seed can be luck. */

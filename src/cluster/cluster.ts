@@ -28,7 +28,12 @@ export type Cluster = {
 }
 
 /** An edit that the user can make in the picture. */
-export type Action = { readonly label: string; apply(scenario: Scenario): Scenario }
+export type Action = {
+  readonly label: string
+  /** The instant at which its effect shows, if that is after the cursor. */
+  readonly showsAt?: number
+  apply(scenario: Scenario): Scenario
+}
 
 export type ClusterNode = {
   /** It identifies the node, also in links. */

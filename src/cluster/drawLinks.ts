@@ -43,22 +43,22 @@ export function drawLink(shown: ShownLink, [start, control, end]: Course, { pale
   ]
 }
 
-/** A request is dark and a response is light. With `isCrowded`, a routine message is a dot. */
+/** A request is dark and a response is light. Without a name, it is a dot. */
 export function drawMessage(
   shown: ShownMessage,
   { link }: ShownLink,
   course: Course,
   { palette }: Frame,
-  isCrowded: boolean,
+  isNamed: boolean,
 ): Shape[] {
   const { message, progress } = shown
-  const { isLost, isResponse, isRoutine, row } = message
+  const { isLost, isResponse, row } = message
   const along = (share: number): Point => pointOn(course, message.from === link.ends[0] ? share : 1 - share)
   const hasEnded = isLost && progress === 1
   const { x, y } = along(
     hasEnded ? LOST_AT / 2 : TRAVEL.from + progress * ((isLost ? LOST_AT : TRAVEL.to) - TRAVEL.from),
   )
-  const name = isCrowded && isRoutine ? '' : shortName(message.text)
+  const name = isNamed ? shortName(message.text) : ''
   const [width, height] = name ? [textWidth(name, FONT) + 8, LABEL_HEIGHT] : [DOT_SIZE, DOT_SIZE]
   const box = { x: x - width / 2, y: y - height / 2, width, height }
   const [fill, color] = isResponse ? [palette.card, palette.ink] : [palette.ink, palette.card]

@@ -1,5 +1,7 @@
 // The faults that a cluster shows, and the edits that start and end them.
 
+import type { Trace } from '../core/trace/trace.ts'
+import { firstRowFrom } from '../core/trace/trace.ts'
 import { addFault, removeFault, updateFault } from '../scenario/edit/edit.ts'
 import { faultHasDuration } from '../scenario/faultFields.ts'
 import type { Fault } from '../scenario/faults.ts'
@@ -18,11 +20,14 @@ export const isLinkFault = ({ kind }: Fault): boolean => kind in LINK_FAULTS
 export class FaultTarget {
   private readonly faults: readonly (Fault & { readonly index: number })[]
 
+  private readonly trace: Trace
+
   constructor(
-    { scenario, variant }: ClusterSource,
+    { scenario, variant, trace }: ClusterSource,
     hits: (fault: Fault) => boolean,
     private readonly offers: readonly Offer[],
   ) {
+    this.trace = trace
     // A fault that loses a message shows in that message.
     const lasts = ({ kind }: Fault): boolean => faultHasDuration(scenario, kind) && kind !== 'lose message'
     this.faults = worldOf(scenario, variant).faults.flatMap((fault, index) =>
@@ -50,6 +55,8 @@ export class FaultTarget {
   /** Ends the faults that are in force, or starts another one. */
   readonly actionsAt = (now: number): Action[] => {
     const active = this.at(now)
+    // A fault comes before the other events of its instant, and would undo those that the picture shows.
+    const start = now > 0 && firstRowFrom(this.trace, now) < firstRowFrom(this.trace, now + 1) ? now + 1 : now
     const end = (scenario: Scenario, { index, at }: (typeof active)[number]): Scenario =>
       at < now ? updateFault(scenario, index, { until: now }) : removeFault(scenario, index)
     const isNew = ({ kind, peer }: Offer): boolean => active.every((each) => each.kind !== kind || each.peer !== peer)
@@ -57,7 +64,7 @@ export class FaultTarget {
       ...(active.length > 0
         ? [{ label: 'Restore', apply: (scenario: Scenario) => active.reduceRight(end, scenario) }]
         : []),
-      ...this.offers.filter(isNew).map((offer) => faultAction(offer, now)),
+      ...this.offers.filter(isNew).map((offer) => ({ ...faultAction(offer, start), showsAt: start })),
     ]
   }
 }

@@ -1,5 +1,6 @@
 // The picture of one variant: its nodes, links and messages, a state machine, and the timers.
 
+import type { ClusterMessage } from './cluster.ts'
 import { courseOf, drawLink, drawMessage } from './drawLinks.ts'
 import { drawMachine } from './drawMachine.ts'
 import { drawNode, placeNodes } from './drawNodes.ts'
@@ -8,7 +9,7 @@ import type { Drawing, Frame, Shape } from './shapes.ts'
 import type { ClusterState } from './state.ts'
 
 const GAP = 10
-/** With more links, labels for routine messages would cover each other. */
+/** With more links, labels would cover each other, so routine messages have none and equal ones share one. */
 const MAX_LABELED_LINKS = 6
 
 type Options = Omit<Frame, 'top'> & {
@@ -27,13 +28,15 @@ export function drawCluster({ at, nodes, links, machine, timers }: ClusterState,
     const [a, b] = link.ends.map((end) => boxes[nodes.findIndex(({ node }) => node.name === end)])
     return courseOf(a, b, isRing)
   })
+  const travelling = links.flatMap(({ messages }) => messages.map(({ message }) => message))
+  const isNamed = (message: ClusterMessage): boolean =>
+    links.length <= MAX_LABELED_LINKS ||
+    (!message.isRoutine && travelling.find(({ text }) => text === message.text) === message)
   const shapes: Shape[] = [
     ...links.flatMap((link, n) => drawLink(link, courses[n], frame)),
     ...nodes.flatMap((node, n) => drawNode(node, boxes[n], frame, node.node.name === options.node)),
     ...links.flatMap((link, n) =>
-      link.messages.flatMap((message) =>
-        drawMessage(message, link, courses[n], frame, links.length > MAX_LABELED_LINKS),
-      ),
+      link.messages.flatMap((shown) => drawMessage(shown, link, courses[n], frame, isNamed(shown.message))),
     ),
   ]
   let height = Math.max(...boxes.map((box) => box.y + box.height))

@@ -41,7 +41,7 @@ export const STILL = 0.5
 const MAX_NODES = 5
 /** Of the messages that travel on a link at once, the latest are shown. */
 const MAX_MESSAGES = 4
-/** A lost message stays until the next one, but on a working link only this long. */
+/** A lost message stays this long. While a connection is being set up, it stays until the next one. */
 const LOSS_SHOWN_MS = 500
 
 const keyOf = (ends: readonly string[]): string => ends.toSorted().join('\n')
@@ -69,7 +69,7 @@ export function stateReader(cluster: Cluster): (at: number, choice: ClusterChoic
         const messages = messagesAt(
           traffic.get(keyOf(link.ends)) ?? [],
           exact,
-          state?.isDashed ? Infinity : LOSS_SHOWN_MS,
+          state?.isDashed && state.tone !== 'failed' ? Infinity : LOSS_SHOWN_MS,
         ).filter(({ message }) => isShown(message))
         return state ? { ...state, link, messages } : []
       }),

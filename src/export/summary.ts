@@ -1,6 +1,5 @@
 // What the image and the Markdown card say about a run.
 
-import { letterOf } from '../core/text/letter.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import { shortResultsOf } from '../results/measures.ts'
@@ -27,7 +26,6 @@ export type Summary = {
   /** The cluster, the workload, the faults and the changed values that all variants share. */
   readonly setup: readonly string[]
   readonly variants: readonly {
-    readonly letter: string
     readonly name: string
     readonly figure: string
     readonly outcome: string
@@ -51,7 +49,6 @@ export function summaryOf(snapshot: Snapshot): Summary {
     reason: toPlainText(reasonOf(snapshot, compared)),
     chance: snapshot.analysis?.details?.chance ?? '',
     variants: results.map(({ figure, outcome, tone }, index) => ({
-      letter: letterOf(index),
       name: variantName(scenario, index),
       figure,
       outcome,

@@ -16,15 +16,15 @@ export function differencesBlock({ variants, differences }: Summary, { width, pa
   const style = { size: 12, color: palette.ink }
   const bold = { ...style, isBold: true }
   const room = width - 2 * MARGIN
-  const letters = variants.map(({ letter }) => letter)
-  const rows = [[HEADING, ...letters], ...differences.map(({ label, values }) => [label, ...values])]
+  const names = variants.map(({ name }) => name)
+  const rows = [[HEADING, ...names], ...differences.map(({ label, values }) => [label, ...values])]
   const widths = columnWidths(rows, style, room)
   const blocks = widths
     ? rows.map((cells, i) => tableRow(cells, widths, i === 0 ? bold : style))
     : [
         textBlock([HEADING], bold),
         ...differences.map(({ label, values }) => {
-          const texts = [label, values.map((value, i) => `${letters[i]}:\u00a0${value}`).join(' · ')]
+          const texts = [label, values.map((value, i) => `${names[i]}:\u00a0${value}`).join(' · ')]
           return textBlock(
             texts.flatMap((text) => wrap(text, style, room)),
             style,

@@ -46,10 +46,19 @@ function summaryLane(group: LaneGroup, measure: string): LaneGroup {
 /** A row of spans is left out if its longest is shorter than this fraction of the lane's longest. */
 const MIN_ROW_FRACTION = 0.02
 
+const longestSpanOf = ({ mark, from, to }: Track): number =>
+  mark === 'span' || mark === 'density' ? from.reduce((most, at, i) => Math.max(most, to[i] - at), 0) : 0
+
+/** A lane with its dots, and with the row that has the longest span. */
+export function asOneRow(lane: Lane): Lane {
+  const tracks = lane.tracks.filter(({ detail, within }) => !detail && !within)
+  const longest = Math.max(...tracks.map(longestSpanOf))
+  const row = tracks.find((track) => longestSpanOf(track) === longest)
+  return { ...lane, tracks: tracks.filter((track) => track === row || track.mark === 'dot') }
+}
+
 function briefTracks(tracks: readonly Track[]): Track[] {
-  const longest = tracks.map(({ mark, from, to }) =>
-    mark === 'span' ? from.reduce((most, at, i) => Math.max(most, to[i] - at), 0) : 0,
-  )
+  const longest = tracks.map(longestSpanOf)
   const least = MIN_ROW_FRACTION * Math.max(...longest)
   return tracks.filter(({ mark }, n) => mark !== 'bracket' && (mark !== 'span' || longest[n] >= least))
 }

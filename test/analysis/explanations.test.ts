@@ -141,3 +141,13 @@ test('a plain run names no cause', () => {
   expect(report).not.toHaveProperty('chanceDecides')
   expect(report.variants[0]).not.toHaveProperty('cause')
 })
+
+test('a setting that only moves a record into a fault is not its cause', () => {
+  const { reason, variants } = analyze(
+    fromLink(
+      'c1.e.dead.1&title=My+records&until=auto&partitions=3&topicKnown=no&c1.count=3&firstBroker=1&f1=lose-message,2,17&f1.message=answer&variants=2&v1.kafka=4.4&v2.kafka=2.8&from=0&to=283&playhead=103&selected=1,144&tab=cluster.305b4013',
+    ),
+  )
+  expect(variants[0].cause.inputs).not.toContain('linger.ms')
+  expect(reason).toContain('With Kafka 2.8, the result comes before the fault starts.')
+})

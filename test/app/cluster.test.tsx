@@ -55,7 +55,7 @@ test('the keyboard adds a fault from the cursor on, and undo removes it', () => 
   fireEvent.keyDown(variant('Kafka 2.7').getByRole('button', { name: /^Broker 3/ }), { key: 'Enter' })
   expect(screen.getByRole('group', { name: 'Selection' })).toHaveFocus()
   fireEvent.click(screen.getByRole('button', { name: 'Stop' }))
-  expect(currentScenario().world.faults.at(-1)).toEqual({ kind: 'stop', node: 2, at: 5000, on: true })
+  expect(currentScenario().world.faults.at(-1)).toEqual({ kind: 'stop', node: 2, at: 5001, on: true })
   act(undo)
   expect(currentScenario()).toBe(before)
 })

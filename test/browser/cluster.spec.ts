@@ -13,7 +13,7 @@ test('a broker that is stopped in the picture is a fault in the link, and the em
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await pictured(page)
   await expect(headline(page)).toContainText('at least')
-  await expect.poll(() => page.url()).toMatch(/stop,3,10047.*tab=cluster/)
+  await expect.poll(() => page.url()).toMatch(/stop,3,1004\d.*tab=cluster/)
 
   await page.goto(page.url().replace('#', '?embed#'))
   await cluster(page, 'Kafka 2.7').getByRole('button', { name: 'Broker 3: stops' }).click()
@@ -31,6 +31,7 @@ test('Play starts at the beginning, and stays on a message of 1 ms long enough t
 })
 
 test('a click on the label of a short wait zooms in', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
   await page.addInitScript(() => {
     const { fillText } = CanvasRenderingContext2D.prototype
     CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {

@@ -36,7 +36,8 @@ const BROKER_2 = 'broker 2 drops all packets from 0 s'
 async function open(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, 'c1.two-dead.1')
-
+  // Input loads the editing tools.
+  await page.mouse.move(1, 1)
   await expect(band(page, BROKER_1)).toBeVisible()
   await framesLater(page)
 }

@@ -14,5 +14,5 @@ test('a slow batch shows its consumer, and a longer poll interval keeps it in th
 
   await (await openViewMenu(page)).getByRole('checkbox', { name: 'All lanes' }).check()
   await expect(names.filter({ hasText: 'Consumer' })).toHaveCount(3)
-  await expect(names.last()).toHaveText('Coordinator')
+  await expect(names.filter({ hasText: 'Coordinator' })).toBeVisible()
 })

@@ -68,14 +68,15 @@ describe.each(allPresets)('$id', ({ scenario }) => {
 /** The state changes of a trace, read without the cluster. */
 function transitionsOf(trace) {
   const found = []
-  let group
+  let group = 'ABSENT'
+
   for (let row = 0; row < trace.rows; row++) {
     const { name, positions } = kinds[kindOf(trace, row)]
     if (name !== 'STATE' && name !== 'ROLE') continue
     if (positions.has('to')) found.push([wordAt(trace, row, 'from'), wordAt(trace, row, 'to')])
     else {
       const state = wordAt(trace, row, 'state')
-      if (state !== group) found.push([group ?? 'ABSENT', state])
+      if (state !== group) found.push([group, state])
       group = state
     }
   }
@@ -149,13 +150,13 @@ describe('edits in the picture', () => {
     const broken = act(blank(lab), actions(blank(lab), 2000), label)
     const restored = act(broken, actions(broken, 4000), 'Restore')
     const { stateAt } = clusterOf(restored)
-    expect([1999, 2000, 3999, 9000].map((at) => statesOf(stateAt(at))[name] === state)).toEqual([
+    expect([1999, 2001, 3999, 9000].map((at) => statesOf(stateAt(at))[name] === state)).toEqual([
       false,
       true,
       true,
       false,
     ])
-    expect(act(broken, actions(broken, 2000), 'Restore').world.faults).toEqual([])
+    expect(act(broken, actions(broken, broken.world.faults[0].at), 'Restore').world.faults).toEqual([])
   })
 
   test('a cut affects only its link', () => {
@@ -163,9 +164,23 @@ describe('edits in the picture', () => {
     const cut = act(scenario, clusterOf(scenario).cluster.links[1].actionsAt(1000), 'Cut the link')
     expect(
       clusterOf(cut)
-        .stateAt(1000)
+        .stateAt(1001)
         .links.map(({ state }) => state),
     ).toEqual(['working', 'cut', 'working'])
+  })
+
+  test('a fault leaves the events of its instant as they were shown', () => {
+    const scenario = { ...blank('client'), world: { ...blank('client').world, firstBroker: 0 } }
+    const { cluster, stateAt } = clusterOf(scenario)
+    const dark = clusterOf(act(scenario, cluster.nodes[1].actionsAt(2), 'Drop all packets'))
+    expect(dark.stateAt(100).machine.to).toBe(stateAt(2).machine.to)
+  })
+
+  test('a lost request has the timer of its retransmission', () => {
+    const scenario = blank('client')
+    const request = clusterOf(scenario).cluster.messages.find(({ text }) => text === 'Metadata')
+    const { timers } = clusterOf(request.lose().apply(scenario)).stateAt(100)
+    expect(timers[0]).toMatchObject({ name: expect.stringMatching(/^retransmission/), owner: 'kernel' })
   })
 
   test('a crash becomes the step after the cursor', () => {

@@ -40,9 +40,8 @@ export function Selection({ run, picked, isEditable, onClose }: Props) {
   const isFull = useAppState((state) => state.draft.scenario.world.faults.length >= limits.faults)
   const root = useRef<HTMLFieldSetElement>(null)
   useEffect(() => root.current?.focus({ preventScroll: true }), [])
-  const act = ({ apply }: Action): void => {
-    // The picture stays at this time, where the edit shows. A step shows at the next one.
-    seek(picked.at)
+  const act = ({ apply, showsAt = picked.at }: Action): void => {
+    seek(showsAt)
     edit(apply)
     onClose()
   }

@@ -1,6 +1,7 @@
 import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { Lane } from '../../core/lanes/lane.ts'
 import { faultLaneOf } from '../../results/faultLane.ts'
+import { asOneRow } from '../../results/shownLanes.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -105,21 +106,28 @@ function AllLanes({ run, isEmbedded }: Props) {
 function Strip({ run }: Props) {
   const timeline = useRef<TimelineHandle>(null)
   const compared = useAppState((state) => comparedIn(run, state.compared))
+  const narrow = useScreenSize() === 'narrow'
   const groups = useMemo(
     () =>
       run.variants.map(({ group }, variant) => {
         const name = variantName(run.scenario, variant)
         const lanes = compared.includes(variant) ? group.lanes.filter(({ role }) => role === 'summary') : []
-        return { name, group: { ...group, lanes: lanes.map((lane) => asStrip(lane, name)) } }
+        return {
+          name,
+          group: {
+            ...group,
+            lanes: lanes.map((lane) => ({
+              ...asOneRow(lane),
+              name,
+              about: '',
+              ...(!narrow && { isBrief: true as const }),
+            })),
+          },
+        }
       }),
-    [run, compared],
+    [run, compared, narrow],
   )
   return <RunTimeline run={run} timeline={timeline} groups={groups} isCompact />
-}
-
-function asStrip(lane: Lane, name: string): Lane {
-  const track = lane.tracks.find(({ mark }) => ['span', 'density', 'curve'].includes(mark))
-  return { ...lane, name, about: '', tracks: track ? [track] : lane.tracks }
 }
 
 type RunTimelineProps = Pick<TimelineProps, 'groups' | 'overlay' | 'room' | 'tool' | 'onWhy' | 'isCompact'> & {

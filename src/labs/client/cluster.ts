@@ -26,7 +26,7 @@ import { armedTimersInVariant } from './explain/timers.ts'
 import * as kind from './trace/events.ts'
 
 const CLIENT = 'client'
-/** In ms. A shorter poll timeout would only flicker at the top of the list. */
+/** In ms. A poll timeout is listed only if it is this long, and can delay the check of an earlier timer. */
 const SHORTEST_POLL = 1000
 
 /** Kafka: clients/ConnectionState and ClusterConnectionStates. */
@@ -67,7 +67,8 @@ export const clusterOf: ClusterBuilder = (source) => {
     messages: messagesOf(source),
     timersAt: (at) =>
       armedTimersInVariant(trace, at, scenario, variant).filter(
-        ({ row, armedAt, deadline }) => kindOf(trace, row) !== kind.POLL || deadline - armedAt >= SHORTEST_POLL,
+        ({ row, armedAt, deadline }, n) =>
+          kindOf(trace, row) !== kind.POLL || (n > 0 && deadline - armedAt >= SHORTEST_POLL),
       ),
   }
 }

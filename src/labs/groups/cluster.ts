@@ -119,6 +119,9 @@ function consumerOf(source: ClusterSource, index: number, lastRow: LastRow): { n
       label: `p${partition}`,
       tone: 'plain' as const,
     }))
+    const isUnder = (fault: string): boolean => faults.at(at).some((each) => each.kind === fault)
+    if (tone !== 'failed' && isUnder('cut link')) return { state: 'cut off', tone: 'fault', row, items }
+    if (label === 'processing' && isUnder('slow batch')) return { state: 'in a slow batch', tone: 'fault', row, items }
     return { state: label.split(' · ')[0], tone, row, items }
   }
   return {

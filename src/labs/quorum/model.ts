@@ -84,7 +84,7 @@ export const model: LabModel = {
   legend: [
     ['leads', 'leader'],
     ['healthy', 'follower'],
-    ['seeks', 'candidate'],
+    ['seeks', 'candidate or pre-vote'],
     ['setting', 'timer'],
     ['failed', 'failed'],
   ],

@@ -44,6 +44,7 @@ const stepNames = new Map([
 /** Replaces `removed` steps after the first `kept` ones. */
 const stepAction = (label: string, kept: number, removed: number, step: Step): Action => ({
   label,
+  showsAt: (kept + 1) * STEP_MS,
   apply(scenario) {
     const steps = stepsOf(replicationOf(scenario)?.schedule ?? '')
     return setReplication(scenario, { schedule: formatSchedule(steps.toSpliced(kept, removed, step)) })

@@ -80,6 +80,8 @@ function timersOf(trace: Trace, bound: BatchExpirySetting): readonly Timer[] {
 
 type MutableTimer = { name: string; row: number; armedAt: number; deadline: number; owner: DecidedBy; until: number }
 
+const MAX_ROWS_AHEAD = 2000
+
 class TimerCollector {
   private readonly timers: MutableTimer[] = []
   /** The running timers, by the key used to end them. */
@@ -137,6 +139,9 @@ class TimerCollector {
         break
       case kind.CONNECTED:
         for (const name of ['syn', 'kernel']) this.end(`${name} ${subject}`, row)
+        break
+      case kind.LOST:
+        this.lost(row, subject)
         break
       case kind.RETRANSMIT:
         this.retransmitted(row, subject)
@@ -237,6 +242,19 @@ class TimerCollector {
     if (bound === undefined || continues) return
     if (isQueued) this.arm(`too old ${batch}`, `${bound}, batch ${batch}`, row, tooOldAt, 'setting')
     else this.end(`too old ${batch}`, row)
+  }
+
+  /** The first retransmission has no row that starts its timer, so the deadline is when it happens. */
+  private lost(row: number, subject: number): void {
+    const { trace } = this
+    const half = wordAt(trace, row, 'what')
+    const key = `data ${subject} ${half}`
+    for (let later = row + 1; later < Math.min(row + MAX_ROWS_AHEAD, trace.rows) && !this.open.has(key); later++) {
+      if (subjectOf(trace, later) !== subject) continue
+      if (kindOf(trace, later) === kind.STATE) return
+      if (kindOf(trace, later) === kind.RETRANSMIT && wordAt(trace, later, 'half') === half)
+        this.arm(key, `retransmission, ${peerOf(trace, row)}`, row, timeOfRow(trace, later), 'kernel')
+    }
   }
 
   /** A segment that gets through is normally acknowledged before its timer fires. */

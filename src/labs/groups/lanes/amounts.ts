@@ -63,7 +63,7 @@ export function repeatLane(trace: Trace, gaps: readonly Gap[]): Lane {
     id: 'repeats',
     name: 'Read twice',
     about: '',
-    role: 'detail',
+    role: repeats.length > 0 ? 'minor' : 'detail',
     measures: ['duplicates'],
     ...(repeats.length === 0 && { placeholder: 'no records' }),
     labels: labels.texts,

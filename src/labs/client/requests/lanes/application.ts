@@ -8,6 +8,8 @@ import type { Word } from '../../../../core/trace/words.ts'
 
 /** The maximum number of overlapping calls drawn on separate tracks. */
 const MAX_CALL_TRACKS = 4
+/** Of the run. */
+const PROMPT_FRACTION = 0.01
 
 const toneLabels = {
   healthy: 'pending · succeeds later',
@@ -40,6 +42,8 @@ export class ApplicationLane {
   private records = 0
   private failed = 0
   private pending = 0
+  /** In ms. Among many calls, a record that succeeds within this time is only drawn as delivered. */
+  private promptWithin = 0
 
   /**
    * Adds a record and its outcome. Records with the same `shared` key are drawn as one mark. `to` is Infinity if there
@@ -85,6 +89,7 @@ export class ApplicationLane {
   }
 
   finish(until: number): Lane {
+    if (this.calls.length > MAX_CALL_TRACKS) this.promptWithin = PROMPT_FRACTION * until
     for (const { what, to, outcome, endRow } of this.calls) {
       if (outcome !== undefined && outcome !== 'ok') this.dots.push(to, to, 'failed', outcome, endRow)
       else if (outcome === 'ok' && this.calls.length <= MAX_CALL_TRACKS)
@@ -119,7 +124,7 @@ export class ApplicationLane {
     traits: Pick<Track, 'toneLabels'> = {},
   ): TrackColumns {
     const track = new TrackColumns(mark, this.labels, undefined, traits)
-    for (const each of calls) pushCalls(track, each, this.calls.length > MAX_CALL_TRACKS)
+    for (const each of calls) pushCalls(track, each, this.promptWithin)
     return track
   }
 
@@ -133,9 +138,9 @@ export class ApplicationLane {
 
 /**
  * Draws the time that a call blocks its thread, then the time that its record is pending. A call that ends immediately
- * gets a mark of zero length. Among many calls, pending records have the color of their outcome.
+ * gets a mark of zero length. In a stack, pending records have the color of their outcome.
  */
-function pushCalls(track: TrackColumns, calls: CallGroup, isOneOfMany: boolean): void {
+function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
   const lastRow = outcome === undefined ? row : endRow
   const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
@@ -144,8 +149,11 @@ function pushCalls(track: TrackColumns, calls: CallGroup, isOneOfMany: boolean):
   if (blocksUntil > from) track.push(from, blocksUntil, 'setting', `${name} blocks`, hasRecord ? row : lastRow)
   else if (!hasRecord) track.push(from, from, 'plain', name, lastRow)
   if (!hasRecord) return
-  const tone = !isOneOfMany ? 'pending' : outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
-  track.push(blocksUntil, to, tone, `${count > 1 ? `${formatNumber(count)} records` : 'record'} pending`, lastRow)
+  const records = count > 1 ? `${formatNumber(count)} records` : 'record'
+  const isPrompt = outcome === 'ok' && to - blocksUntil < promptWithin
+  const byOutcome = outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
+  const tone = isPrompt || track.mark === 'density' ? byOutcome : 'pending'
+  track.push(blocksUntil, to, tone, `${records} ${isPrompt ? 'delivered' : 'pending'}`, lastRow)
 }
 
 /** Assigns each call to the first free track. Calls that do not fit share one extra track at the end. */

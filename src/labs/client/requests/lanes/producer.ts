@@ -370,11 +370,13 @@ function lanesPerBatch(lanes: readonly Lane[], order: readonly BatchTimeline[]):
 
 const hasTrouble = ({ attempts, ends }: BatchTimeline): boolean => attempts > 1 || ends[0]?.tone !== 'healthy'
 
-/** The batches that are shown at first. Those with trouble come first, and then the first batch with each outcome. */
+/** The batches that are shown at first. Those with trouble come first, then the slowest, and then the first batch with each outcome. */
 function mainBatchesOf(order: readonly BatchTimeline[]): BatchTimeline[] {
   const outcomes = order.map(({ ends, attempts, collaterals }) =>
     [ends[0]?.label, attempts > 1, collaterals.length > 0].join(),
   )
   const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i] as string) === i)
-  return [...new Set([...firsts.filter(hasTrouble), ...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)
+  const lengthOf = ({ from, phases }: BatchTimeline): number => (phases.at(-1)?.to ?? from) - from
+  const slowest = order.toSorted((a, b) => lengthOf(b) - lengthOf(a) || 0).slice(0, 1)
+  return [...new Set([...firsts.filter(hasTrouble), ...slowest, ...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)
 }
