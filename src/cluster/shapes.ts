@@ -3,7 +3,7 @@
 import type { Tone } from '../core/lanes/lane.ts'
 import type { Palette } from '../image/palette.ts'
 import type { TextStyle } from '../image/text.ts'
-import { textAttributes, wrapAtMost } from '../image/text.ts'
+import { textAttributes, textWidth, wrapAtMost } from '../image/text.ts'
 import type { Attributes } from '../image/xml.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
 
@@ -77,7 +77,7 @@ export const text = (key: string, words: string, { x, y }: Point, style: TextSty
   key,
   tag: 'text',
   attributes: textAttributes(x, y, style),
-  text: wrapAtMost(words, style, room, 1)[0] ?? '',
+  text: room === Infinity || textWidth(words, style) <= room ? words : wrapAtMost(words, style, room, 1)[0],
 })
 
 export const hitArea = (key: string, box: Rect, target: Target, label: string): Shape => ({

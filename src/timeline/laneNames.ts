@@ -15,14 +15,18 @@ const LINE_HEIGHT = 16
 /** The height of the buttons of an expandable lane. */
 const TOOL_HEIGHT = 28
 
+function widthInEms(char: string): number {
+  if (/[\sfijlrt().,:-]/.test(char)) return 0.4
+  if (/[mwMW]|\W/.test(char)) return 1
+  return /[A-Z]/.test(char) ? 0.78 : 0.64
+}
+
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => widthInEms(String.fromCharCode(code)))
+
 /** An upper estimate of the width of a text. */
 export function estimateWidth(text: string, fontSize: number): number {
   let ems = 0
-  for (const char of text) {
-    if (/[\sfijlrt().,:-]/.test(char)) ems += 0.4
-    else if (/[mwMW]|\W/.test(char)) ems += 1
-    else ems += /[A-Z]/.test(char) ? 0.78 : 0.64
-  }
+  for (const char of text) ems += ASCII_WIDTHS[char.charCodeAt(0)] ?? widthInEms(char)
   return ems * fontSize
 }
 

@@ -7,7 +7,6 @@ import type { Shape, Target } from '../../cluster/shapes.ts'
 import { stateReader } from '../../cluster/state.ts'
 import type { Palette } from '../../image/palette.ts'
 import { palettes } from '../../image/palette.ts'
-import type { Attributes } from '../../image/xml.ts'
 import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
 import { appState, useAppState } from '../state/state.ts'
@@ -28,7 +27,11 @@ export function ClusterPicture({ run, variant, onPick }: Props) {
     const svg = picture.current
     if (!svg) return undefined
     const stateAt = stateReader(clusterIn(run, variant))
-    const sentence = (row: number): string => run.model.events.sentence(run.traces[variant], row)
+    let last = { row: -1, sentence: '' }
+    const sentence = (row: number): string => {
+      if (row !== last.row) last = { row, sentence: run.model.events.sentence(run.traces[variant], row) }
+      return last.sentence
+    }
     let [frame, width] = [0, svg.clientWidth || USUAL_WIDTH]
     const draw = (): void => {
       frame = 0
@@ -39,7 +42,7 @@ export function ClusterPicture({ run, variant, onPick }: Props) {
         sentence,
         node: state.node,
       })
-      svg.setAttribute('height', String(Math.ceil(height)))
+      if (svg.getAttribute('height') !== String(height)) svg.setAttribute('height', String(height))
       join(svg, shapes, (target) => pick.current(target))
     }
     const schedule = (): void => {
@@ -62,8 +65,26 @@ export function ClusterPicture({ run, variant, onPick }: Props) {
   return <svg className="cluster-picture" role="group" aria-label="State at the cursor" ref={picture} />
 }
 
-/** The attributes that each element was last given. Comparing them costs less than setting them. */
-const applied = new WeakMap<Element, Attributes>()
+/** Changes only what differs, because any change of an SVG element costs a layout. */
+function update(element: SVGElement, { attributes, text, label }: Shape, before: Shape | undefined): void {
+  for (const name in attributes) {
+    const value = attributes[name]
+    if (value !== before?.attributes[name]) element.setAttribute(name, String(value ?? ''))
+  }
+  if (label !== before?.label) element.setAttribute('aria-label', label ?? '')
+  if (text !== before?.text) element.textContent = text ?? ''
+}
+
+function create(svg: SVGSVGElement, { tag, target }: Shape): SVGElement {
+  const element = document.createElementNS(svg.namespaceURI, tag) as SVGElement
+  element.setAttribute(target ? 'role' : 'aria-hidden', target ? 'button' : 'true')
+  // A link is no tab stop, because the nodes at its ends offer its faults too.
+  if (target) element.tabIndex = 'link' in target ? -1 : 0
+  return element
+}
+
+/** The shape that each element shows. */
+const shown = new WeakMap<Element, Shape>()
 
 function join(svg: SVGSVGElement, shapes: readonly Shape[], onPick: (target: Target) => void): void {
   const onInput = (event: Event, { target }: Shape): void => {
@@ -74,20 +95,9 @@ function join(svg: SVGSVGElement, shapes: readonly Shape[], onPick: (target: Tar
   select(svg)
     .selectChildren<SVGElement, Shape>()
     .data(shapes, ({ key }) => key)
-    .join((enter) =>
-      enter
-        .append(({ tag }) => document.createElementNS(svg.namespaceURI, tag) as SVGElement)
-        .on('click keydown', onInput),
-    )
-    .each(function ({ attributes, text, target, label }) {
-      // A link is no tab stop, because the nodes at its ends offer its faults too.
-      const role = target
-        ? { role: 'button', tabindex: 'link' in target ? -1 : 0, 'aria-label': label }
-        : { 'aria-hidden': 'true' }
-      const [before, now] = [applied.get(this), { ...attributes, ...role }]
-      for (const [name, value] of Object.entries(now))
-        if (value !== undefined && value !== before?.[name]) this.setAttribute(name, String(value))
-      applied.set(this, now)
-      if (text !== undefined && text !== this.textContent) this.textContent = text
+    .join((enter) => enter.append((shape) => create(svg, shape)).on('click keydown', onInput))
+    .each(function (shape) {
+      update(this, shape, shown.get(this))
+      shown.set(this, shape)
     })
 }
