@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
+import { presetScenario } from '../support/run.ts'
 import { framesLater, headline, openLab, openViewMenu, pictured, tested } from './lab.ts'
 import { linkTo } from './link.ts'
 
@@ -33,9 +34,9 @@ const BROKER_1 = 'broker 1 drops all packets from 0 s'
 const BROKER_2 = 'broker 2 drops all packets from 0 s'
 
 /** Opens a run of 150 s on about 460 pixels. */
-async function open(page: Page): Promise<void> {
+async function open(page: Page, link = 'c1.two-dead.1'): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await openLab(page, 'c1.two-dead.1')
+  await openLab(page, link)
   // Input loads the editing tools.
   await page.mouse.move(1, 1)
   await expect(band(page, BROKER_1)).toBeVisible()
@@ -192,7 +193,8 @@ test('N adds a fault at the cursor, and no tooltip covers its toolbar', async ({
 })
 
 test('the keyboard moves, resizes, copies, disables, removes and opens a fault', async ({ page }) => {
-  await open(page)
+  // The size of a step depends on the view, which follows the result unless it is chosen.
+  await open(page, linkTo({ ...presetScenario('two-dead-of-three'), view: { from: 0, to: 149_999 } }))
   const focused = page.locator('.timeline-fault-hold:focus')
   await page.getByRole('slider', { name: 'Playhead' }).first().focus()
   for (let i = 0; i < 8 && (await focused.count()) === 0; i++) await page.keyboard.press('Shift+Tab')
