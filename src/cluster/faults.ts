@@ -16,6 +16,12 @@ const LINK_FAULTS: { readonly [kind: string]: string | undefined } = { 'cut link
 
 export const isLinkFault = ({ kind }: Fault): boolean => kind in LINK_FAULTS
 
+/** What every link offers. */
+export const linkOffers = (ends: Pick<Fault, 'node' | 'peer'>): Offer[] => [
+  { label: 'Cut the link', kind: 'cut link', ...ends },
+  { label: 'Slow down the link', kind: 'slow link', ...ends },
+]
+
 /** The faults of a node or a link. */
 export class FaultTarget {
   private readonly faults: readonly (Fault & { readonly index: number })[]

@@ -28,10 +28,10 @@ export function drawCluster({ at, nodes, links, machine, timers }: ClusterState,
     const [a, b] = link.ends.map((end) => boxes[nodes.findIndex(({ node }) => node.name === end)])
     return courseOf(a, b, isRing)
   })
-  const travelling = links.flatMap(({ messages }) => messages.map(({ message }) => message))
+  const inFlight = links.flatMap(({ messages }) => messages.map(({ message }) => message))
   const isNamed = (message: ClusterMessage): boolean =>
     links.length <= MAX_LABELED_LINKS ||
-    (!message.isRoutine && travelling.find(({ text }) => text === message.text) === message)
+    (!message.isRoutine && inFlight.find(({ text }) => text === message.text) === message)
   const shapes: Shape[] = [
     ...links.flatMap((link, n) => drawLink(link, courses[n], frame)),
     ...nodes.flatMap((node, n) => drawNode(node, boxes[n], frame, node.node.name === options.node)),

@@ -11,7 +11,7 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault, lossAction } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../cluster/faults.ts'
 import type { Lane, Mark, Tone } from '../../core/lanes/lane.ts'
 import { tones } from '../../core/lanes/lane.ts'
 import type { LastRow } from '../../core/trace/lastRows.ts'
@@ -47,8 +47,7 @@ const offersOf = (node: number): Offer[] => [
   { label: 'Pause', kind: 'pause', node },
   { label: 'Drop all packets', kind: 'black hole', node },
   { label: 'Stop responding', kind: 'mute', node },
-  { label: 'Cut the link', kind: 'cut link', node },
-  { label: 'Slow down the link', kind: 'slow link', node },
+  ...linkOffers({ node }),
 ]
 
 export const clusterOf: ClusterBuilder = (source) => {
@@ -110,7 +109,7 @@ function brokerOf(
   const linkFaults = new FaultTarget(
     source,
     (fault) => fault.node === host && isLinkFault(fault),
-    offersOf(host).slice(-2),
+    linkOffers({ node: host }),
   )
   const lane = group.lanes.find(({ id }) => id === `broker ${host + 1}`) as Lane
   const connections = trace.subjects.flatMap((subject, n) =>

@@ -11,7 +11,7 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers } from '../../cluster/faults.ts'
 import { formatCount } from '../../core/text/grammar.ts'
 import type { LastRow } from '../../core/trace/lastRows.ts'
 import { indexLastRows } from '../../core/trace/lastRows.ts'
@@ -46,8 +46,7 @@ const offersOf = (node: number): Offer[] => [
   { label: 'Close', kind: 'close', node },
   { label: 'Pause', kind: 'pause', node },
   { label: 'Hang in a batch', kind: 'slow batch', node },
-  { label: 'Cut the link', kind: 'cut link', node },
-  { label: 'Slow down the link', kind: 'slow link', node },
+  ...linkOffers({ node }),
 ]
 
 export const clusterOf: ClusterBuilder = (source) => {
@@ -109,7 +108,7 @@ function consumerOf(source: ClusterSource, index: number, lastRow: LastRow): { n
   const linkFaults = new FaultTarget(
     source,
     (fault) => fault.node === index && isLinkFault(fault),
-    offersOf(index).slice(-2),
+    linkOffers({ node: index }),
   )
   const stateAt = (at: number): NodeState => {
     const [row, reading] = [kind.ACTIVITY, kind.READING].map((each) => lastRow(each, subject, at))

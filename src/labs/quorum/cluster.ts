@@ -11,7 +11,7 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault, lossAction } from '../../cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../cluster/faults.ts'
 import { NONE } from '../../core/trace/eventKinds.ts'
 import type { LastRow } from '../../core/trace/lastRows.ts'
 import { indexLastRows } from '../../core/trace/lastRows.ts'
@@ -124,11 +124,12 @@ function nodeOf(
 function linkOf(source: ClusterSource, a: Member, b: Member): ClusterLink {
   const leads = ({ node, peer }: Fault, from: Member, to: Member): boolean =>
     node === from.host && (peer ?? to.host) === to.host
-  const ends = { node: a.host, peer: b.host }
-  const faults = new FaultTarget(source, (fault) => isLinkFault(fault) && (leads(fault, a, b) || leads(fault, b, a)), [
-    { label: 'Cut the link', kind: 'cut link', ...ends },
-    { label: 'Slow down the link', kind: 'slow link', ...ends },
-  ])
+
+  const faults = new FaultTarget(
+    source,
+    (fault) => isLinkFault(fault) && (leads(fault, a, b) || leads(fault, b, a)),
+    linkOffers({ node: a.host, peer: b.host }),
+  )
   return {
     ends: [a.name, b.name],
     stateAt: (at) => faults.linkStateAt(at) ?? { state: 'working', tone: 'plain' },

@@ -63,7 +63,7 @@ function playFrame(playback: number, before: number, now: number): void {
   const from = playhead === shownAt(run, playedTo, range) ? playedTo : cursorTime(state)
   const next =
     pace === undefined ? advanceOnceLoaded(state, range, from, now - before) : from + ((now - before) * 1000) / pace
-  const isOver = next >= range.to && !state.brush
+  const isOver = next >= range.to && markedRange(state) === undefined
   const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
   seek(isOver ? at : shownAt(run, at, range))
   setAppState({ playedTo: at, playing: !isOver })
