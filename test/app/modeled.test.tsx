@@ -9,7 +9,6 @@ import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modele
 import { capitalize } from '../../src/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../src/kafka/settings/form.ts'
-import { brokerFaults } from '../../src/labs/client/faults.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
 import { workloadTexts } from '../../src/labs/client/scenario/applicationTexts.ts'
 import { labs } from '../../src/labs/index.ts'
@@ -17,6 +16,7 @@ import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { quorumFaults } from '../../src/labs/quorum/faults.ts'
 import { quorumLimitations } from '../../src/labs/quorum/modeled.ts'
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
+import { brokerFaults } from '../../src/models/client/faults.ts'
 import { openLab } from '../support/page.ts'
 
 // jsdom has the dialog element, but not the methods that open it.

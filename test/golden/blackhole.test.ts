@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
-import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/labs/client/trace/events.ts'
+import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/models/client/trace/events.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readGolden } from '../support/golden.ts'
 import { run, runInputOf } from '../support/run.ts'

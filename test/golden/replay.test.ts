@@ -8,7 +8,7 @@ import { producerBehaviorIds } from '../../src/cli/replay/clientProducer.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import type { Recording } from '../../src/cli/replay/recording.ts'
-import { networkBehaviors } from '../../src/labs/client/behavior/connections.ts'
+import { networkBehaviors } from '../../src/models/client/behavior/connections.ts'
 
 const folder = fileURLToPath(new URL('.', import.meta.url))
 const layers = /^client-(?:network|producer)\./

@@ -6,7 +6,7 @@ import { instant } from '../../src/core/time.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/core/trace/trace.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
 import type { Kernel } from '../../src/kafka/kernel/types.ts'
-import { IcmpLimit, NeighborEntry } from '../../src/labs/client/simulation/network/unreachable.ts'
+import { IcmpLimit, NeighborEntry } from '../../src/models/client/simulation/network/unreachable.ts'
 import {
   CONNECT,
   CONNECTED,
@@ -17,7 +17,7 @@ import {
   REFUSED,
   SEND,
   UNREACHABLE,
-} from '../../src/labs/client/trace/events.ts'
+} from '../../src/models/client/trace/events.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
 import type { World } from '../../src/scenario/scenario.ts'
 import { clientScenario, type VariantSpec } from '../support/client/scenario.ts'

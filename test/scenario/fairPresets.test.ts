@@ -2,8 +2,8 @@
 // and fails the test when it is no longer needed.
 
 import { describe, expect, test } from 'vitest'
-import { choosesFirstBroker, firstBrokerOf, initialBrokers } from '../../src/labs/client/scenario/firstBroker.ts'
 import { labOf, labs } from '../../src/labs/index.ts'
+import { choosesFirstBroker, firstBrokerOf, initialBrokers } from '../../src/models/client/scenario/firstBroker.ts'
 import { chooseCompared, measureOf } from '../../src/results/measures.ts'
 import { settingValue } from '../../src/results/settingValue.ts'
 import { configRejectionsOf } from '../../src/scenario/configRejections.ts'

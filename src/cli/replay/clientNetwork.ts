@@ -15,17 +15,17 @@ import {
 } from '../../core/trace/trace.ts'
 import { words } from '../../core/trace/words.ts'
 import { compileKernel } from '../../kafka/kernel/timers.ts'
+import { runClient } from '../../labs/client/requests/run.ts'
 import {
   type ClientBehavior,
   clientBehaviors,
   type LegacyBehavior,
   legacyBehaviors,
-} from '../../labs/client/behavior/connections.ts'
-import { NO_CAUSES } from '../../labs/client/compile/hostConditions.ts'
-import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../labs/client/compile/world.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
-import type { FinalClientState } from '../../labs/client/simulation/simulation.ts'
-import * as kind from '../../labs/client/trace/events.ts'
+} from '../../models/client/behavior/connections.ts'
+import { NO_CAUSES } from '../../models/client/compile/hostConditions.ts'
+import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../models/client/compile/world.ts'
+import type { FinalClientState } from '../../models/client/simulation/simulation.ts'
+import * as kind from '../../models/client/trace/events.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { parallelBroker } from './parallelBroker.ts'
 import {

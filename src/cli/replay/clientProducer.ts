@@ -18,18 +18,18 @@ import {
 } from '../../core/trace/trace.ts'
 import { words } from '../../core/trace/words.ts'
 import { compileKernel } from '../../kafka/kernel/timers.ts'
+import { runClient } from '../../labs/client/requests/run.ts'
 import {
   type BehaviorId,
   type ClientBehavior,
   type LegacyBehavior,
   networkBehaviors,
-} from '../../labs/client/behavior/connections.ts'
-import { producerBehaviors } from '../../labs/client/behavior/producer.ts'
-import type { ClientWorld, MemoryConfig, ProducerCall } from '../../labs/client/compile/world.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
-import type { FinalClientState } from '../../labs/client/simulation/simulation.ts'
-import * as kind from '../../labs/client/trace/events.ts'
-import * as producing from '../../labs/client/trace/producerEvents.ts'
+} from '../../models/client/behavior/connections.ts'
+import { producerBehaviors } from '../../models/client/behavior/producer.ts'
+import type { ClientWorld, MemoryConfig, ProducerCall } from '../../models/client/compile/world.ts'
+import type { FinalClientState } from '../../models/client/simulation/simulation.ts'
+import * as kind from '../../models/client/trace/events.ts'
+import * as producing from '../../models/client/trace/producerEvents.ts'
 import { limits } from '../../scenario/scenario.ts'
 import {
   configOf,

@@ -1,9 +1,9 @@
 // Builds the world of a recording in real time: 1 broker on the loopback, and a client of the recorded release.
 
 import type { Config } from '../../kafka/settings/types.ts'
-import type { ClientWorld } from '../../labs/client/compile/world.ts'
 import { world } from '../../labs/client/presets/world.ts'
-import { compile } from '../../labs/client/requests/compile/compile.ts'
+import { compile } from '../../labs/client/requests/compile.ts'
+import type { ClientWorld } from '../../models/client/compile/world.ts'
 import type { World } from '../../scenario/scenario.ts'
 
 /** Parts that replace those of a compiled world. */

@@ -3,12 +3,12 @@
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import { instant } from '../../core/time.ts'
 import type { Trace } from '../../core/trace/trace.ts'
+import type { ClientInput, ClientWorld } from '../../models/client/compile/world.ts'
+import { simulate } from '../../models/client/simulation/simulation.ts'
 import type { LabEngine } from '../engine.ts'
-import type { ClientInput, ClientWorld } from './compile/world.ts'
 import type { Network } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
-import { simulate } from './simulation/simulation.ts'
 
 export const engine: LabEngine = {
   begin: ({ world, seed, jitter }: ClientInput, until) =>

@@ -1,12 +1,14 @@
 // The lab `client`: a client's connections. The lab `requests` extends it (requests/lab.ts).
 
 import { clientReleases, type Release } from '../../kafka/releases.ts'
+import { connectionSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
+import { brokerFaults } from '../../models/client/faults.ts'
+import { firstBrokerInput } from '../../models/client/scenario/firstBroker.ts'
+import { type ClientWorkload, connectionWorkloads } from '../../models/client/scenario/types.ts'
 import { readNodes } from '../../scenario/parse/nodes.ts'
 import { withRevisions } from '../../scenario/preset.ts'
 import { defaultBrokerNode } from '../../scenario/scenario.ts'
 import type { Lab } from '../lab.ts'
-import { connectionSwitches, switchValuesOf } from './behavior/switches.ts'
-import { brokerFaults } from './faults.ts'
 import { connectionMeasures } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
@@ -14,10 +16,8 @@ import { releasePresets } from './presets/releases.ts'
 import { connectionRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
-import { firstBrokerInput } from './scenario/firstBroker.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload, withNodesMoved } from './scenario/read.ts'
-import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
 
 const newest = clientReleases.findLast(({ draft }) => !draft) as Release
 

@@ -1,22 +1,22 @@
 // Prepares the runs of the `client` lab and puts them into words.
 
 import { ruleOf } from '../../core/trace/trace.ts'
+import { compileConnections } from '../../models/client/compile/compile.ts'
+import { causeChainOf } from '../../models/client/explain/causes.ts'
+import { decidingSettingOf } from '../../models/client/explain/decidingSetting.ts'
+import { notable, notableOf } from '../../models/client/explain/notable.ts'
+import { describeClientEvent } from '../../models/client/explain/sentences.ts'
+import { snapText } from '../../models/client/explain/snapText.ts'
+import { topicOf, topics } from '../../models/client/explain/topics.ts'
+import { transcript } from '../../models/client/explain/transcript.ts'
+import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import type { LabEvents, LabModel } from '../model.ts'
-import { compileConnections } from './compile/compile.ts'
-import { causeChainOf } from './explain/causes.ts'
-import { decidingSettingOf } from './explain/decidingSetting.ts'
-import { notable, notableOf } from './explain/notable.ts'
-import { describeClientEvent } from './explain/sentences.ts'
-import { snapText } from './explain/snapText.ts'
-import { topicOf, topics } from './explain/topics.ts'
-import { transcript } from './explain/transcript.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { keyEvent } from './results/keyEvent.ts'
 import { remarks, statements } from './results/statements.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
-import { clientRuleText } from './trace/ruleTexts.ts'
 
 const events: LabEvents = {
   sentence: describeClientEvent,

@@ -8,7 +8,7 @@ import { redo, undo } from '../../../src/app/state/undo.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { settingPath } from '../../../src/kafka/settings/settings.ts'
-import { CLOSE } from '../../../src/labs/client/trace/events.ts'
+import { CLOSE } from '../../../src/models/client/trace/events.ts'
 import { removeVariant, setNodeCount, setWorld } from '../../../src/scenario/edit/edit.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 

@@ -7,7 +7,7 @@ import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/s
 import { stepBy } from '../../../src/app/timeline/cursor/stepping.ts'
 import { isQuiet } from '../../../src/core/trace/eventKinds.ts'
 import { kindOf, subjectOf, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { CHOSEN, POLL } from '../../../src/labs/client/trace/events.ts'
+import { CHOSEN, POLL } from '../../../src/models/client/trace/events.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { openLab, shown } from '../../support/page.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { produceWorkload, produceWorld, sendAt } from '../../../src/labs/client/requests/presets/parts.ts'
-import { CLOSE } from '../../../src/labs/client/trace/events.ts'
+import { CLOSE } from '../../../src/models/client/trace/events.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { rowTexts, traceOf } from '../../support/run.ts'
 

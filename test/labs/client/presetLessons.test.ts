@@ -2,8 +2,8 @@
 // from the recording, adjusted for the preset's 1 ms one-way latency, its select that returns 1 ms late, and Linux 6.5.
 
 import { describe, expect, test } from 'vitest'
-import { connectionAttemptsIn } from '../../../src/labs/client/results/connectionAttempts.ts'
-import { headlineOf } from '../../../src/labs/client/results/headlineEvent.ts'
+import { connectionAttemptsIn } from '../../../src/models/client/results/connectionAttempts.ts'
+import { headlineOf } from '../../../src/models/client/results/headlineEvent.ts'
 import {
   CLOSE,
   CONNECT,
@@ -12,7 +12,7 @@ import {
   METADATA,
   REFUSED,
   UNREACHABLE,
-} from '../../../src/labs/client/trace/events.ts'
+} from '../../../src/models/client/trace/events.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'

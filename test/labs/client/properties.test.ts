@@ -14,9 +14,9 @@ import {
   timeOfRow,
 } from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
-import type { ClientWorld } from '../../../src/labs/client/compile/world.ts'
-import { clientInputOf } from '../../../src/labs/client/requests/compile/compile.ts'
-import { ATTEMPTED } from '../../../src/labs/client/trace/callEvents.ts'
+import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
+import type { ClientWorld } from '../../../src/models/client/compile/world.ts'
+import { ATTEMPTED } from '../../../src/models/client/trace/callEvents.ts'
 import {
   AUTH_FAILED,
   CLOSE,
@@ -34,8 +34,8 @@ import {
   STATE,
   SYN,
   UNREACHABLE,
-} from '../../../src/labs/client/trace/events.ts'
-import { SLEEP } from '../../../src/labs/client/trace/producerEvents.ts'
+} from '../../../src/models/client/trace/events.ts'
+import { SLEEP } from '../../../src/models/client/trace/producerEvents.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'

@@ -1,7 +1,7 @@
 // The sentence for each event of a run.
 
 import { describe, expect, test } from 'vitest'
-import { brokerFaults } from '../../../src/labs/client/faults.ts'
+import { brokerFaults } from '../../../src/models/client/faults.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'

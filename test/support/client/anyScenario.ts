@@ -7,10 +7,10 @@ import { clientReleases } from '../../../src/kafka/releases.ts'
 import { declaredSetting, settingInAnyRelease, settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
-import { brokerFaults } from '../../../src/labs/client/faults.ts'
 import { normalizeCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
-import { losableMessages, type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
 import { componentOf, labOfInput } from '../../../src/labs/index.ts'
+import { brokerFaults } from '../../../src/models/client/faults.ts'
+import { losableMessages, type ProduceCall } from '../../../src/models/client/scenario/types.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import {
   type Fault,

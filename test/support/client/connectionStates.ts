@@ -2,15 +2,15 @@
 
 import { happen } from '../../../src/core/engine/stateMachine.ts'
 import { instant, ms } from '../../../src/core/time.ts'
-import { type ClientBehaviorId, clientBehaviors } from '../../../src/labs/client/behavior/connections.ts'
-import { createBackoff, nominalBackoff } from '../../../src/labs/client/simulation/client/backoff.ts'
+import { type ClientBehaviorId, clientBehaviors } from '../../../src/models/client/behavior/connections.ts'
+import { createBackoff, nominalBackoff } from '../../../src/models/client/simulation/client/backoff.ts'
 import {
   absentConnection,
   type Connection,
   type ConnectionContext,
   type ConnectionEvent,
   rules,
-} from '../../../src/labs/client/simulation/client/connection.ts'
+} from '../../../src/models/client/simulation/client/connection.ts'
 
 export const NOW = 5_000
 

@@ -2,7 +2,7 @@
 
 import type { Config } from '../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
-import { isRequestWorkload } from '../../../src/labs/client/scenario/types.ts'
+import { isRequestWorkload } from '../../../src/models/client/scenario/types.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 

@@ -8,11 +8,11 @@ import type { Check, Configuration, Outcome, Runner } from '../../../doctor/chec
 import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { clientBehaviorOf } from '../../../models/client/behavior/resolveConnections.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { endOf } from '../../../scenario/scenario.ts'
-import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED } from './parts.ts'
 
 type Pair = readonly [base: string, max: string]

@@ -8,9 +8,9 @@ import type { Check, Configuration } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn, verdictOf } from '../../../kafka/verdicts/verdict.ts'
-import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
+import { clientBehaviorOf } from '../../../models/client/behavior/resolveConnections.ts'
+import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
-import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, wholeSecondsAbove } from './parts.ts'
 
 /** What the setup timeout covers in this release, and how many ms that takes. */

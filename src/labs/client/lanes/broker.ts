@@ -5,8 +5,8 @@ import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { capitalize } from '../../../core/text/grammar.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import type { ClientFaultKind } from '../faults.ts'
-import { brokerFaults } from '../faults.ts'
+import type { ClientFaultKind } from '../../../models/client/faults.ts'
+import { brokerFaults } from '../../../models/client/faults.ts'
 import { ConnectionTrack } from './connection.ts'
 
 /** A healthy bootstrap connection is a detail if the connection with the broker's own id follows within this time. */

@@ -6,7 +6,7 @@ import type { Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { isReadyState, type Word } from '../../../core/trace/words.ts'
-import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../trace/events.ts'
+import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../../../models/client/trace/events.ts'
 import {
   ARP_FAILED,
   DATA_GAVE_UP,
@@ -15,7 +15,7 @@ import {
   REQUEST_TIMED_OUT,
   SETUP_TIMED_OUT,
   SETUP_TIMED_OUT_LAZY,
-} from '../trace/rules.ts'
+} from '../../../models/client/trace/rules.ts'
 
 /** The parts of the broker's lane that a connection draws on. */
 type ParentLane = {

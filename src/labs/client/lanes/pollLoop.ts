@@ -6,8 +6,8 @@ import type { Lane, Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
-import * as producerRule from '../trace/producerRules.ts'
-import * as rule from '../trace/rules.ts'
+import * as producerRule from '../../../models/client/trace/producerRules.ts'
+import * as rule from '../../../models/client/trace/rules.ts'
 
 /** Labels for the waits that no setting decides. */
 const waitLabels = new Map<number, string>([

@@ -1,9 +1,9 @@
 import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
+import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
+import { brokerFaults } from '../../../models/client/faults.ts'
 import type { Modeled } from '../../page.ts'
-import { switchTexts } from '../behavior/switchTexts.ts'
-import { brokerFaults } from '../faults.ts'
 import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'
 

@@ -1,12 +1,12 @@
 // The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
 
+import { requestSwitches } from '../../../models/client/behavior/switches.ts'
+import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { withRevisions } from '../../../scenario/preset.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
-import { requestSwitches } from '../behavior/switches.ts'
 import { lab as client } from '../lab.ts'
 import { requestMeasures } from '../measures.ts'
-import type { ProduceWorkload } from '../scenario/types.ts'
 import { callPresets } from './presets/calls.ts'
 import { idempotencePresets } from './presets/idempotence.ts'
 import { requestPresets } from './presets/records.ts'

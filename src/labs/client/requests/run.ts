@@ -3,11 +3,11 @@
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { runToEnd } from '../../../core/engine/simulation.ts'
-import type { ClientWorld } from '../compile/world.ts'
-import { createApiCall } from '../simulation/calls/apiCall.ts'
-import { Producer } from '../simulation/producer/producer.ts'
-import type { ClientRun, CreateApplication } from '../simulation/simulation.ts'
-import { simulate } from '../simulation/simulation.ts'
+import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { createApiCall } from '../../../models/client/simulation/calls/apiCall.ts'
+import { Producer } from '../../../models/client/simulation/producer/producer.ts'
+import type { ClientRun, CreateApplication } from '../../../models/client/simulation/simulation.ts'
+import { simulate } from '../../../models/client/simulation/simulation.ts'
 
 const createApplication: CreateApplication = (world, ...parts) => {
   if (world.producer) return new Producer(world, world.producer, ...parts)

@@ -1,14 +1,15 @@
 // What the reason needs to know about a variant's run, up to its result.
 
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { settingInForce } from '../../../models/client/explain/settingValue.ts'
+import { setupTimeoutRule } from '../../../models/client/explain/sysctlValue.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
+import { noWait, type WaitTotals, waitsSinceLost, waitsWithin } from '../../../models/client/results/waits.ts'
+import { METADATA } from '../../../models/client/trace/events.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
 import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
-import { settingInForce } from '../explain/settingValue.ts'
-import { setupTimeoutRule } from '../explain/sysctlValue.ts'
-import { METADATA } from '../trace/events.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import {
   connectionResult,
   type ProducerIdOutcome,
@@ -18,7 +19,6 @@ import {
 } from './connections.ts'
 import type { Goal } from './goal.ts'
 import { goalOf } from './goal.ts'
-import { noWait, type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
 
 type Measured = {
   readonly goal: Goal

@@ -4,18 +4,18 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { VariantResult } from '../../../results/result.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import * as kind from '../trace/events.ts'
 import {
   type AttemptEnd,
   type ConnectionAttempt,
   connectionAttemptsIn,
   setupDeadlineOf,
   wasRefusedOrUnreachable,
-} from './connectionAttempts.ts'
-import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from './headlineEvent.ts'
-import { producerIdRowsOf } from './producerId.ts'
+} from '../../../models/client/results/connectionAttempts.ts'
+import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
+import { producerIdRowsOf } from '../../../models/client/results/producerId.ts'
+import * as kind from '../../../models/client/trace/events.ts'
+import type { VariantResult } from '../../../results/result.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 
 /** The result of one variant's run in the client lab. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {

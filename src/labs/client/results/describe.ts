@@ -3,9 +3,9 @@
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
 import { describeKernel } from '../../../kafka/kernel/text.ts'
+import { choosesFirstBroker, firstBrokerOf } from '../../../models/client/scenario/firstBroker.ts'
+import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
-import { choosesFirstBroker, firstBrokerOf } from '../scenario/firstBroker.ts'
-import type { ProduceWorkload } from '../scenario/types.ts'
 
 export function describe({ world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world

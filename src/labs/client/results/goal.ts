@@ -1,6 +1,6 @@
 // What the result of a run with a leader measures, and the attempts that belong to it.
 
-import type { ConnectionAttempt } from './connectionAttempts.ts'
+import type { ConnectionAttempt } from '../../../models/client/results/connectionAttempts.ts'
 import { firstEndedAttempt } from './connections.ts'
 
 /** What the result measures. With a leader, that depends on what happens to the first connection. */

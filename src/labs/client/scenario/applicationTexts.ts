@@ -1,7 +1,7 @@
 // The text of each workload, for the menu and the page "What is modeled". The type requires an entry for every
 // workload.
 
-import type { ClientWorkload } from './types.ts'
+import type { ClientWorkload } from '../../../models/client/scenario/types.ts'
 
 export type WorkloadTexts = {
   /** The menu label. `broker` is a name or a placeholder, for workloads that refer to one broker. */

@@ -2,10 +2,10 @@
 // send() itself.
 
 import { settingOf } from '../../../kafka/settings/settings.ts'
+import type { MemoryConfig } from '../../../models/client/compile/world.ts'
+import type { ProduceCall } from '../../../models/client/scenario/types.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { endOf } from '../../../scenario/scenario.ts'
-import type { MemoryConfig } from '../compile/world.ts'
-import type { ProduceCall } from './types.ts'
 
 /** The number of records that a call sends during the run. It is 0 if the partition does not exist. */
 export function recordsWithin(call: ProduceCall, partitions: number, until: number): number {

@@ -1,10 +1,10 @@
 // Converts scenarios between the client lab and the requests lab.
 
 import type { Component } from '../../../kafka/settings/types.ts'
+import { isClientWorkload, isRequestWorkload } from '../../../models/client/scenario/types.ts'
 import { setView, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
 import { componentOf } from '../../index.ts'
-import { isClientWorkload, isRequestWorkload } from './types.ts'
 
 const clientLabNames: readonly string[] = ['client', 'requests']
 

@@ -3,12 +3,12 @@
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
+import { faultPrecedence } from '../../../models/client/compile/hostConditions.ts'
 import { faultHasDuration, faultLabel } from '../../../scenario/faultFields.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import { type Fault, linkDirections } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { endOf } from '../../../scenario/scenario.ts'
-import { faultPrecedence } from '../compile/hostConditions.ts'
 
 /** A fault with its index, end, precedence and the variants in which it is enabled. */
 type IndexedFault = Fault & {

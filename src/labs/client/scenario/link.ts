@@ -1,5 +1,6 @@
 // Encodes and decodes a workload as a link parameter: `workload=leader,2`.
 
+import type { ClientWorkload } from '../../../models/client/scenario/types.ts'
 import {
   definedFields,
   numberOrText,
@@ -8,7 +9,6 @@ import {
   type TakeParam,
   toZeroBased,
 } from '../../../scenario/link/text.ts'
-import type { ClientWorkload } from './types.ts'
 
 export function putWorkload(workload: ClientWorkload, put: PutParam): void {
   put('workload', 'node' in workload ? `${workload.kind},${workload.node + 1}` : workload.kind)

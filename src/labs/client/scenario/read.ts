@@ -1,10 +1,10 @@
 // Parses the workloads of the client lab from untrusted input.
 
+import { type ClientWorkload, connectionWorkloads } from '../../../models/client/scenario/types.ts'
 import { readNodeIndex } from '../../../scenario/parse/nodes.ts'
 import { readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import type { Node, Workload } from '../../../scenario/scenario.ts'
-import { type ClientWorkload, connectionWorkloads } from './types.ts'
 
 /** Parses a workload. Returns undefined if it cannot be read. */
 export function readWorkload(

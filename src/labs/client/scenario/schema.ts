@@ -1,5 +1,7 @@
 // The client lab's part of the JSON Schema of scenario files.
 
+import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
+import type { connectionWorkloads } from '../../../models/client/scenario/types.ts'
 import { fieldBounds } from '../../../scenario/parse/fields.ts'
 import { limits, memberships } from '../../../scenario/scenario.ts'
 import {
@@ -13,8 +15,6 @@ import {
   type Schema,
   text,
 } from '../../../scenario/schema/parts.ts'
-import { switchTexts } from '../behavior/switchTexts.ts'
-import type { connectionWorkloads } from './types.ts'
 
 const broker = object('A broker.', {
   name: text('A unique name.', limits.nameLength),

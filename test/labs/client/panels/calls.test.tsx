@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { undo } from '../../../../src/app/state/undo.ts'
 import Application from '../../../../src/labs/client/requests/panels/Application.tsx'
-import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
 import { currentScenario, openLab, shown } from '../../../support/page.ts'
 

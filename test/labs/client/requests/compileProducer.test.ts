@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
-import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
+import { compile } from '../../../../src/labs/client/requests/compile.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
 import * as edit from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { limits, type Scenario } from '../../../../src/scenario/scenario.ts'

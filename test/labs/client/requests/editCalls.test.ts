@@ -14,7 +14,7 @@ import {
   updateCall,
 } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
-import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
 import { limits, type Scenario } from '../../../../src/scenario/scenario.ts'
 
 const three: readonly ProduceCall[] = [

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
 import { settingOf } from '../../../../src/kafka/settings/settings.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
-import { CLOSE, CONNECT, SEND } from '../../../../src/labs/client/trace/events.ts'
+import { CLOSE, CONNECT, SEND } from '../../../../src/models/client/trace/events.ts'
 import {
   APPENDED,
   CALLBACK,
@@ -14,7 +14,7 @@ import {
   FORCE,
   KNOWN_AGAIN,
   THREW,
-} from '../../../../src/labs/client/trace/producerEvents.ts'
+} from '../../../../src/models/client/trace/producerEvents.ts'
 import * as edit from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/scenario/scenario.ts'

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { mayExhaustBufferMemory } from '../../../../src/labs/client/scenario/bufferMemory.ts'
-import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'

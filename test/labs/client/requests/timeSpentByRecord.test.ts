@@ -5,17 +5,13 @@ import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
-import {
-  recordIndexOf,
-  recordLifetimeOf,
-  recordOutcomeOf,
-} from '../../../../src/labs/client/requests/results/recordIndex.ts'
+import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../src/models/client/results/recordIndex.ts'
 import {
   batchIntervalsOf,
   recordIntervalsOf,
   timeSharesOf,
-} from '../../../../src/labs/client/requests/timeSpent/record.ts'
-import { DRAW, POLL, SEND } from '../../../../src/labs/client/trace/events.ts'
+} from '../../../../src/models/client/results/recordIntervals.ts'
+import { DRAW, POLL, SEND } from '../../../../src/models/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { causesOf, sentence } from '../../../support/results.ts'

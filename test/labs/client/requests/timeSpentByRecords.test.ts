@@ -9,8 +9,8 @@ import {
   MAX_RECORDS_FOR_EXACT_GROUPING,
   RunLifetimes,
 } from '../../../../src/labs/client/requests/timeSpent/lifetimes.ts'
-import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
-import { HELD_BY_ORDER } from '../../../../src/labs/client/trace/producerRules.ts'
+import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import { HELD_BY_ORDER } from '../../../../src/models/client/trace/producerRules.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
 import { run, runInputOf } from '../../../support/run.ts'

@@ -3,7 +3,7 @@ import {
   type BackoffFormula,
   createBackoff,
   nominalBackoff,
-} from '../../../../src/labs/client/simulation/client/backoff.ts'
+} from '../../../../src/models/client/simulation/client/backoff.ts'
 
 type Row = [name: string, initial: number, max: number, shape: BackoffFormula, lengths: number[]]
 

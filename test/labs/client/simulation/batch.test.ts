@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { happen } from '../../../../src/core/engine/stateMachine.ts'
 import { instant, ms } from '../../../../src/core/time.ts'
-import type { BehaviorId } from '../../../../src/labs/client/behavior/connections.ts'
-import { producerBehaviors } from '../../../../src/labs/client/behavior/producer.ts'
+import type { BehaviorId } from '../../../../src/models/client/behavior/connections.ts'
+import { producerBehaviors } from '../../../../src/models/client/behavior/producer.ts'
 import {
   type Batch,
   type BatchEvent,
@@ -12,7 +12,7 @@ import {
   leaderChanged,
   newBatch,
   rules,
-} from '../../../../src/labs/client/simulation/producer/batch.ts'
+} from '../../../../src/models/client/simulation/producer/batch.ts'
 
 /** A batch of one record, created at 0, with `change` applied. */
 const batch = (change: Partial<Batch> = {}): Batch => ({ ...newBatch(0, 0, instant(0)), records: [0], ...change })

@@ -5,7 +5,7 @@ import {
   deallocate,
   removeWaiter,
   tryAllocate,
-} from '../../../../src/labs/client/simulation/producer/bufferPool.ts'
+} from '../../../../src/models/client/simulation/producer/bufferPool.ts'
 
 type Step = (pool: ReturnType<typeof bufferPool>) => unknown
 type Row = readonly [name: string, total: number, steps: readonly (readonly [Step, unknown])[], left: number]

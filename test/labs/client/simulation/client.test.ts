@@ -5,12 +5,12 @@ import { parallelBroker } from '../../../../src/cli/replay/parallelBroker.ts'
 import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import { compileKernel } from '../../../../src/kafka/kernel/timers.ts'
-import { type ClientBehavior, clientBehaviors } from '../../../../src/labs/client/behavior/connections.ts'
-import { healthyCondition } from '../../../../src/labs/client/compile/hostConditions.ts'
-import type { ClientWorld } from '../../../../src/labs/client/compile/world.ts'
-import { clientInputOf } from '../../../../src/labs/client/requests/compile/compile.ts'
+import { clientInputOf } from '../../../../src/labs/client/requests/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
-import type { ClientRun } from '../../../../src/labs/client/simulation/simulation.ts'
+import { type ClientBehavior, clientBehaviors } from '../../../../src/models/client/behavior/connections.ts'
+import { healthyCondition } from '../../../../src/models/client/compile/hostConditions.ts'
+import type { ClientWorld } from '../../../../src/models/client/compile/world.ts'
+import type { ClientRun } from '../../../../src/models/client/simulation/simulation.ts'
 import {
   CLOSE,
   COMPLETED,
@@ -24,7 +24,7 @@ import {
   REFUSED,
   SEND,
   UNBLOCKED,
-} from '../../../../src/labs/client/trace/events.ts'
+} from '../../../../src/models/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'

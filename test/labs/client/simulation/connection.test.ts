@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { instant, ms } from '../../../../src/core/time.ts'
-import { type ClientBehaviorId, clientBehaviors } from '../../../../src/labs/client/behavior/connections.ts'
+import { type ClientBehaviorId, clientBehaviors } from '../../../../src/models/client/behavior/connections.ts'
 import {
   type Connection,
   type ConnectionEvent,
   canConnect,
   connectionDelay,
   setupTimedOut,
-} from '../../../../src/labs/client/simulation/client/connection.ts'
+} from '../../../../src/models/client/simulation/client/connection.ts'
 import { applyEvent, connection, NOW } from '../../../support/client/connectionStates.ts'
 
 const fresh = connection()

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
-import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
+import { compile } from '../../../../src/labs/client/requests/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import {
   CLOSE,
@@ -15,7 +15,7 @@ import {
   REFUSED,
   SEND,
   UNBLOCKED,
-} from '../../../../src/labs/client/trace/events.ts'
+} from '../../../../src/models/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Variant, Workload } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'

@@ -16,7 +16,7 @@ import {
   STALLED,
   SYN,
   UNREACHABLE,
-} from '../../../../src/labs/client/trace/events.ts'
+} from '../../../../src/models/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, type VariantSpec } from '../../../support/client/scenario.ts'

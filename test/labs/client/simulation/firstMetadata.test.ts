@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { clientReleases } from '../../../../src/kafka/releases.ts'
-import { clientBehaviorOf } from '../../../../src/labs/client/behavior/resolveConnections.ts'
-import { CONNECT, METADATA } from '../../../../src/labs/client/trace/events.ts'
+import { clientBehaviorOf } from '../../../../src/models/client/behavior/resolveConnections.ts'
+import { CONNECT, METADATA } from '../../../../src/models/client/trace/events.ts'
 import { defaultBrokerNode, type Workload } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
-import type { ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
-import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../../src/labs/client/trace/producerEvents.ts'
+import type { ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
+import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../../src/models/client/trace/producerEvents.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'

@@ -10,8 +10,8 @@ import {
   METADATA,
   RECEIVE,
   SEND,
-} from '../../../../src/labs/client/trace/events.ts'
-import { APPENDED, CALLBACK, CLOSED } from '../../../../src/labs/client/trace/producerEvents.ts'
+} from '../../../../src/models/client/trace/events.ts'
+import { APPENDED, CALLBACK, CLOSED } from '../../../../src/models/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, type ProducerOptions, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { rowTexts } from '../../../support/run.ts'

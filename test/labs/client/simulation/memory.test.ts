@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
-import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
-import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
-import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
+import { recordIndexOf, recordLifetimeOf } from '../../../../src/models/client/results/recordIndex.ts'
+import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
 import {
   APPEND,
   AWAITS_MEMORY,
@@ -14,7 +14,7 @@ import {
   CLOSED,
   FREED,
   THREW,
-} from '../../../../src/labs/client/trace/producerEvents.ts'
+} from '../../../../src/models/client/trace/producerEvents.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { sentence } from '../../../support/results.ts'

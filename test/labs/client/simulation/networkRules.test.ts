@@ -5,16 +5,20 @@ import { describe, expect, test } from 'vitest'
 import { parallelBroker } from '../../../../src/cli/replay/parallelBroker.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
-import { type BehaviorId, clientBehaviors, networkBehaviors } from '../../../../src/labs/client/behavior/connections.ts'
-import { compileConnections } from '../../../../src/labs/client/compile/compile.ts'
-import { healthyCondition } from '../../../../src/labs/client/compile/hostConditions.ts'
-import type { Call, ClientWorld, HostCondition } from '../../../../src/labs/client/compile/world.ts'
-import { absentConnection } from '../../../../src/labs/client/simulation/client/connection.ts'
+import {
+  type BehaviorId,
+  clientBehaviors,
+  networkBehaviors,
+} from '../../../../src/models/client/behavior/connections.ts'
+import { compileConnections } from '../../../../src/models/client/compile/compile.ts'
+import { healthyCondition } from '../../../../src/models/client/compile/hostConditions.ts'
+import type { Call, ClientWorld, HostCondition } from '../../../../src/models/client/compile/world.ts'
+import { absentConnection } from '../../../../src/models/client/simulation/client/connection.ts'
 import {
   leastLoadedNode,
   type NodeSelectionContext,
-} from '../../../../src/labs/client/simulation/client/leastLoadedNode.ts'
-import { CLOSE, CONNECT, POLL, RECEIVE, SEND, STATE } from '../../../../src/labs/client/trace/events.ts'
+} from '../../../../src/models/client/simulation/client/leastLoadedNode.ts'
+import { CLOSE, CONNECT, POLL, RECEIVE, SEND, STATE } from '../../../../src/models/client/trace/events.ts'
 import { clientScenario } from '../../../support/client/scenario.ts'
 import { rowTexts, run } from '../../../support/run.ts'
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { ms } from '../../../../src/core/time.ts'
-import { CLOSE, CONNECT, EXPIRED, KERNEL_TIMEOUT, SEND } from '../../../../src/labs/client/trace/events.ts'
+import { CLOSE, CONNECT, EXPIRED, KERNEL_TIMEOUT, SEND } from '../../../../src/models/client/trace/events.ts'
 import {
   APPENDED,
   CALLBACK,
@@ -11,7 +11,7 @@ import {
   FORCE,
   HELD,
   THREW,
-} from '../../../../src/labs/client/trace/producerEvents.ts'
+} from '../../../../src/models/client/trace/producerEvents.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import {
   close,

@@ -14,8 +14,8 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../src/core/trace/trace.ts'
-import { POLL } from '../../../../src/labs/client/trace/events.ts'
-import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
+import { POLL } from '../../../../src/models/client/trace/events.ts'
+import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/models/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, leadersFrom, type ProducerOptions, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 

@@ -1,8 +1,8 @@
 // How send() differs between releases: with a batch that waits for a retry, and with a topic that is new.
 
 import { expect, test } from 'vitest'
-import { SEND } from '../../../../src/labs/client/trace/events.ts'
-import { THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
+import { SEND } from '../../../../src/models/client/trace/events.ts'
+import { THREW } from '../../../../src/models/client/trace/producerEvents.ts'
 import { idealProducerTrace, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { rowTexts } from '../../../support/run.ts'

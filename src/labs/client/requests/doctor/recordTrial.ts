@@ -6,10 +6,10 @@ import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
 import type { FixResult } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import type { Fault } from '../../../../scenario/faults.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
 import { attemptCountOf, endRule } from '../results/recordEnds.ts'
-import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
 
 export const LONGEST_RUN = 3_600_000
 

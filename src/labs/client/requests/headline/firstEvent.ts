@@ -1,9 +1,9 @@
 // Chooses the event that best explains the headline.
 
 import { subjectOf } from '../../../../core/trace/trace.ts'
+import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
+import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import type { LabModel } from '../../../model.ts'
-import { lacksProducerId } from '../../results/producerId.ts'
-import { recordIndexOf } from '../results/recordIndex.ts'
 import { compare, type Side, worseSide } from './comparison.ts'
 import { intervalsOf } from './statements.ts'
 

@@ -1,12 +1,12 @@
 // Reduces a run to the facts that the reason is about.
 
 import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { attemptsBefore } from '../../../../models/client/explain/requests/callSentences.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
-import { attemptsBefore } from '../explain/callSentences.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
-import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
 import type { Status } from './records.ts'
 import { copiesOf, durationOf, statuses, statusOf } from './records.ts'

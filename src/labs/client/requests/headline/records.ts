@@ -2,8 +2,8 @@
 
 import { rules } from '../../../../core/trace/rules.ts'
 import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
-import { MEMORY_EXHAUSTED } from '../../trace/producerRules.ts'
-import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
+import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { MEMORY_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 
 /**
  * What became of a record, the most important first.

@@ -5,8 +5,8 @@ import { MemoizedLabel } from '../../../../core/lanes/columns.ts'
 import type { Tone } from '../../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import * as producerRule from '../../trace/producerRules.ts'
-import * as rule from '../../trace/rules.ts'
+import * as producerRule from '../../../../models/client/trace/producerRules.ts'
+import * as rule from '../../../../models/client/trace/rules.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 

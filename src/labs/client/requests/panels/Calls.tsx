@@ -10,8 +10,8 @@ import { type Change, edit } from '../../../../app/state/edits.ts'
 import { appState, useAppState } from '../../../../app/state/state.ts'
 import { applyFieldInput, invalidIndexUnder } from '../../../../app/state/typing.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { limits } from '../../../../scenario/scenario.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { callRemarksOn } from '../scenario/callRemarks.ts'
 import {
   addCall,

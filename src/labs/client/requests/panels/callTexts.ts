@@ -2,7 +2,7 @@
 
 import { formatDuration, formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
 
 /** The time of a call: `at 0 s`, `at 3.2 s`. */

@@ -3,10 +3,10 @@
 import { formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { DecidedBy, Rule } from '../../../../core/trace/rules.ts'
+import type { IntervalKind, WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
+import type { TimeShare } from '../../../../models/client/results/recordIntervals.ts'
 import { DELIVERY } from '../presets/parts.ts'
-import type { IntervalKind, WaitInterval } from '../timeSpent/intervals.ts'
 import type { BarSegment, LifetimeGroup } from '../timeSpent/lifetimes.ts'
-import type { TimeShare } from '../timeSpent/record.ts'
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
 const kindLabels: { readonly [what in IntervalKind]: string } = {

@@ -1,7 +1,7 @@
 // Finds the producer calls other than send() in a run: partitionsFor(), flush() and close().
 
 import { causeOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
+import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 
 export type BlockingCall = {
   /** For example, `flush()`. */

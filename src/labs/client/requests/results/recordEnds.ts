@@ -13,15 +13,15 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../core/trace/trace.ts'
+import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
+import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
+import { isExpiryPostponed, lacksProducerId } from '../../../../models/client/results/producerId.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import * as kind from '../../../../models/client/trace/events.ts'
+import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
+import * as producerRule from '../../../../models/client/trace/producerRules.ts'
+import * as rule from '../../../../models/client/trace/rules.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { settingCode, settingInForce } from '../../explain/settingValue.ts'
-import { batchExpirySetting } from '../../results/batchExpiry.ts'
-import { isExpiryPostponed, lacksProducerId } from '../../results/producerId.ts'
-import * as kind from '../../trace/events.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
-import * as producerRule from '../../trace/producerRules.ts'
-import * as rule from '../../trace/rules.ts'
-import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 
 type RecordsByOutcome = {
   readonly count: number

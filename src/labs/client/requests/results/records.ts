@@ -5,15 +5,15 @@ import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/g
 import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../core/text/richText.ts'
 import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
+import { lastRecordEndRow } from '../../../../models/client/results/headlineEvent.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
+import { waitTexts } from '../../../../models/client/results/recordTime.ts'
+import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 import type { VariantResult } from '../../../../results/result.ts'
-import { lastRecordEndRow } from '../../results/headlineEvent.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
-import { recordIntervalsOf } from '../timeSpent/record.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
 import { formatRecords, joinSentences } from './phrases.ts'
 import { attemptCountOf, recordsByOutcome } from './recordEnds.ts'
-import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
-import { waitTexts } from './recordTime.ts'
 
 /** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {

@@ -5,10 +5,10 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { type FailedSend, failedSends, sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
+import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import type { VariantResult } from '../../../../results/result.ts'
-import { type FailedSend, failedSends, sendHeadline } from '../../results/headlineEvent.ts'
 import { joinSentences } from './phrases.ts'
-import { recordIndexOf } from './recordIndex.ts'
 import { producerResult } from './records.ts'
 
 /** The headline is how long after its call the first send() failed. The outcomes of the records follow. */

@@ -4,10 +4,10 @@ import { formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { releaseName } from '../../../../kafka/releases.ts'
+import { producerBehaviorOf } from '../../../../models/client/behavior/resolveProducer.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
-import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { callIndicesByTime, produceOf } from './editCalls.ts'
 
 export type CallRemark = {

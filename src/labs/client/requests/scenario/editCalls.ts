@@ -1,9 +1,9 @@
 // Edits to a producer's workload. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
+import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import type { Change } from '../../../../scenario/scenario.ts'
 import { limits, type Scenario, withWorld } from '../../../../scenario/scenario.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
 export type CallFields = {

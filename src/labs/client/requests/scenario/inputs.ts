@@ -1,5 +1,6 @@
 // The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
 
+import type { ApiWorkload, ProduceCall } from '../../../../models/client/scenario/types.ts'
 import type { Input } from '../../../../scenario/inputs/input.ts'
 import { sharedInput } from '../../../../scenario/inputs/input.ts'
 import type { FieldName } from '../../../../scenario/parse/fields.ts'
@@ -7,7 +8,6 @@ import { fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { fieldIn } from '../../../../scenario/parse/reader.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { limits, withWorld } from '../../../../scenario/scenario.ts'
-import type { ApiWorkload, ProduceCall } from '../../scenario/types.ts'
 import { produceOf, setProduce, updateCall } from './editCalls.ts'
 
 type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty' | 'isFactor'>

@@ -1,5 +1,6 @@
 // Encodes and decodes a workload as link parameters: `workload=produce  partitions=3  calls=1  c1=send,0`.
 
+import type { ClientWorkload, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import {
   definedFields,
   listFromCount,
@@ -10,7 +11,6 @@ import {
 } from '../../../../scenario/link/text.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import { putWorkload, takeWorkload } from '../../scenario/link.ts'
-import type { ClientWorkload, ProduceWorkload } from '../../scenario/types.ts'
 
 export function putRequestWorkload(workload: ClientWorkload, put: PutParam): void {
   putWorkload(workload, put)

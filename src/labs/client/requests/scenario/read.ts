@@ -1,10 +1,10 @@
 // Parses producer, consumer and admin client workloads from untrusted input.
 
+import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { type Bounds, type FieldName, fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import type { LabFormat } from '../../../lab.ts'
-import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { normalizeCall } from './editCalls.ts'
 
 const produceFields = [

@@ -1,5 +1,11 @@
 // The requests lab's part of the JSON Schema of scenario files.
 
+import type {
+  ApiWorkload,
+  ProduceCall,
+  ProduceWorkload,
+  requestWorkloads,
+} from '../../../../models/client/scenario/types.ts'
 import { fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import {
@@ -12,7 +18,6 @@ import {
   tagged,
 } from '../../../../scenario/schema/parts.ts'
 import { schema as client, newProducer } from '../../scenario/schema.ts'
-import type { ApiWorkload, ProduceCall, ProduceWorkload, requestWorkloads } from '../../scenario/types.ts'
 
 const at = { ...integer(fieldBounds.callAt), default: 0 }
 

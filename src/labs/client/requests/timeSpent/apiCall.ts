@@ -15,14 +15,19 @@ import {
   wordAt,
 } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { previousPoll } from '../../explain/previousPoll.ts'
-import { expiryRule } from '../../results/connectionAttempts.ts'
-import { callEndRow, callStartRow } from '../../results/headlineEvent.ts'
-import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
-import * as callRule from '../../trace/callRules.ts'
-import * as kind from '../../trace/events.ts'
-import * as rule from '../../trace/rules.ts'
-import { IntervalBuilder, type IntervalDetails, ruleByNumber, type WaitInterval } from './intervals.ts'
+import { previousPoll } from '../../../../models/client/explain/previousPoll.ts'
+import {
+  IntervalBuilder,
+  type IntervalDetails,
+  ruleByNumber,
+  type WaitInterval,
+} from '../../../../models/client/results/batchIntervals.ts'
+import { expiryRule } from '../../../../models/client/results/connectionAttempts.ts'
+import { callEndRow, callStartRow } from '../../../../models/client/results/headlineEvent.ts'
+import { ATTEMPT, ATTEMPTED } from '../../../../models/client/trace/callEvents.ts'
+import * as callRule from '../../../../models/client/trace/callRules.ts'
+import * as kind from '../../../../models/client/trace/events.ts'
+import * as rule from '../../../../models/client/trace/rules.ts'
 
 /** The rows and times of a run's API call. */
 export type CallRows = {

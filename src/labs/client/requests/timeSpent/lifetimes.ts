@@ -4,11 +4,11 @@
 import type { Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
+import type { WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
+import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { recordIntervalsOf, type TimeShare, timeSharesOf } from '../../../../models/client/results/recordIntervals.ts'
 import { limits } from '../../../../scenario/scenario.ts'
-import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
 import { apiCallIn, type CallRows, callIntervalsOf } from './apiCall.ts'
-import type { WaitInterval } from './intervals.ts'
-import { recordIntervalsOf, type TimeShare, timeSharesOf } from './record.ts'
 
 /**
  * Records with the same outcome and similar lifetimes. In a small run, their intervals match in kind, rule, length and

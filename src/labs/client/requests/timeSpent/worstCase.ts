@@ -2,12 +2,12 @@
 
 import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
 import { effectiveValueOf } from '../../../../kafka/settings/validation.ts'
+import type { ProducerBehavior } from '../../../../models/client/behavior/producer.ts'
+import { producerBehaviorOf } from '../../../../models/client/behavior/resolveProducer.ts'
+import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
+import { isIdempotent } from '../../../../models/client/scenario/settings.ts'
 import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
-import type { ProducerBehavior } from '../../behavior/producer.ts'
-import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
-import { batchExpirySetting } from '../../results/batchExpiry.ts'
-import { isIdempotent } from '../../scenario/settings.ts'
-import { compile } from '../compile/compile.ts'
+import { compile } from '../compile.ts'
 
 /** One term of the sum: a setting's value in ms, multiplied by `times`. */
 export type WorstCaseTerm = { readonly key: string; readonly value: number; readonly times: number }

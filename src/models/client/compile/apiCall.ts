@@ -1,13 +1,13 @@
 // Compiles a consumer or admin client call into run input: the timeouts of the call and of its attempts in a given
 // release.
 
-import { FOREVER, ms } from '../../../../core/time.ts'
-import { effectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
-import type { Variant } from '../../../../scenario/scenario.ts'
-import type { BehaviorId } from '../../behavior/connections.ts'
-import { behaviorIdOf } from '../../behavior/releases.ts'
-import type { ApiCall, ClientWorld } from '../../compile/world.ts'
-import type { ApiWorkload } from '../../scenario/types.ts'
+import { FOREVER, ms } from '../../../core/time.ts'
+import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
+import type { Variant } from '../../../scenario/scenario.ts'
+import type { BehaviorId } from '../behavior/connections.ts'
+import { behaviorIdOf } from '../behavior/releases.ts'
+import type { ApiWorkload } from '../scenario/types.ts'
+import type { ApiCall, ClientWorld } from './world.ts'
 
 /** The behavior switches of the consumer and the admin client above the network layer. */
 type CallBehavior = {

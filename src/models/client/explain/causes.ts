@@ -13,8 +13,8 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
+import type { LabEvents } from '../../../labs/model.ts'
 import type { CauseLink } from '../../../results/result.ts'
-import type { LabEvents } from '../../model.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'

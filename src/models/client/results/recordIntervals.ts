@@ -1,7 +1,7 @@
 // Splits a record's lifetime into intervals, from its send() to its callback or the end of the run. Each has a kind, a
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
-import { type Rule, rules } from '../../../../core/trace/rules.ts'
+import { type Rule, rules } from '../../../core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -11,21 +11,21 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import { expiryRule } from '../../results/connectionAttempts.ts'
-import { awaitedConnection, producerIdRowsOf } from '../../results/producerId.ts'
-import * as kind from '../../trace/events.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
-import * as producerRule from '../../trace/producerRules.ts'
-import * as rule from '../../trace/rules.ts'
-import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from '../results/recordIndex.ts'
+} from '../../../core/trace/trace.ts'
+import * as kind from '../trace/events.ts'
+import * as producerKind from '../trace/producerEvents.ts'
+import * as producerRule from '../trace/producerRules.ts'
+import * as rule from '../trace/rules.ts'
 import {
   IntervalBuilder,
   type IntervalDetails,
   type IntervalKind,
   ruleByNumber,
   type WaitInterval,
-} from './intervals.ts'
+} from './batchIntervals.ts'
+import { expiryRule } from './connectionAttempts.ts'
+import { awaitedConnection, producerIdRowsOf } from './producerId.ts'
+import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from './recordIndex.ts'
 
 /** The intervals of a record. Empty if it began and ended in the same millisecond. */
 export function recordIntervalsOf(trace: Trace, record: number): WaitInterval[] {

@@ -1,7 +1,7 @@
 // Builds the intervals in which a record or call waits for a connection or a response. Each has a kind, a deciding rule
 // and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
-import { type Rule, rules } from '../../../../core/trace/rules.ts'
+import { type Rule, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -12,13 +12,13 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import { previousPoll } from '../../explain/previousPoll.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from '../../results/connectionAttempts.ts'
-import { expectedEndRule } from '../../results/waits.ts'
-import * as kind from '../../trace/events.ts'
-import * as rule from '../../trace/rules.ts'
-import { closingRowOf } from '../results/recordIndex.ts'
+} from '../../../core/trace/trace.ts'
+import { previousPoll } from '../explain/previousPoll.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
+import { closingRowOf } from './recordIndex.ts'
+import { expectedEndRule } from './waits.ts'
 
 /**
  * metadata, memory: send() is blocked waiting for it.

@@ -7,10 +7,10 @@ import { formatSysctl, type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf }
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
+import { componentOf } from '../../../labs/index.ts'
 import type { SettingWithOrigin } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import { componentOf } from '../../index.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
 /**

@@ -2,11 +2,11 @@
 
 import type { Rule } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../model.ts'
-import { decidingSettingOf } from '../../explain/decidingSetting.ts'
+import type { LabEvents } from '../../../../labs/model.ts'
+import { batchIntervalsOf } from '../../results/recordIntervals.ts'
+import { describeRecordLifetime } from '../../results/recordTime.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
-import { describeRecordLifetime } from '../results/recordTime.ts'
-import { batchIntervalsOf } from '../timeSpent/record.ts'
+import { decidingSettingOf } from '../decidingSetting.ts'
 import { retryBehindDuplicate } from './recordCause.ts'
 
 /** Labels for timeouts that are arguments and not settings, by rule id. */

@@ -1,9 +1,9 @@
 // Indexes the records of a producer's run by number: the rows at which each is sent, appended to a batch and completed.
 // Also tracks what blocked the first batch of each partition. A trace is read once, into columns. Intervals are
-// computed on demand (timeSpent/record.ts).
+// computed on demand (recordIntervals.ts).
 
-import { kinds } from '../../../../core/trace/eventKinds.ts'
-import { rules } from '../../../../core/trace/rules.ts'
+import { kinds } from '../../../core/trace/eventKinds.ts'
+import { rules } from '../../../core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -14,11 +14,11 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import { type Word, word } from '../../../../core/trace/words.ts'
-import * as kind from '../../trace/events.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
-import { BATCH_RETRIED_IN_ORDER } from '../../trace/producerRules.ts'
+} from '../../../core/trace/trace.ts'
+import { type Word, word } from '../../../core/trace/words.ts'
+import * as kind from '../trace/events.ts'
+import * as producerKind from '../trace/producerEvents.ts'
+import { BATCH_RETRIED_IN_ORDER } from '../trace/producerRules.ts'
 
 /**
  * The history of the head of a partition's queue. From `rows[i]` on, the first batch is `batches[i]` (-1 if the queue

@@ -17,12 +17,12 @@ import {
 } from '../../../../core/trace/trace.ts'
 import { type Word, words } from '../../../../core/trace/words.ts'
 import { subjectAt } from '../../../../results/names.ts'
-import { isProducerTrace, peerOf } from '../../explain/peers.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
+import { closingRowOf, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
-import { closingRowOf, recordIndexOf } from '../results/recordIndex.ts'
+import { isProducerTrace, peerOf } from '../peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
 

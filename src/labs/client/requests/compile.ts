@@ -1,15 +1,15 @@
 // Compiles a variant of a scenario into the input of a client run.
 
-import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
-import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
-import { variantOf, worldOf } from '../../../../scenario/variantWorld.ts'
-import { componentOf } from '../../../index.ts'
-import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
-import { compileClient } from '../../compile/client.ts'
-import { withRandomness } from '../../compile/compile.ts'
-import type { ClientInput, ClientWorld } from '../../compile/world.ts'
-import { compileApiCall } from './apiCall.ts'
-import { compileProducer } from './producer.ts'
+import { effectiveSettings } from '../../../kafka/settings/effective.ts'
+import { producerBehaviorOf } from '../../../models/client/behavior/resolveProducer.ts'
+import { compileApiCall } from '../../../models/client/compile/apiCall.ts'
+import { compileClient } from '../../../models/client/compile/client.ts'
+import { withRandomness } from '../../../models/client/compile/compile.ts'
+import { compileProducer } from '../../../models/client/compile/producer.ts'
+import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
+import { endOf, limits, type Scenario } from '../../../scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import { componentOf } from '../../index.ts'
 
 /** The run input of a variant. */
 export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientInput =>

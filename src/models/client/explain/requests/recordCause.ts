@@ -14,10 +14,10 @@ import {
 } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
+import { lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
-import { lastSendRow, recordIndexOf } from '../results/recordIndex.ts'
 import { isErrorResponse } from './recordSentences.ts'
 
 const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]

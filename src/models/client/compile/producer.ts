@@ -1,21 +1,14 @@
 // Compiles a producer's workload and topic into run input: individual calls, and partition leaders over time.
 
-import { FOREVER, type Instant, instant, ms, NEVER } from '../../../../core/time.ts'
-import { type EffectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
-import type { Fault, produceErrors } from '../../../../scenario/faults.ts'
-import { limits, type World } from '../../../../scenario/scenario.ts'
-import type { ProducerBehavior } from '../../behavior/producer.ts'
-import { maxBlock } from '../../compile/client.ts'
-import type {
-  Leaders,
-  MemoryConfig,
-  ProduceError,
-  ProducerCall,
-  ProducerConfig,
-  ProducerWorld,
-} from '../../compile/world.ts'
-import { isIdempotent, isTrue } from '../../scenario/settings.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+import { FOREVER, type Instant, instant, ms, NEVER } from '../../../core/time.ts'
+import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
+import type { Fault, produceErrors } from '../../../scenario/faults.ts'
+import { limits, type World } from '../../../scenario/scenario.ts'
+import type { ProducerBehavior } from '../behavior/producer.ts'
+import { isIdempotent, isTrue } from '../scenario/settings.ts'
+import type { ProduceCall, ProduceWorkload } from '../scenario/types.ts'
+import { maxBlock } from './client.ts'
+import type { Leaders, MemoryConfig, ProduceError, ProducerCall, ProducerConfig, ProducerWorld } from './world.ts'
 
 /** Compiles the producer's part of a client world. `value` looks up the effective settings. */
 export function compileProducer(

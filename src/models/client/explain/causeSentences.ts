@@ -16,8 +16,8 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
+import type { LabEvents } from '../../../labs/model.ts'
 import type { CauseLink } from '../../../results/result.ts'
-import type { LabEvents } from '../../model.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'

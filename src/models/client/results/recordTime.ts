@@ -1,13 +1,13 @@
 // Describes how a record spent its time.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { joinWithAnd, linkedNumber, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
-import { fieldOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
-import { settingCode } from '../../explain/settingValue.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
-import type { IntervalKind } from '../timeSpent/intervals.ts'
-import { recordIntervalsOf, type TimeShare, timeSharesOf } from '../timeSpent/record.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
+import { joinWithAnd, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
+import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { settingCode } from '../explain/settingValue.ts'
+import * as producerKind from '../trace/producerEvents.ts'
+import type { IntervalKind } from './batchIntervals.ts'
+import { recordIntervalsOf, type TimeShare, timeSharesOf } from './recordIntervals.ts'
 
 /** Each text follows `waits`. */
 export const waitTexts: { readonly [what in IntervalKind]: string } = {

@@ -4,9 +4,9 @@ import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import { nodeName } from '../../explain/peers.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
+import { nodeName } from '../peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
 

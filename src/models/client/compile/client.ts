@@ -5,6 +5,7 @@ import { FOREVER, instant, type Ms, ms, START } from '../../../core/time.ts'
 import { compileKernel } from '../../../kafka/kernel/timers.ts'
 import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
 import type { Component, Value } from '../../../kafka/settings/types.ts'
+import { componentOf } from '../../../labs/index.ts'
 import {
   endOf,
   limits,
@@ -14,7 +15,6 @@ import {
   type World,
 } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import { componentOf } from '../../index.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
