@@ -5,13 +5,16 @@ import type { Simulation } from '../../../core/engine/simulation.ts'
 import { runToEnd } from '../../../core/engine/simulation.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { createApiCall } from '../../../models/client/simulation/calls/apiCall.ts'
+import { Partitions } from '../../../models/client/simulation/producer/partitions.ts'
 import { Producer } from '../../../models/client/simulation/producer/producer.ts'
 import type { ClientRun, CreateApplication } from '../../../models/client/simulation/simulation.ts'
 import { simulate } from '../../../models/client/simulation/simulation.ts'
 
-const createApplication: CreateApplication = (world, ...parts) => {
-  if (world.producer) return new Producer(world, world.producer, ...parts)
-  return world.apiCall && createApiCall(world, world.apiCall, ...parts)
+const createApplication: CreateApplication = (world, engine, tracing, client) => {
+  const { producer, apiCall } = world
+  if (producer)
+    return new Producer(world, producer, engine, tracing, client, new Partitions(world, producer, engine, tracing))
+  return apiCall && createApiCall(world, apiCall, engine, tracing, client)
 }
 
 export const simulateRequests = (world: ClientWorld, random: RandomSource): Simulation<ClientRun> =>

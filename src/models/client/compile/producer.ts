@@ -2,11 +2,12 @@
 
 import { FOREVER, type Instant, instant, ms, NEVER } from '../../../core/time.ts'
 import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import type { Fault, produceErrors } from '../../../scenario/faults.ts'
+import type { Fault } from '../../../scenario/faults.ts'
 import { limits, type World } from '../../../scenario/scenario.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import { isIdempotent, isTrue } from '../scenario/settings.ts'
 import type { ProduceCall, ProduceWorkload } from '../scenario/types.ts'
+import { errorCodes } from '../simulation/network/brokers.ts'
 import { maxBlock } from './client.ts'
 import type { Leaders, MemoryConfig, ProduceError, ProducerCall, ProducerConfig, ProducerWorld } from './world.ts'
 
@@ -120,14 +121,6 @@ function leaderAt(at: number, partition: number, faults: readonly Fault[], { nod
 }
 
 // Errors.
-
-/** Kafka's codes (protocol/Errors). */
-const errorCodes: { readonly [error in (typeof produceErrors)[number]]: number } = {
-  NOT_LEADER_OR_FOLLOWER: 6,
-  REQUEST_TIMED_OUT: 7,
-  INVALID_TOPIC_EXCEPTION: 17,
-  NOT_ENOUGH_REPLICAS: 19,
-}
 
 /** If error faults overlap, the one that started earlier applies. */
 const errorsOf = (world: World): ProduceError[] =>

@@ -23,12 +23,15 @@ const swallowed = word('swallowed')
 type BrokerListener = {
   /** The broker processes the request at `at`. A PRODUCE is then appended to the log. */
   process(at: Instant, answer: BrokerResponse): void
+  /** Whether the response can be later than its service time. */
+  canWait(request: InFlightRequest): boolean
   /** The broker writes the response now. The client may have closed the connection. */
   respond(answer: BrokerResponse): void
 }
 
 export class Broker {
   private readonly onFinished: number
+  private readonly onCompleted: number
 
   /** @param responses all exchanges of the run, by index */
   constructor(
@@ -39,14 +42,25 @@ export class Broker {
     private readonly exchange: BrokerListener,
   ) {
     this.onFinished = engine.on((index) => this.finish(responses[index] as BrokerResponse))
+    this.onCompleted = engine.on((index) => {
+      responses[index].channel.pending = undefined
+      this.finish(responses[index])
+    })
   }
 
   /** Handles a request that reaches the broker, even after the client has closed the connection. */
   receive(answer: BrokerResponse): void {
     const { channel } = answer
-    if (channel.busyUntil <= this.engine.now && channel.unread.length === 0) return this.start(answer)
+    if (channel.busyUntil <= this.engine.now && channel.unread.length === 0 && !channel.pending)
+      return this.start(answer)
     if (channel.open) this.recordQueued(answer)
     channel.unread.push(answer)
+  }
+
+  /** Ends the wait of a pending PRODUCE. */
+  complete(answer: BrokerResponse): void {
+    if (!answer.isServed) answer.channel.pending = undefined
+    else this.engine.schedule(this.engine.now, RANK_NETWORK, this.onCompleted, answer.index, 0, answer.row)
   }
 
   private start(answer: BrokerResponse): void {
@@ -61,7 +75,8 @@ export class Broker {
     if (channel.open) {
       const cause = isPaused ? hosts.faultRow(condition.by.answers, request.row) : request.row
       const backAt = plus(doneAt, hosts.conditionAt(channel, doneAt).latencyBack)
-      this.recordReached(answer, isPaused ? waits : answers, cause, backAt)
+      const isOpenEnded = !isPaused && this.exchange.canWait(request)
+      this.recordReached(answer, isPaused ? waits : answers, cause, isOpenEnded ? NEVER : backAt)
     }
     this.exchange.process(later(condition.pausedUntil, now), answer)
     // A request that takes no time delays no other. In a pause, they all wait for its end.
@@ -81,6 +96,8 @@ export class Broker {
   private finish(answer: BrokerResponse): void {
     const { channel, request } = answer
     const { now } = this.engine
+    answer.isServed = true
+    if (channel.pending === answer) return
     const responds = expectsResponse(request)
     const sendFails = responds && channel.resetArrivesAt <= now
     if (sendFails || this.hasLost(channel)) channel.unread.length = 0

@@ -41,6 +41,8 @@ export type Channel = {
   /** The broker reads no request before this time. `unread` are those that wait in its socket buffer, oldest first. */
   busyUntil: Instant
   readonly unread: BrokerResponse[]
+  /** The PRODUCE that the broker has read and not yet completed. */
+  pending: BrokerResponse | undefined
   /** When the RST of the closed socket reaches the broker, whose sends then fail. NEVER until one is sent. */
   resetArrivesAt: Instant
   /** Scripted runs only: when the latest response arrives. */
@@ -98,12 +100,14 @@ export type BrokerResponse = {
   readonly unsupported: boolean
   readonly throttle: Ms
   /** METADATA: the listed brokers, and whether the broker requires a rebootstrap (KIP-1102). */
-  readonly brokers: readonly number[]
+  brokers: readonly number[]
   readonly rebootstrapRequired: boolean
   /** METADATA: the topic's leaders. Undefined if the topic is not included. */
-  readonly leaders: Leaders | undefined
+  leaders: Leaders | undefined
   /** PRODUCE: the error code of each batch. Set when the broker handles the request. */
   codes: readonly number[]
+  /** Its service time is over. */
+  isServed: boolean
   row: number
   /**
    * When the request or response in transit was sent, and whether it has arrived but is blocked by an earlier lost
@@ -153,6 +157,7 @@ export const freshChannel = (
   cutBy: -1,
   busyUntil: startedAt,
   unread: [],
+  pending: undefined,
   resetArrivesAt: NEVER,
   lastAnswerAt: startedAt,
   activeAt: startedAt,

@@ -7,9 +7,9 @@ import type { Instant } from '../../../../core/time.ts'
 import type { KernelTimers } from '../../../../kafka/kernel/types.ts'
 import type { HostCondition, ScriptedBroker } from '../../compile/world.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
-import type { Partitions } from '../producer/partitions.ts'
 import type { TraceContext } from '../subjects.ts'
 import { Broker, expectsResponse, respondsTo, serviceTimeOf } from './broker.ts'
+import type { Brokers } from './brokers.ts'
 import type { BrokerResponse, Channel } from './channel.ts'
 import type { Hosts } from './hosts.ts'
 import { Transport } from './transport.ts'
@@ -26,7 +26,9 @@ export type ExchangeListener = {
 
 export class Exchange {
   /** The broker-side state of the producer's topic. */
-  partitions: Partitions | undefined
+  brokers: Brokers | undefined
+  private readonly broker: Broker
+  private readonly onProduce: number
 
   private readonly responses: BrokerResponse[] = []
   private readonly transport: Transport
@@ -47,10 +49,13 @@ export class Exchange {
       if (answer.channel.open) selector.arrived(answer)
       else selector.idle(cause)
     })
+    this.onProduce = engine.on((index) => this.produce(this.responses[index]))
     const broker = new Broker(hosts, engine, tracing, this.responses, {
       process: (at, answer) => this.scheduleProduce(at, answer),
+      canWait: ({ produce }) => produce !== undefined && this.brokers?.canWait === true,
       respond: (answer) => this.sendResponse(answer),
     })
+    this.broker = broker
     this.transport = new Transport(kernel, hosts, engine, tracing, channels, this.responses, unreachables, {
       arrived: (answer, half) => (half === 'request' ? broker.receive(answer) : this.deliverResponse(answer)),
       unheard: (answer) => broker.receive(answer),
@@ -78,6 +83,7 @@ export class Exchange {
       row: request.row,
       sentAt: engine.now,
       isThere: false,
+      isServed: false,
     }
     this.responses.push(answer)
     if (!this.scripted) this.transport.send(answer, 'request')
@@ -85,6 +91,7 @@ export class Exchange {
       channel.silent = expectsResponse(request) || channel.silent
     else {
       this.scheduleProduce(engine.now, answer)
+      this.addMetadata(answer)
       if (expectsResponse(request))
         this.scheduleResponse(
           answer,
@@ -94,6 +101,7 @@ export class Exchange {
   }
 
   private sendResponse(answer: BrokerResponse): void {
+    this.addMetadata(answer)
     if (answer.channel.open) return this.transport.send(answer, 'answer')
     this.transport.sendAfterClose(answer.channel)
     this.selector.idle(answer.row)
@@ -108,13 +116,28 @@ export class Exchange {
       throttle: condition.throttle,
       brokers,
       rebootstrapRequired,
-      leaders: this.partitions?.reportedLeaders(request.topic),
+      leaders: undefined,
       codes: [],
     }
   }
 
   private scheduleProduce(at: Instant, answer: BrokerResponse): void {
-    if (answer.request.produce) this.partitions?.scheduleProduce(at, answer)
+    if (!answer.request.produce) return
+    if (at <= this.engine.now) this.produce(answer)
+    else this.engine.schedule(at, RANK_NETWORK, this.onProduce, answer.index, 0, answer.row)
+  }
+
+  private produce(answer: BrokerResponse): void {
+    answer.channel.pending = answer
+    this.brokers?.produce(answer, (codes, cause = answer.request.row) => {
+      answer.codes = codes
+      answer.request.row = cause
+      this.broker.complete(answer)
+    })
+  }
+
+  private addMetadata(answer: BrokerResponse): void {
+    if (answer.request.api === 'METADATA') this.brokers?.metadata(answer)
   }
 
   /** Scripted runs only: delivers the response at `at`. */

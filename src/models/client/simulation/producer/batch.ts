@@ -15,6 +15,12 @@ export type BatchEvent = 'drained' | 'reenqueued' | 'succeeded' | 'failed' | 'ab
 /** The producer epoch and the sequence number of a batch. */
 export type Sequence = { readonly epoch: number; readonly number: number }
 
+/** ProducerAppendInfo.checkSequence: the number after `last` in the same epoch, or the first of a newer epoch. */
+export function followsSequence(last: Sequence | undefined, { epoch, number }: Sequence): boolean {
+  if (last === undefined || epoch > last.epoch) return number === 0
+  return epoch === last.epoch && number === last.number + 1
+}
+
 export type Batch = {
   readonly number: number
   readonly partition: number

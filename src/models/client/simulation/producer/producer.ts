@@ -23,12 +23,12 @@ import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { NetworkClient } from '../client/networkClient.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import type { Brokers } from '../network/brokers.ts'
 import type { ChannelWrite } from '../network/selector.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
 import { type PendingSend, ProducerMemory } from './memory.ts'
-import { Partitions } from './partitions.ts'
 import { ProducerIdRequest } from './producerId.ts'
 import { Sender } from './sender.ts'
 import { TopicMetadata } from './topicMetadata.ts'
@@ -81,11 +81,12 @@ export class Producer implements Caller {
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
     private readonly client: PollingClient,
+    brokers: Brokers,
   ) {
     const byFetch = world.caller.boundBy === 'metadata.fetch.timeout.ms'
     this.blockRule = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
     this.timeoutRule = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
-    client.network.exchange.partitions = new Partitions(world, producer, engine, tracing)
+    client.network.exchange.brokers = brokers
     this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
     this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behavior, engine, tracing, this)

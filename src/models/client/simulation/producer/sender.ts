@@ -9,10 +9,10 @@ import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import { errorCodes } from '../network/brokers.ts'
 import type { Accumulator } from './accumulator.ts'
 import { type Batch, isDone } from './batch.ts'
 import { busyLoopWait } from './busyLoop.ts'
-import { OUT_OF_ORDER } from './partitions.ts'
 import type { TopicMetadata } from './topicMetadata.ts'
 
 /** How the Sender handles an error. `name` is its name in the protocol. */
@@ -36,10 +36,14 @@ const DISCONNECTED = failure('NONE', 'NetworkException', true, true)
 
 /** By Kafka's error code. */
 const failures: { readonly [code: number]: Failure } = {
-  7: failure('REQUEST_TIMED_OUT', 'TimeoutException', true),
-  17: failure('INVALID_TOPIC_EXCEPTION', 'InvalidTopicException', false),
-  19: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),
-  [OUT_OF_ORDER]: failure('OUT_OF_ORDER_SEQUENCE_NUMBER', 'OutOfOrderSequenceException', true),
+  [errorCodes.REQUEST_TIMED_OUT]: failure('REQUEST_TIMED_OUT', 'TimeoutException', true),
+  [errorCodes.INVALID_TOPIC_EXCEPTION]: failure('INVALID_TOPIC_EXCEPTION', 'InvalidTopicException', false),
+  [errorCodes.NOT_ENOUGH_REPLICAS]: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),
+  [errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]: failure(
+    'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    'OutOfOrderSequenceException',
+    true,
+  ),
 }
 
 /** The not-leader error, with its names before and since 2.6. */
@@ -208,17 +212,18 @@ export class Sender {
   /** The error of an attempt, or undefined if it succeeded. */
   private failureOf(outcome: Completion['outcome'], code: number): Failure | undefined {
     if (outcome === 'response') return this.failureForCode(code)
-    if (outcome === 'timedOut' && this.producer.behavior.timedOut === 'TimeoutException') return failures[7]
+    if (outcome === 'timedOut' && this.producer.behavior.timedOut === 'TimeoutException')
+      return failures[errorCodes.REQUEST_TIMED_OUT]
     return DISCONNECTED
   }
 
   private failureForCode(code: number): Failure | undefined {
-    return code === 6 ? notLeader[this.producer.behavior.notLeader] : failures[code]
+    return code === errorCodes.NOT_LEADER_OR_FOLLOWER ? notLeader[this.producer.behavior.notLeader] : failures[code]
   }
 
   private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
     const { accumulator } = this
-    const isOutOfOrder = failed === failures[OUT_OF_ORDER]
+    const isOutOfOrder = failed === failures[errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]
     if (this.canRetry(batch, failed)) {
       if (isOutOfOrder) accumulator.sequences?.outOfOrder(batch)
       this.removeInFlightBatch(batch)
