@@ -36,6 +36,12 @@ const ofGroups = recorded(settingKeysIn({ lab: 'groups' }), 'consumer', 'broker'
 const consumerProtocolKeys = ofGroups.filter(([key]) => /^group\.(protocol|consumer\.)/.test(key))
 const groupKeys = ofGroups.filter((pair) => !consumerProtocolKeys.includes(pair))
 
+/** Without the KRaft previews before 3.3. */
+const brokerKeys = settingKeysIn({ lab: 'failover' }).filter(
+  (key) => Object.keys(declaredSetting(key).labs).length === 1,
+)
+const brokerRanges = (key) => within(key, key.startsWith('broker.') ? '3.3.0' : '2.5.0', 'broker')
+
 const literal = (value) => (typeof value === 'string' ? `'${value}'` : String(value))
 
 /** Quotes a key the way the formatter does. */
@@ -135,6 +141,11 @@ ${partitionKeys.map(([key, component]) => setting(key, component)).join('\n')}
 export const groupSettings: { readonly [key: string]: readonly Range[] } = {
 ${groupKeys.map(([key, component]) => setting(key, component)).join('\n')}
 ${consumerProtocolKeys.map(([key, component]) => setting(key, component, within(key, '4.0.0', component))).join('\n')}
+}
+
+/** The same for the sessions and fetchers of brokers. */
+export const brokerSettings: { readonly [key: string]: readonly Range[] } = {
+${brokerKeys.map((key) => setting(key, 'broker', brokerRanges(key))).join('\n')}
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

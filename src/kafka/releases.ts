@@ -85,6 +85,11 @@ const clientReleaseList = [
 export const clientReleases: Readonly<typeof clientReleaseList> = clientReleaseList
 export type ClientReleaseId = (typeof clientReleaseList)[number]['id']
 
+/** Releases whose broker failover can be simulated, oldest first. */
+export const clusterReleases: readonly Release[] = clientReleaseList
+  .filter(({ draft, settingsRelease }) => !draft && compareVersions(settingsRelease, '2.5.0') >= 0)
+  .map(({ id, settingsRelease }) => release(id, settingsRelease))
+
 const controllerReleaseList = [
   recordedRelease('3.7', '3.7.2'),
   recordedRelease('3.8', '3.8.1'),

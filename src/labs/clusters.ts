@@ -2,6 +2,7 @@
 
 import type { ClusterBuilder } from '../cluster/cluster.ts'
 import { clusterOf as client } from './client/cluster.ts'
+import { clusterOf as failover } from './failover/cluster.ts'
 import { clusterOf as groups } from './groups/cluster.ts'
 import { clusterOf as quorum } from './quorum/cluster.ts'
 import { clusterOf as replication } from './replication/cluster.ts'
@@ -10,6 +11,7 @@ import { clusterOf as replication } from './replication/cluster.ts'
 export const clusterBuilders: { readonly [lab: string]: ClusterBuilder } = {
   client,
   requests: client,
+  failover,
   quorum,
   replication,
   groups,

@@ -4,6 +4,7 @@ import type { LabDoctor } from '../doctor/check.ts'
 import { doctor as client } from './client/doctor/doctor.ts'
 import { releaseNotes as clientNotes } from './client/releaseNotes.ts'
 import { doctor as requests } from './client/requests/doctor/doctor.ts'
+import { releaseNotes as failoverNotes } from './failover/releaseNotes.ts'
 import { doctor as groups } from './groups/doctor/doctor.ts'
 import { releaseNotes as groupsNotes } from './groups/releaseNotes.ts'
 import type { LabModel } from './model.ts'
@@ -18,6 +19,7 @@ export const doctors: readonly LabDoctor[] = [client, requests, quorum, replicat
 export const releaseNotesByLab: { readonly [lab: string]: LabModel['releaseNotes'] } = {
   client: clientNotes,
   requests: clientNotes,
+  failover: failoverNotes,
   quorum: quorumNotes,
   replication: replicationNotes,
   groups: groupsNotes,

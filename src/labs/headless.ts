@@ -5,6 +5,8 @@ import { model as client } from './client/model.ts'
 import { engine as requestsEngine } from './client/requests/engine.ts'
 import { model as requests } from './client/requests/model.ts'
 import type { LabEngine } from './engine.ts'
+import { engine as failoverEngine } from './failover/engine.ts'
+import { model as failover } from './failover/model.ts'
 import { engine as groupsEngine } from './groups/engine.ts'
 import { model as groups } from './groups/model.ts'
 import type { LabModel } from './model.ts'
@@ -17,6 +19,7 @@ import { model as replication } from './replication/model.ts'
 export const headlessLabs: { readonly [lab: string]: { readonly model: LabModel; readonly engine: LabEngine } } = {
   client: { model: client, engine: clientEngine },
   requests: { model: requests, engine: requestsEngine },
+  failover: { model: failover, engine: failoverEngine },
   quorum: { model: quorum, engine: quorumEngine },
   replication: { model: replication, engine: replicationEngine },
   groups: { model: groups, engine: groupsEngine },

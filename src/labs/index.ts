@@ -5,12 +5,13 @@ import type { Component } from '../kafka/settings/types.ts'
 import type { Workload } from '../scenario/scenario.ts'
 import { lab as client } from './client/lab.ts'
 import { lab as requests } from './client/requests/lab.ts'
+import { lab as failover } from './failover/lab.ts'
 import { lab as groups } from './groups/lab.ts'
 import type { Lab } from './lab.ts'
 import { lab as quorum } from './quorum/lab.ts'
 import { lab as replication } from './replication/lab.ts'
 
-export const labs: readonly Lab[] = [client, requests, quorum, replication, groups]
+export const labs: readonly Lab[] = [client, requests, failover, quorum, replication, groups]
 
 export const labNames: readonly string[] = labs.map(({ name }) => name)
 

@@ -2,13 +2,14 @@
 // search works at once. The rest of a lab is loaded on demand (model.ts, engine.ts and page.ts).
 
 import type { Measures } from '../core/measure.ts'
+import type { Problem } from '../core/problem.ts'
 import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
 import type { FaultKinds } from '../scenario/faultKind.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
-import type { Node, Scenario, Workload } from '../scenario/scenario.ts'
+import type { Node, Scenario, Variant, Workload } from '../scenario/scenario.ts'
 
 export type Lab = {
   /** Its name in scenarios and links. */
@@ -21,6 +22,8 @@ export type Lab = {
   readonly world: 'all' | 'nodes' | 'none'
   /** Its term for a host. */
   readonly host: 'broker' | 'node' | 'consumer'
+  /** The most hosts, if that is fewer than `limits.nodes`. */
+  readonly maxNodes?: number
   /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
   readonly releases: readonly Release[]
   /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
@@ -36,6 +39,10 @@ export type Lab = {
   inputs(scenario: Scenario): readonly Input[]
   /** The ids of the inputs in the scenario panel, unless a preset names others. */
   readonly mainInputs: readonly string[]
+  /** Whether a variant's cluster lacks what a setting of its release is for, such as ZooKeeper. It is then no input. */
+  ignoresSetting?(variant: Variant, key: string): boolean
+  /** The combinations of valid values that cannot run. */
+  problems?(scenario: Scenario): readonly Problem[]
   /** All revisions. The lab opens with the first preset. */
   readonly presets: readonly Preset[]
   /**

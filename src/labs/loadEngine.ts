@@ -7,6 +7,7 @@ import type { CheckProgress } from './replication/promises/search.ts'
 const engines: { readonly [lab: string]: () => Promise<{ readonly engine: LabEngine }> } = {
   client: () => import('./client/engine.ts'),
   requests: () => import('./client/requests/engine.ts'),
+  failover: () => import('./failover/engine.ts'),
   quorum: () => import('./quorum/engine.ts'),
   replication: () => import('./replication/engine.ts'),
   groups: () => import('./groups/engine.ts'),

@@ -3,8 +3,16 @@
 import type { LabSchema } from '../scenario/schema/parts.ts'
 import { schema as requests } from './client/requests/scenario/schema.ts'
 import { schema as client } from './client/scenario/schema.ts'
+import { schema as failover } from './failover/scenario/schema.ts'
 import { schema as groups } from './groups/scenario/schema.ts'
 import { schema as quorum } from './quorum/scenario/schema.ts'
 import { schema as replication } from './replication/scenario/schema.ts'
 
-export const labSchemas: { readonly [lab: string]: LabSchema } = { client, requests, quorum, replication, groups }
+export const labSchemas: { readonly [lab: string]: LabSchema } = {
+  client,
+  requests,
+  failover,
+  quorum,
+  replication,
+  groups,
+}

@@ -15,6 +15,7 @@ export type EvidenceKind =
   | 'real calls'
   | 'real incidents'
   | 'real groups'
+  | 'real failovers'
   | 'schedules of two models'
   | 'schedules of real brokers'
   | 'searches of two models'

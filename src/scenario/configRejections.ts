@@ -4,14 +4,18 @@ import type { Problem } from '../core/problem.ts'
 import { validateWithMessages } from '../kafka/settings/messages.ts'
 import { missingClientProblem, settingPath } from '../kafka/settings/settings.ts'
 import { propertiesOf } from '../kafka/settings/validation.ts'
-import { componentOf } from '../labs/index.ts'
+import { componentOf, labOf } from '../labs/index.ts'
 import type { Scenario } from './scenario.ts'
 
 /**
  * The rejections for all variants. A value that was valid when it was entered can be rejected after the release
  * changes.
  */
-export function configRejectionsOf({ variants, world }: Scenario): Problem[] {
+export function configRejectionsOf(scenario: Scenario): Problem[] {
+  return [...settingRejections(scenario), ...(labOf(scenario).problems?.(scenario) ?? [])]
+}
+
+function settingRejections({ variants, world }: Scenario): Problem[] {
   const component = componentOf(world.workload)
   return variants.flatMap(({ kafka, config, name }, variant): Problem[] => {
     const missing = missingClientProblem(kafka, component)

@@ -67,3 +67,10 @@ export const messageNumber: FaultField = { name: 'nth', label: 'Message number',
 
 /** `+100 ms`. */
 export const formatExtraLatency = ({ slower = DEFAULT_EXTRA_LATENCY }: Fault): string => `+${formatDuration(slower)}`
+
+/** For a fault that ends a process, which starts again when the fault ends. */
+export const restartWording = (verb: string): FaultWording => ({
+  end: 'Restarts at',
+  phrase: ({ at, until }, format) =>
+    `${verb} at ${format(at)}${until === undefined ? '' : ` and restarts at ${format(until)}`}`,
+})

@@ -2,6 +2,7 @@ import { parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
 import { layerNames, replayRecording } from '../replay/layers.ts'
 import { readRecordings } from '../replay/read.ts'
+import { formatShare, meetsMark, type Share, totalShares } from '../replay/recording.ts'
 
 const help = `Replays recorded cases and compares every event. A file has 1 case per line and can be gzipped. It can also be a
 document of search results (replication.verdicts.json).
@@ -10,7 +11,7 @@ Layers: ${layerNames.join(', ')}.
 Prints a line for each case that does not pass in full, then the counts. A case counts as neither passed nor failed if it needs
 something that is not simulated ("not built"), if its recording is unreliable ("doubted"), or if it is unreadable.
 
-Exit status: 0 if all cases pass, 1 if a case fails, 2 if a file or case cannot be read.`
+Exit status: 0 if all cases pass, 1 if a case fails or a mark is missed, 2 if a file or case cannot be read.`
 
 export const replay: Command = {
   name: 'replay',
@@ -25,6 +26,7 @@ function replayFiles(files: readonly string[], terminal: Terminal): number {
   if (files.length === 0) throw new InputError('Specify at least 1 file of recorded cases: replay FILE...')
   let passed = 0
   let failed = 0
+  const shares: Share[] = []
   const aside = { doubted: 0, 'not built': 0, unreadable: 0 }
   for (const file of files) {
     const recordings = readRecordings(file)
@@ -32,6 +34,7 @@ function replayFiles(files: readonly string[], terminal: Terminal): number {
     for (const [index, recording] of recordings.entries()) {
       terminal.progress(`${file}: case ${index + 1} of ${recordings.length}`)
       const verdict = replayRecording(recording)
+      shares.push(...(verdict.shares ?? []))
       if (verdict.passed) {
         passed++
         if (verdict.line) print(verdict.line)
@@ -45,10 +48,12 @@ function replayFiles(files: readonly string[], terminal: Terminal): number {
   }
   if (passed + failed + sumOf(Object.values(aside)) === 0)
     throw new InputError('These files contain no recorded cases.')
+  const totals = totalShares(shares)
+  for (const share of totals) print(`${meetsMark(share) ? '' : 'Mark missed: '}${formatShare(share)}`)
   for (const [why, count] of Object.entries(aside)) if (count > 0) print(`${count} ${why}, in neither count`)
   print(`${passed} passed, ${failed} failed`)
   if (aside.unreadable > 0) return EXIT.unusable
-  return failed > 0 ? EXIT.findings : EXIT.fine
+  return failed > 0 || !totals.every(meetsMark) ? EXIT.findings : EXIT.fine
 }
 
 const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)

@@ -9,6 +9,7 @@ import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
 import { replayClientProducerCaller } from './clientProducerCaller.ts'
 import { replayConfig, validateConfigCase } from './config.ts'
+import { failoverLayer } from './failover.ts'
 import { replayGroup } from './group.ts'
 import { replayBatches, validateBatchesCase } from './groupBatches.ts'
 import { validateGroupCase } from './groupInput.ts'
@@ -19,6 +20,7 @@ import { validateCellCase, validateCountCase, validatePartitionCase } from './pa
 import { replayQuorum } from './quorum.ts'
 import { validateQuorumCase } from './quorumInput.ts'
 import type { Difference, Layer, Recording } from './recording.ts'
+import { type Cases, formatShare, meetsMark, type Share } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
@@ -27,6 +29,7 @@ const layers: { readonly [layer: string]: Layer } = {
   'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
   'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
   config: { unreadable: validateConfigCase, replay: replayConfig },
+  'failover-real': failoverLayer,
   'group-long-batches': { unreadable: validateBatchesCase, replay: replayBatches },
   'group-real': { unreadable: validateGroupCase, replay: replayGroup },
   'incident-real': incidentLayer,
@@ -54,7 +57,9 @@ const anyCase = object({
  */
 const doubts = new Map(Object.entries<string>(doubted))
 
-export type ReplayResult =
+export type ReplayResult = Verdict & { readonly shares?: readonly Share[] }
+
+type Verdict =
   | { readonly passed: true; readonly line?: string }
   /** `aside` says why the case counts as neither passed nor failed. */
   | {
@@ -80,10 +85,17 @@ export function replayRecording(recording: Recording): ReplayResult {
     const difference = layer?.replay(recording)
     if (difference === undefined) return { passed: true }
     if (difference.what === 'remark') return { passed: true, line: `${recording.id}: ${difference.text}` }
+    if (difference.what === 'cases') return resultOfCases(recording.id, difference)
     return 'reason' in difference ? aside(difference.what, difference.reason) : failed(formatDifference(difference))
   } catch (error) {
     return failed(`crashed: ${errorMessage(error)}`)
   }
+}
+
+function resultOfCases(id: string, { own, misses, shares }: Cases): ReplayResult {
+  const line = [`${id}: ${formatShare(own)}`, ...misses].join('\n  ')
+  if (!meetsMark(own)) return { passed: false, aside: undefined, line, shares }
+  return { passed: true, shares, ...(misses.length > 0 && { line }) }
 }
 
 const formatDifference = ({ what, index, expected, got }: Difference): string =>

@@ -1,5 +1,7 @@
 // The format of a recorded case, shared by all layers.
 
+import { groupBy } from '../../core/groupBy.ts'
+
 export type Draw = readonly [at: number, name: string, argument: unknown, value: unknown]
 export type Event = readonly [at: number, kind: string, ...arguments: unknown[]]
 
@@ -31,8 +33,32 @@ export type NotBuilt = { readonly what: 'not built'; readonly reason: string }
 /** A case that passes under a condition that the report must name. */
 export type Remark = { readonly what: 'remark'; readonly text: string }
 
+/** How many cases agree with the simulation. `mark` is the fraction that must. */
+export type Share = { readonly label: string; readonly agree: number; readonly of: number; readonly mark: number }
+
+export const meetsMark = ({ agree, of, mark }: Share): boolean => agree >= mark * of
+
+export const formatShare = ({ label, agree, of, mark }: Share): string =>
+  `${agree} of ${of} ${label} agree (${100 * mark}% must)`
+
+/** A recording of several cases. It passes if `own` meets its mark. `shares` are added up over all recordings. */
+export type Cases = {
+  readonly what: 'cases'
+  readonly own: Share
+  readonly misses: readonly string[]
+  readonly shares: readonly Share[]
+}
+
+/** Adds up the shares with the same label. */
+export const totalShares = (shares: readonly Share[]): Share[] =>
+  [...groupBy(shares, ({ label }) => label).values()].map((same) => ({
+    ...same[0],
+    agree: same.reduce((sum, { agree }) => sum + agree, 0),
+    of: same.reduce((sum, { of }) => sum + of, 0),
+  }))
+
 /** Replays a valid case. Returns undefined if everything matches. */
-export type Replay = (recording: Recording) => Difference | NotBuilt | Remark | undefined
+export type Replay = (recording: Recording) => Difference | NotBuilt | Remark | Cases | undefined
 
 /** The validation and replay of one kind of recording. */
 export type Layer = {

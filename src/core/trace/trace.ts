@@ -85,6 +85,11 @@ export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row
 export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK] as number
 export const ruleOf = (trace: Trace, row: number): Rule =>
   rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number] as Rule
+export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
+
+/** False for the row -1. */
+export const hasKind = (trace: Trace, row: number, kind: number): boolean => row >= 0 && kindOf(trace, row) === kind
+
 export const declarationOf = (trace: Trace, row: number): EventKind => kinds[kindOf(trace, row)] as EventKind
 
 const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT_MASK] as number

@@ -181,6 +181,26 @@ const list = [
   'steps',
   'INVALID_SESSION_TIMEOUT',
   'committing',
+  // Broker failover: errors, faults, the states of a broker's process and session, and what blocks a partition's writes.
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  'NotEnoughReplicasAfterAppendException',
+  'INVALID_PRODUCER_EPOCH',
+  'InvalidProducerEpochException',
+  'kill',
+  'restart',
+  'rolling restart',
+  'cut replication',
+  'starting',
+  'running',
+  'stopping',
+  'registered',
+  'unfenced',
+  'fenced',
+  'writable',
+  'leader failed',
+  'follower failed',
+  'too few replicas',
+  'high watermark stuck',
 ] as const
 
 /** A string that a trace can contain. */

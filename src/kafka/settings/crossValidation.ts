@@ -321,6 +321,7 @@ export function applyRules(context: ValidationContext): void {
     noteReplicationPitfalls(context)
     return
   }
+  if (context.component === 'cluster') checkReplicaLagTime(context)
   applyDeprecatedSettings(context)
   adjustReconnectBackoffMax(context)
   if (releaseHasSetting(context, RECONNECT_MAX)) checkConstantWait(context, 'reconnect', RECONNECT, RECONNECT_MAX)

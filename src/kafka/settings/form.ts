@@ -1,6 +1,7 @@
 // The declared settings, and which releases have them.
 
 import { assert } from '../../core/assert.ts'
+import { brokerSettings } from './declared/broker.ts'
 import { callSettings } from './declared/call.ts'
 import { clientSettings } from './declared/client.ts'
 import { controllerSettings } from './declared/controller.ts'
@@ -16,6 +17,7 @@ const declared: Settings = {
   ...topicSettings,
   ...callSettings,
   ...groupSettings,
+  ...brokerSettings,
 }
 
 /** Every key, in the order in which a configuration is written. */

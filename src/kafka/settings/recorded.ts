@@ -168,6 +168,7 @@ export const topicSettings: { readonly [key: string]: readonly Range[] } = {
 /** The same for a consumer group. */
 export const groupSettings: { readonly [key: string]: readonly Range[] } = {
   'retry.backoff.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
+  'default.api.timeout.ms': [{ from: '2.0.0', to: '4.4.0', type: 'int', default: 60000, min: 0 }],
   'session.timeout.ms': [
     { from: '0.9.0.0', to: '0.10.0.1', type: 'int', default: 30000 },
     { from: '0.10.1.0', to: '2.8.2', type: 'int', default: 10000 },
@@ -187,7 +188,6 @@ export const groupSettings: { readonly [key: string]: readonly Range[] } = {
     { from: '0.9.0.0', to: '0.10.0.1', type: 'long', default: 5000, min: 0 },
     { from: '0.10.1.0', to: '4.4.0', type: 'int', default: 5000, min: 0 },
   ],
-  'default.api.timeout.ms': [{ from: '2.0.0', to: '4.4.0', type: 'int', default: 60000, min: 0 }],
   'group.initial.rebalance.delay.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'int', default: 3000 }],
   'group.min.session.timeout.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'int', default: 6000 }],
   'group.max.session.timeout.ms': [
@@ -200,6 +200,14 @@ export const groupSettings: { readonly [key: string]: readonly Range[] } = {
   ],
   'group.consumer.session.timeout.ms': [{ from: '4.0.0', to: '4.4.0', type: 'int', default: 45000, min: 1 }],
   'group.consumer.heartbeat.interval.ms': [{ from: '4.0.0', to: '4.4.0', type: 'int', default: 5000, min: 1 }],
+}
+
+/** The same for the sessions and fetchers of brokers. */
+export const brokerSettings: { readonly [key: string]: readonly Range[] } = {
+  'broker.session.timeout.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 9000 }],
+  'broker.heartbeat.interval.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 2000 }],
+  'zookeeper.session.timeout.ms': [{ from: '2.5.0', to: '3.9.2', type: 'int', default: 18000 }],
+  'replica.fetch.backoff.ms': [{ from: '2.5.0', to: '4.4.0', type: 'int', default: 1000, min: 0 }],
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

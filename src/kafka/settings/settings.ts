@@ -4,6 +4,7 @@
 import type { Problem } from '../../core/problem.ts'
 import {
   clientReleases,
+  clusterReleases,
   controllerReleases,
   isAfterVersion,
   isAtLeastVersion,
@@ -12,6 +13,7 @@ import {
   releaseById,
 } from '../releases.ts'
 import {
+  brokerSettings,
   controllerSettings,
   groupSettings,
   otherClients,
@@ -100,6 +102,7 @@ function rangesOf(component: Component): Ranges {
   if (component === 'controller') return controllerSettings
   if (component === 'topic') return { ...topicSettings, 'eligible.leader.replicas.version': elrFeature }
   if (component === 'group') return { ...groupSettings, ...simulatedChoices }
+  if (component === 'cluster') return { ...rangesOf('topic'), ...producerSettings, ...brokerSettings }
   const draft: Ranges = { [DRAFT_KEY]: [draftRange] }
   if (component === 'producer') return { ...producerSettings, ...draft }
   const { shared, own } = otherClients[component]
@@ -108,8 +111,13 @@ function rangesOf(component: Component): Ranges {
 }
 
 /** The supported releases for a component. */
-export const releasesWith = (component: Component): readonly Release[] =>
-  component === 'controller' ? controllerReleases : component === 'topic' ? partitionReleases : clientReleases
+export const releasesWith = (component: Component): readonly Release[] => ownReleases[component] ?? clientReleases
+
+const ownReleases: { readonly [component in Component]?: readonly Release[] } = {
+  controller: controllerReleases,
+  topic: partitionReleases,
+  cluster: clusterReleases,
+}
 
 /** Whether a release has the component. The consumer exists since 0.9, the admin client since 0.11. */
 export const hasClient = (release: Release, component: Component): boolean =>

@@ -1,24 +1,18 @@
 // The faults of a group's consumers and of its coordinator.
 
-import type { FaultKindRecord, FaultKinds, FaultWording } from '../../scenario/faultKind.ts'
-import { extraLatency, formatExtraLatency } from '../../scenario/faultKind.ts'
-
-const restart = (verb: string): FaultWording => ({
-  end: 'Restarts at',
-  phrase: ({ at, until }, format) =>
-    `${verb} at ${format(at)}${until === undefined ? '' : ` and restarts at ${format(until)}`}`,
-})
+import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
+import { extraLatency, formatExtraLatency, restartWording } from '../../scenario/faultKind.ts'
 
 const kinds = {
   crash: {
     label: 'crashes',
     help: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
-    wording: restart('crashes'),
+    wording: restartWording('crashes'),
   },
   close: {
     label: 'closes',
     help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
-    wording: restart('closes'),
+    wording: restartWording('closes'),
   },
   start: {
     label: 'starts',

@@ -14,7 +14,7 @@ import type { Bounds } from '../parse/fields.ts'
 import { parseSettingNumber } from '../parse/fields.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
-import { asSimulatedChoice, isIgnoredIn, misplacedSetting, sectionsOf } from './groupSettings.ts'
+import { asSimulatedChoice, isIgnoredIn, misplacedSetting, sectionsOf } from './settingSections.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */

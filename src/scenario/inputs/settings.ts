@@ -6,9 +6,9 @@ import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
 import { formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { componentOf } from '../../labs/index.ts'
+import { componentOf, labOf } from '../../labs/index.ts'
 import { setSetting } from '../edit/edit.ts'
-import { asSimulatedChoice } from '../file/groupSettings.ts'
+import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
 import type { Bounds, Parsed } from '../parse/fields.ts'
 import { notInRelease, parseSetting, parseSettingNumber, settingProblem, smallestValueOf } from '../parse/fields.ts'
 import type { Scenario } from '../scenario.ts'
@@ -39,11 +39,13 @@ export function settingInput(
     of.variants[variant].config[component]?.[row.key] ?? row.default
   const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
 
+  // With more than a client and its broker, it matters where a setting belongs.
+  const note = unit === 'bytes' ? unit : component === 'cluster' && ownersOf(component, key)[0]
   return {
     id: key,
     label,
     help: settingText(key, component).help,
-    ...(unit === 'bytes' && { note: unit }),
+    ...(note && { note }),
     ...(slider && { range: slider }),
     ...(rows.some(hasWords)
       ? {
@@ -56,6 +58,7 @@ export function settingInput(
     keyIn: (of, variant) => rowIn(of, variant)?.key,
     path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),
     get(of, variant) {
+      if (labOf(of).ignoresSetting?.(of.variants[variant], key)) return undefined
       const row = rowIn(of, variant)
       return row && (hasWords(row) ? toShown(storedIn(of, variant, row)) : storedIn(of, variant, row))
     },

@@ -21,19 +21,19 @@ type Overridable = Pick<World, 'kernel' | 'latency' | 'jitter'> & { readonly see
 
 /** Those that the scenario's lab uses. */
 export function worldInputs(scenario: Scenario): Input[] {
-  const { world, host } = labOf(scenario)
+  const { world, host, maxNodes = limits.nodes } = labOf(scenario)
   if (world === 'none') return []
-  return [nodeCount(host), latency, ...(world === 'all' ? clientInputs : []), seed, runLength]
+  return [nodeCount(host, maxNodes), latency, ...(world === 'all' ? clientInputs : []), seed, runLength]
 }
 
-const nodeCount = (host: string): Input =>
+const nodeCount = (host: string, max: number): Input =>
   sharedInput({
     id: 'nodes',
     label: capitalize(`${host}s`),
     help: `New ${host}s are healthy. A lower number removes the last ${host}s, but keeps their faults.`,
     path: 'world.nodes',
-    bounds: { ...fieldBounds.nodes, name: `The number of ${host}s` },
-    range: [1, limits.nodes],
+    bounds: { ...fieldBounds.nodes, max, name: `The number of ${host}s` },
+    range: [1, max],
     ...(host === 'consumer' && { isFactor: true }),
     get: ({ world }) => world.nodes.length,
     set: setNodeCount,

@@ -181,11 +181,18 @@ const groupMinimums: { readonly [key: string]: LabMinimum } = {
   'group.initial.rebalance.delay.ms': { value: 0, because: 'A delay cannot be negative' },
 }
 
+/** The lab's own minimums for the sessions of brokers. */
+const brokerMinimums: { readonly [key: string]: LabMinimum } = {
+  'broker.session.timeout.ms': groupMinimums['session.timeout.ms'],
+  'zookeeper.session.timeout.ms': groupMinimums['session.timeout.ms'],
+  'broker.heartbeat.interval.ms': { value: 1, because: 'A broker would send heartbeats without a pause' },
+}
+
 function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
   if (component === 'group') return groupMinimums[key]
   if (min !== undefined) return undefined
   if (component === 'topic') return partitionMinimums[key]
-  return component === 'controller' ? quorumMinimum : clientMinimums[key]
+  return component === 'controller' ? quorumMinimum : (clientMinimums[key] ?? brokerMinimums[key])
 }
 
 function unsafeIntegerProblem(path: string): Problem {

@@ -6,11 +6,9 @@ import { enumReader, optionalField } from './optional.ts'
 import { childPath, type Reader } from './reader.ts'
 
 /** Reads the brokers. At least one must be a bootstrap server, and names must be unique. */
-export const readNodes = (input: unknown, path: string, reader: Reader): readonly Node[] =>
+export const readNodes = (input: unknown, path: string, reader: Reader, most: number = limits.nodes): readonly Node[] =>
   checkedNodes(
-    reader
-      .list(input, path, 1, limits.nodes, 'brokers')
-      .map((node, i) => readNode(node, i, childPath(path, i), reader)),
+    reader.list(input, path, 1, most, 'brokers').map((node, i) => readNode(node, i, childPath(path, i), reader)),
     path,
     reader,
   )

@@ -23,6 +23,7 @@ export function parse(
   reader = new Reader(),
 ): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
   const scenario = readScenario(input, reader)
+  if (reader.problems.length === 0) reader.problems.push(...(labOf(scenario).problems?.(scenario) ?? []))
   return reader.problems.length === 0 ? { scenario } : { problems: reader.problems }
 }
 

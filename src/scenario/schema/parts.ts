@@ -2,6 +2,8 @@
 
 import type { SwitchTexts } from '../../labs/lab.ts'
 import type { Bounds } from '../parse/fields.ts'
+import { fieldBounds } from '../parse/fields.ts'
+import { limits, memberships } from '../scenario.ts'
 
 export type Schema = { readonly [keyword: string]: unknown }
 export type Properties = { readonly [field: string]: Schema }
@@ -104,3 +106,16 @@ export const fixedNodeFields = (names: readonly string[]): Properties => ({
   bootstrap: choice('Not used in this lab.', [true]),
   addresses: choice('Not used in this lab.', [1]),
 })
+
+const broker = object('A broker.', {
+  name: text('A unique name.', limits.nameLength),
+  bootstrap: { ...flag('Whether the broker is in bootstrap.servers.'), default: true },
+  addresses: { ...integer(fieldBounds.addresses, 'The number of addresses that its name resolves to.'), default: 1 },
+  membership: choice(
+    '"left": the client knows the broker, but metadata no longer lists it. "joined": the reverse.',
+    memberships,
+  ),
+})
+
+/** The brokers of a client. */
+export const brokerList = (max: number): Schema => nodeList('The brokers, or their number.', broker, 1, max)

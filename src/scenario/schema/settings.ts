@@ -3,7 +3,7 @@
 import { settingKeys, settingText } from '../../kafka/settings/form.ts'
 import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import { sectionsOf } from '../file/groupSettings.ts'
+import { sectionsOf } from '../file/settingSections.ts'
 import { settingProblem } from '../parse/fields.ts'
 import { definition, object, type Schema, typedNumber } from './parts.ts'
 

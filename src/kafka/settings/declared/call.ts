@@ -67,7 +67,7 @@ export const callSettings: Settings = {
   },
   'buffer.memory': {
     label: 'Buffer memory',
-    labs: { requests: 'main' },
+    labs: { requests: 'main', failover: 'advanced' },
     unit: 'bytes',
     slider: [0, 67_108_864],
     help: 'The total bytes available for incomplete batches. send() blocks if there is not enough space for a new batch.',
@@ -78,7 +78,7 @@ export const callSettings: Settings = {
   },
   'batch.size': {
     label: 'Batch size',
-    labs: { requests: 'main' },
+    labs: { requests: 'main', failover: 'advanced' },
     unit: 'bytes',
     slider: [0, 1_048_576],
     help: 'The capacity of a batch in bytes. Each batch takes this much of buffer.memory, even if it is not full. A larger record gets its own batch.',

@@ -5,7 +5,7 @@ import { MINUTE, type Settings } from './setting.ts'
 export const clientSettings: Settings = {
   'socket.connection.setup.timeout.ms': {
     label: 'Setup timeout',
-    labs: { client: 'main', requests: 'advanced' },
+    labs: { client: 'main', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [100, 2 * MINUTE],
     help: 'How long the client waits for a connection attempt before it closes the socket and tries another broker.',
@@ -15,7 +15,7 @@ export const clientSettings: Settings = {
   },
   'socket.connection.setup.timeout.max.ms': {
     label: 'Max setup timeout',
-    labs: { client: 'main', requests: 'advanced' },
+    labs: { client: 'main', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [100, 5 * MINUTE],
     help: 'The maximum setup timeout. The timeout doubles after each consecutive failure, up to this value.',
@@ -35,7 +35,7 @@ export const clientSettings: Settings = {
   },
   'reconnect.backoff.ms': {
     label: 'Reconnect backoff',
-    labs: { client: 'main', requests: 'advanced' },
+    labs: { client: 'main', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [0, 10_000],
     help: 'The initial wait before the client reconnects to a broker. It is also the poll interval while the client needs metadata and has no connection.',
@@ -45,7 +45,7 @@ export const clientSettings: Settings = {
   },
   'reconnect.backoff.max.ms': {
     label: 'Max reconnect backoff',
-    labs: { client: 'main', requests: 'advanced' },
+    labs: { client: 'main', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [0, MINUTE],
     help: 'The maximum reconnect backoff. The backoff doubles after each consecutive failure, up to this value. If only reconnect.backoff.ms is set, both get that value.',
@@ -54,7 +54,7 @@ export const clientSettings: Settings = {
   },
   'request.timeout.ms': {
     label: 'Request timeout',
-    labs: { client: 'main', requests: 'main' },
+    labs: { client: 'main', requests: 'main', failover: 'main' },
     unit: 'ms',
     slider: [100, 5 * MINUTE],
     help: 'How long the client waits for a response before it closes the connection. It also limits the duration of each select.',
@@ -66,7 +66,7 @@ export const clientSettings: Settings = {
     // More than 5 disables idempotence.
     weakens: (_, to) => Number(to) > 5,
     label: 'Max in-flight requests',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'requests',
     slider: [1, 20],
     help: 'The maximum number of requests on one connection that can wait for a response.',
@@ -76,7 +76,7 @@ export const clientSettings: Settings = {
   },
   'max.block.ms': {
     label: 'Max block time',
-    labs: { client: 'main', requests: 'main' },
+    labs: { client: 'main', requests: 'main', failover: 'advanced' },
     unit: 'ms',
     slider: [100, 5 * MINUTE],
     help: 'How long send() can block in total, first for metadata and then for space in buffer.memory.',
@@ -106,7 +106,7 @@ export const clientSettings: Settings = {
   },
   'retry.backoff.ms': {
     label: 'Retry backoff',
-    labs: { client: 'main', requests: 'main', groups: 'advanced' },
+    labs: { client: 'main', requests: 'main', failover: 'main', groups: 'advanced' },
     unit: 'ms',
     slider: [0, 10_000],
     help: 'How long the client waits before it retries a failed metadata update or a failed batch.',
@@ -122,7 +122,7 @@ export const clientSettings: Settings = {
   },
   'retry.backoff.max.ms': {
     label: 'Max retry backoff',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [0, MINUTE],
     help: 'The maximum retry backoff. The backoff doubles after each consecutive failure, up to this value.',
@@ -131,7 +131,7 @@ export const clientSettings: Settings = {
   },
   'metadata.max.age.ms': {
     label: 'Max metadata age',
-    labs: { client: 'main', requests: 'advanced' },
+    labs: { client: 'main', requests: 'advanced', failover: 'main' },
     unit: 'ms',
     slider: [1000, 10 * MINUTE],
     help: 'The age at which the client refreshes its metadata, even if no update was requested.',
@@ -140,7 +140,7 @@ export const clientSettings: Settings = {
   },
   'connections.max.idle.ms': {
     label: 'Idle timeout',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [1000, 10 * MINUTE],
     help: 'The client closes a connection that is idle for longer than this.',
@@ -151,7 +151,7 @@ export const clientSettings: Settings = {
   },
   'metadata.recovery.strategy': {
     label: 'Recovery strategy',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'word',
     help: 'What the client does when no known broker is available. With rebootstrap, it returns to the bootstrap servers. With none, it does not.',
     source: 'CommonClientConfigs; KIP-899, KIP-1102',
@@ -160,7 +160,7 @@ export const clientSettings: Settings = {
   },
   'metadata.recovery.rebootstrap.trigger.ms': {
     label: 'Rebootstrap after',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'ms',
     slider: [0, 10 * MINUTE],
     help: 'How long the client tries to get metadata before it returns to the bootstrap servers.',
@@ -170,7 +170,7 @@ export const clientSettings: Settings = {
   },
   'client.dns.lookup': {
     label: 'DNS lookup',
-    labs: { client: 'advanced', requests: 'advanced' },
+    labs: { client: 'advanced', requests: 'advanced', failover: 'advanced' },
     unit: 'word',
     help: 'Whether the client tries only the first address of a host name, or each address in turn.',
     source: 'CommonClientConfigs; KIP-302, KIP-602',
@@ -180,7 +180,7 @@ export const clientSettings: Settings = {
   },
   'delivery.timeout.ms': {
     label: 'Delivery timeout',
-    labs: { requests: 'main' },
+    labs: { requests: 'main', failover: 'main' },
     unit: 'ms',
     slider: [100, 5 * MINUTE],
     help: 'The total time that a record can take from its append until it is acknowledged or fails. It includes lingering, queuing, all attempts and backoffs.',
@@ -191,7 +191,7 @@ export const clientSettings: Settings = {
   retries: {
     weakens: (from, to) => Number(to) < Number(from),
     label: 'Retries',
-    labs: { requests: 'main' },
+    labs: { requests: 'main', failover: 'main' },
     unit: 'retries',
     slider: [0, 20],
     help: 'How many times a failed batch is retried. Since 2.1, the default is practically unlimited, so delivery.timeout.ms ends the retries.',
@@ -201,7 +201,7 @@ export const clientSettings: Settings = {
   },
   'linger.ms': {
     label: 'Linger time',
-    labs: { requests: 'main' },
+    labs: { requests: 'main', failover: 'advanced' },
     unit: 'ms',
     slider: [0, 10_000],
     help: 'How long a batch that is not full waits for more records before it is sent.',
@@ -212,7 +212,7 @@ export const clientSettings: Settings = {
   acks: {
     weakens: (_, to) => to !== 'all',
     label: 'acks',
-    labs: { requests: 'main', replication: 'main' },
+    labs: { requests: 'main', failover: 'main', replication: 'main' },
     unit: 'word',
     help: 'Which replicas must have a batch before it is acknowledged: none (0), the leader (1), or all in-sync replicas (all or -1).',
     source: 'ProducerConfig; KIP-679',
@@ -228,7 +228,7 @@ export const clientSettings: Settings = {
   'enable.idempotence': {
     weakens: (_, to) => to === 'false',
     label: 'Idempotence',
-    labs: { client: 'main', requests: 'main' },
+    labs: { client: 'main', requests: 'main', failover: 'main' },
     unit: 'word',
     help: 'Whether the broker detects duplicate batches by their sequence numbers. A new producer must then get a producer ID first. Idempotence requires retries, acks=all and at most 5 in-flight requests.',
     source: 'ProducerConfig; KIP-98, KIP-679',

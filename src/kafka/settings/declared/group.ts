@@ -76,7 +76,7 @@ export const groupSettings: Settings = {
   'group.initial.rebalance.delay.ms': {
     label: 'Initial rebalance delay',
     labs: { groups: 'advanced' },
-    ofBroker: true,
+    owners: ['broker'],
     unit: 'ms',
     slider: [0, MINUTE],
     help: 'A broker setting. How long the first rebalance of an empty group waits for more consumers.',
@@ -87,7 +87,7 @@ export const groupSettings: Settings = {
   'group.min.session.timeout.ms': {
     label: 'Min session timeout',
     labs: { groups: 'advanced' },
-    ofBroker: true,
+    owners: ['broker'],
     unit: 'ms',
     slider: [100, MINUTE],
     help: 'A broker setting. The shortest session.timeout.ms with which a consumer can join. The simulator applies it if you change it, or turn on the limits under Behavior.',
@@ -97,7 +97,7 @@ export const groupSettings: Settings = {
   'group.max.session.timeout.ms': {
     label: 'Max session timeout',
     labs: { groups: 'advanced' },
-    ofBroker: true,
+    owners: ['broker'],
     unit: 'ms',
     slider: [1000, 60 * MINUTE],
     help: 'A broker setting. The longest session.timeout.ms with which a consumer can join. The simulator applies it if you change it, or turn on the limits under Behavior.',
@@ -107,7 +107,7 @@ export const groupSettings: Settings = {
   'group.consumer.session.timeout.ms': {
     label: 'Session timeout (broker)',
     labs: { groups: 'main' },
-    ofBroker: true,
+    owners: ['broker'],
     unit: 'ms',
     slider: [100, 5 * MINUTE],
     help: 'A broker setting. It replaces session.timeout.ms with group.protocol=consumer.',
@@ -117,7 +117,7 @@ export const groupSettings: Settings = {
   'group.consumer.heartbeat.interval.ms': {
     label: 'Heartbeat interval (broker)',
     labs: { groups: 'main' },
-    ofBroker: true,
+    owners: ['broker'],
     unit: 'ms',
     slider: [100, MINUTE],
     help: 'A broker setting. It replaces heartbeat.interval.ms with group.protocol=consumer.',

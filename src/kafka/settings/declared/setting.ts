@@ -16,8 +16,8 @@ export type Setting = SettingText & {
   readonly label: string
   /** The labs that simulate it. In the settings table, an advanced setting is collapsed until it is set. */
   readonly labs: { readonly [lab: string]: 'main' | 'advanced' }
-  /** In a consumer group, it is part of the broker's configuration, and a consumer ignores it. */
-  readonly ofBroker?: true
+  /** The configurations in which it has an effect, the usual one first. Absent for a setting of a client. */
+  readonly owners?: readonly ('topic' | 'broker' | 'controller')[]
   readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
   /** The range of its slider. The text field also accepts values outside it. */
   readonly slider?: readonly [from: number, to: number]

@@ -17,29 +17,33 @@ export const topicSettings: Settings = {
   'min.insync.replicas': {
     weakens: (from, to) => Number(to) < Math.min(Number(from), 2),
     label: 'min.insync.replicas',
-    labs: { replication: 'main' },
+    labs: { replication: 'main', failover: 'main' },
+    owners: ['topic', 'broker', 'controller'],
     unit: 'replicas',
     slider: [1, 4],
     help: 'How many replicas must be in sync for a write with acks=all. With fewer, the leader rejects the write rather than risk losing it.',
     source: 'LogConfig; KAFKA-1555',
-    leavesOut: 'Replication factors other than 3. Kafka does not validate the setting against the replication factor.',
+    leavesOut:
+      'In the Replication lab, replication factors other than 3. Kafka does not validate the setting against the replication factor.',
     modeled:
       'While the ISR is smaller than this, the leader rejects writes with acks=all (NOT_ENOUGH_REPLICAS). A record that the high watermark passes during that time is not acknowledged. Since 3.7, the high watermark does not advance during that time.',
   },
   'unclean.leader.election.enable': {
     weakens: (_, to) => to === 'true',
     label: 'Unclean election',
-    labs: { replication: 'main' },
+    labs: { replication: 'main', failover: 'main' },
+    owners: ['topic', 'broker', 'controller'],
     unit: 'word',
     help: 'Whether an out-of-sync replica can become the leader when no in-sync replica is available. Writes can then continue, but records can be lost.',
     source: 'LogConfig; KAFKA-1028, KIP-106',
-    leavesOut: 'KRaft controllers ignored this setting up to 3.8. The simulator always applies it.',
+    leavesOut: 'KRaft controllers ignored this setting up to 3.8. The Replication lab always applies it.',
     modeled:
       'It applies when no in-sync replica is available. With true, the first available replica in assignment order becomes the leader. With false, the partition has no leader.',
   },
   'eligible.leader.replicas.version': {
     label: 'ELR version',
-    labs: { replication: 'main' },
+    labs: { replication: 'main', failover: 'advanced' },
+    owners: ['controller'],
     unit: 'word',
     help: 'A cluster feature. With 1, the controller tracks replicas that have left the ISR but still have all committed records.',
     source: 'KIP-966, KIP-1022',
@@ -58,13 +62,14 @@ export const topicSettings: Settings = {
   },
   'replica.lag.time.max.ms': {
     label: 'Max lag time',
-    labs: { replication: 'advanced' },
+    labs: { replication: 'advanced', failover: 'main' },
+    owners: ['broker'],
     unit: 'ms',
     slider: [500, 2 * MINUTE],
     help: 'How long a follower can lag or stop fetching before the leader removes it from the ISR.',
     source: 'Partition.maybeShrinkIsr; KIP-537',
-    leavesOut: 'Elapsed time. The step “remove slow follower” represents this check.',
+    leavesOut: 'In the Replication lab, elapsed time. The step “remove slow follower” represents this check.',
     modeled:
-      'The Replication lab has no clock. The step “remove slow follower” assumes that the follower has lagged for longer than this.',
+      'In Broker failover, the leader checks its followers every half of this time. The Replication lab has no clock. Its step “remove slow follower” assumes that the follower has lagged for longer than this.',
   },
 }

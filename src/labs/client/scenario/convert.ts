@@ -24,7 +24,7 @@ export function convertToLab(scenario: Scenario, lab: string): Scenario {
 }
 
 /** Changes the client type in the requests lab. The call or the records are reset to their defaults. */
-export function setClient(scenario: Scenario, client: Exclude<Component, 'controller' | 'topic' | 'group'>): Scenario {
+export function setClient(scenario: Scenario, client: Extract<Component, 'producer' | 'consumer' | 'admin'>): Scenario {
   if (componentOf(scenario.world.workload) === client) return scenario
   const { world } = scenario
   const known = 'known' in world.workload && world.workload.known

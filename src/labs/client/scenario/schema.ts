@@ -3,28 +3,8 @@
 import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
 import type { connectionWorkloads } from '../../../models/client/scenario/types.ts'
 import { fieldBounds } from '../../../scenario/parse/fields.ts'
-import { limits, memberships } from '../../../scenario/scenario.ts'
-import {
-  type Cases,
-  choice,
-  flag,
-  integer,
-  type LabSchema,
-  nodeList,
-  object,
-  type Schema,
-  text,
-} from '../../../scenario/schema/parts.ts'
-
-const broker = object('A broker.', {
-  name: text('A unique name.', limits.nameLength),
-  bootstrap: { ...flag('Whether the broker is in bootstrap.servers.'), default: true },
-  addresses: { ...integer(fieldBounds.addresses, 'The number of addresses that its name resolves to.'), default: 1 },
-  membership: choice(
-    '"left": the client knows the broker, but metadata no longer lists it. "joined": the reverse.',
-    memberships,
-  ),
-})
+import { limits } from '../../../scenario/scenario.ts'
+import { brokerList, type Cases, flag, integer, type LabSchema, type Schema } from '../../../scenario/schema/parts.ts'
 
 export const newProducer: Schema = flag(
   'Whether the producer starts at time 0. With idempotence, it then requests a producer ID.',
@@ -46,7 +26,7 @@ const workloads: Cases<(typeof connectionWorkloads)[number]> = {
 }
 
 export const schema: LabSchema = {
-  nodes: nodeList('The brokers, or their number.', broker, 1, limits.nodes),
+  nodes: brokerList(limits.nodes),
   workloads,
   switches: switchTexts,
 }

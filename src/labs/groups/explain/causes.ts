@@ -3,13 +3,23 @@
 import { lowerFirst } from '../../../core/text/grammar.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { causeOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import {
+  causeOf,
+  hasKind,
+  hasRule,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { failedCommitAfter, timeoutBehind } from './membershipEnd.ts'
-import { hasKind, hasRule, waitBefore } from './rows.ts'
+import { waitBefore } from './rows.ts'
 import { eventText } from './sentences.ts'
 
 /** In endless rebalances, each one causes the next. A longer chain continues with its origin. */

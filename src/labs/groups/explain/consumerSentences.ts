@@ -2,10 +2,10 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { fieldOf, hasRule, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { type EventDescriber, type EventText, hasRule, nameAt, subjectDoes, waitBefore } from './rows.ts'
+import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } from './rows.ts'
 
 /** A longer list of partitions is only counted. */
 const MAX_LISTED = 6

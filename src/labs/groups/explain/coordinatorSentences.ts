@@ -2,10 +2,10 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { causeOf, fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { type EventDescriber, type EventText, hasKind, hasRule, nameAt, subjectDoes } from './rows.ts'
+import { type EventDescriber, type EventText, nameAt, subjectDoes } from './rows.ts'
 
 const session: EventDescriber = (trace, row) => {
   const timer = `session timer of ${nameAt(trace, row)}`

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
-import { causeOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { type DecidingFactor, withSetting } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -15,7 +15,6 @@ import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { SESSION_TIMEOUT } from '../trace/rules.ts'
 import { timeoutBehind } from './membershipEnd.ts'
-import { hasKind, hasRule } from './rows.ts'
 import { sentence } from './sentences.ts'
 
 /**

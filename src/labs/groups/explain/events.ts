@@ -1,6 +1,6 @@
 // Describes and explains the events of a consumer group run.
 
-import { ruleOf } from '../../../core/trace/trace.ts'
+import { hasRule, ruleOf } from '../../../core/trace/trace.ts'
 import type { LabEvents } from '../../model.ts'
 import { SKIPPED } from '../trace/events.ts'
 import { AT_START } from '../trace/rules.ts'
@@ -8,7 +8,6 @@ import { textOf } from '../trace/ruleTexts.ts'
 import { causes } from './causes.ts'
 import { decided } from './decided.ts'
 import { eventDetails } from './details.ts'
-import { hasRule } from './rows.ts'
 import { sentence } from './sentences.ts'
 import { sequence } from './sequence.ts'
 

@@ -1,9 +1,8 @@
 // Connects the timeout that ends a membership with the errors that the consumer sees.
 
-import { kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { hasKind, hasRule, kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { LEFT_GROUP, NOT_A_MEMBER } from '../trace/rules.ts'
-import { hasKind, hasRule } from './rows.ts'
 
 const showsEnd = (trace: Trace, row: number): boolean =>
   hasRule(trace, row, NOT_A_MEMBER) ||

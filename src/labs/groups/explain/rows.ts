@@ -1,18 +1,12 @@
 // Basic queries about the events of a consumer group run.
 
 import { capitalize } from '../../../core/text/grammar.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { causeOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { causeOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 
 /** The text of an event. A chain of causes shows `brief`, and the event list adds `more`. */
 export type EventText = readonly [brief: string, more?: string | undefined]
 export type EventDescriber = (trace: Trace, row: number) => EventText
-
-export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
-
-/** False for the row -1. */
-export const hasKind = (trace: Trace, row: number, kind: number): boolean => row >= 0 && kindOf(trace, row) === kind
 
 /** `consumer 2`. */
 export const nameAt = (trace: Trace, row: number): string => subjectAt(trace, row).name

@@ -2,12 +2,20 @@
 
 import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import {
+  hasKind,
+  hasRule,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { hasPartitions, heartbeatPurpose } from './consumerSentences.ts'
-import { hasKind, hasRule } from './rows.ts'
 
 const NOTED_KINDS = new Set([
   FAULT,

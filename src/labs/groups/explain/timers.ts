@@ -1,13 +1,22 @@
 // The timers that run at an instant: sessions, the poll timers of long batches, and the rebalance timeout.
 
-import { fieldOf, firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import {
+  fieldOf,
+  firstRowFrom,
+  hasRule,
+  kindOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { SESSION_TIMEOUT, SKIPPED_POLL_EVENT } from '../trace/rules.ts'
-import { hasRule, nameAt } from './rows.ts'
+import { nameAt } from './rows.ts'
 
 /** By subject, the row that started its timer. `waits` are poll timers, and the coordinator's rebalance timeout. */
 type StartRows = {

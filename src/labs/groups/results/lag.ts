@@ -1,7 +1,6 @@
 // Whether a group keeps up with its records.
 
-import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
-import { hasRule } from '../explain/rows.ts'
+import { fieldOf, hasRule, timeOfRow } from '../../../core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupSeries } from '../trace/events.ts'
 import { BATCH_SIZE } from '../trace/rules.ts'

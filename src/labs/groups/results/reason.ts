@@ -9,6 +9,7 @@ import { LATENCY } from '../../../core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   ruleOf,
   subjectOf,
@@ -23,7 +24,7 @@ import { sourcePresetOf } from '../../../scenario/findPreset.ts'
 import type { LabModel } from '../../model.ts'
 import { checkBatches } from '../advice/batches.ts'
 import { settingMarks } from '../advice/marks.ts'
-import { hasRule, nameAt } from '../explain/rows.ts'
+import { nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'
 import type { GroupMeasure } from '../measures.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'

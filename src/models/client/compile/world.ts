@@ -1,4 +1,4 @@
-// The compiled world of one variant: the input of simulation/run.ts. Both scenarios and recordings compile to it, so
+// The compiled world of one variant: the input of simulation/simulation.ts. Both scenarios and recordings compile to it, so
 // inputs that only recordings need never appear in links. All times are in ms of simulated time.
 
 import type { Instant, Ms } from '../../../core/time.ts'
@@ -219,6 +219,8 @@ export type ProducerWorld = {
   readonly isNew?: boolean
   /** Metadata responses include the topic even if it was not requested, as in some recordings. */
   readonly alwaysReportsTopic?: boolean
+  /** The nodes that it connects to at the start, as a recorded producer had done. */
+  readonly connected?: readonly number[]
   /** Sorted by `at`. The k-th send is record k. */
   readonly calls: readonly ProducerCall[]
   /** When the scenario's last call is due, in ms. `calls` leaves out those after the end of the run. */
@@ -299,5 +301,7 @@ export type ClientWorld = {
   readonly calls: readonly Call[]
   readonly producer?: ProducerWorld
   readonly apiCall?: ApiCall
+  /** Present if a lab simulates the brokers and their controller. */
+  readonly cluster?: { readonly lab: string }
   readonly rowLimit: number
 }

@@ -3,11 +3,11 @@
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   ruleOf,
   subjectOf,
@@ -30,8 +30,6 @@ export type CauseText = Pick<CauseLink, 'description' | 'details'>
 
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
   kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 'what') === what
-
-export const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 const explained = (description: string, ...details: RichTextParts): CauseText => ({
   description: [description],

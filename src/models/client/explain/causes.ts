@@ -7,6 +7,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   ruleOf,
   type Trace,
@@ -27,7 +28,6 @@ import {
   describeEvent,
   describeExpiredMetadata,
   describePollDelay,
-  hasRule,
   isLost,
   isMetadata,
 } from './causeSentences.ts'

@@ -4,10 +4,10 @@
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   fieldOf,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
@@ -31,8 +31,6 @@ type RowDescriber = (trace: Trace, row: number) => string
 /** Describes an event, without its time. */
 export const describeClientEvent = (trace: Trace, row: number): string =>
   describers.get(kindOf(trace, row))?.(trace, row) ?? ''
-
-const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 /** The text that a table has for the rule of an event. */
 export const textByRule = (

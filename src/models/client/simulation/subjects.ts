@@ -16,7 +16,7 @@ export type TraceContext = {
 }
 
 /**
- * The subjects are, in order: run, caller, client, each host's connections and broker, then partitions. `full` is
+ * The subjects are, in order: run, caller, client, each host's connections and broker, then partitions and controller. `full` is
  * called when the row limit is reached.
  */
 export function createTraceContext(world: ClientWorld, full: () => void): TraceContext {
@@ -39,8 +39,10 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
   const partitions = subjects.length
   for (let p = 0; p < (world.producer?.partitions ?? 0); p++)
     subjects.push({ kind: 'partition', name: `partition ${p}`, partition: p })
+  if (world.cluster) subjects.push({ kind: 'controller', name: 'controller' })
+  const lab = world.cluster?.lab ?? (world.producer || world.apiCall ? 'requests' : 'client')
   return {
-    writer: new TraceWriter(world.producer || world.apiCall ? 'requests' : 'client', subjects, world.rowLimit, full),
+    writer: new TraceWriter(lab, subjects, world.rowLimit, full),
     connection: (node) => connections.get(node) as number,
     broker: (host) => brokers[host] as number,
     partition: (partition) => partitions + partition,

@@ -1,13 +1,12 @@
 // Finds what delayed a record, for events whose recorded cause is only the poll that detected them or the original
 // call.
 
-import { rules } from '../../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
-  ruleOf,
   subjectOf,
   type Trace,
   wordAt,
@@ -19,8 +18,6 @@ import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import { isErrorResponse } from './recordSentences.ts'
-
-const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 /** The cause of `row` in the chain that starts at `top`. Undefined means that the recorded cause applies. */
 export function recordCause(trace: Trace, row: number, top: number): number | undefined {

@@ -3,11 +3,11 @@
 import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
 import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
-import { rules } from '../../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
@@ -25,8 +25,6 @@ import * as producerRule from '../../trace/producerRules.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
-
-const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 function describeCall(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 'what')

@@ -1,9 +1,8 @@
 // One sentence per event in the requests lab. Events of connections and metadata are described by the client lab.
 
-import { kindOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { hasRule, kindOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
 import * as kind from '../../trace/events.ts'
 import { WAIT_BUSY } from '../../trace/producerRules.ts'
-import { hasRule } from '../causeSentences.ts'
 import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../sentences.ts'
 import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallRow } from './callSentences.ts'
 import {

@@ -33,6 +33,8 @@ export type Completion = {
   readonly rule?: number
   /** The error code of each batch, if there was a PRODUCE response. */
   readonly codes?: readonly number[]
+  /** The leaders that a PRODUCE response names with NOT_LEADER_OR_FOLLOWER (KIP-951). */
+  readonly leaders?: BrokerResponse['leaders']
   /** The brokers that the response lists, if it is used as metadata. */
   readonly brokers?: readonly number[]
 }
@@ -398,7 +400,7 @@ export abstract class PollingClient {
 /** The completion of a caller's request that got a response. */
 export const responseCompletion = (
   { request }: InFlightRequest,
-  { channel, row, codes, brokers }: BrokerResponse,
+  { channel, row, codes, brokers, leaders }: BrokerResponse,
 ): Completion => ({
   request: request ?? NONE,
   node: channel.node,
@@ -406,4 +408,5 @@ export const responseCompletion = (
   row,
   codes,
   brokers,
+  leaders,
 })

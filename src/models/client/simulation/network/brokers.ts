@@ -11,6 +11,7 @@ export const errorCodes = {
   NOT_ENOUGH_REPLICAS: 19,
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 20,
   OUT_OF_ORDER_SEQUENCE_NUMBER: 45,
+  INVALID_PRODUCER_EPOCH: 47,
 } as const
 
 /** Completes a PRODUCE with a code for each batch. `cause` is the row that ends its wait, if it has waited. */

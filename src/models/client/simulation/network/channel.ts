@@ -102,7 +102,7 @@ export type BrokerResponse = {
   /** METADATA: the listed brokers, and whether the broker requires a rebootstrap (KIP-1102). */
   brokers: readonly number[]
   readonly rebootstrapRequired: boolean
-  /** METADATA: the topic's leaders. Undefined if the topic is not included. */
+  /** METADATA: the topic's leaders. Undefined if the topic is not included. PRODUCE: see `Completion`. */
   leaders: Leaders | undefined
   /** PRODUCE: the error code of each batch. Set when the broker handles the request. */
   codes: readonly number[]

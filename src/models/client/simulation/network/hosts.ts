@@ -27,6 +27,9 @@ export class Hosts {
   private readonly faultRows: number[] = []
   /** The number of messages that have matched each loss so far. */
   private readonly messageCounts = new Map<MessageLoss, number>()
+  /** By host: the fault that has closed its port during the run, and all resets, including those of such faults. */
+  private readonly closedBy: (number | undefined)[] = []
+  readonly resets: Reset[][]
 
   constructor(
     private readonly world: ClientWorld,
@@ -36,7 +39,13 @@ export class Hosts {
     world.hosts.forEach(({ boot, broker }, host) => {
       for (const node of [boot, broker]) if (node !== undefined) this.byNode.set(node, host)
     })
+    this.resets = world.hosts.map(({ resets }) => [...resets])
     this.scheduleFaults()
+  }
+
+  /** Makes a host refuse connections because of a fault, or accept them again if it is undefined. */
+  setClosedBy(host: number, fault: number | undefined): void {
+    this.closedBy[host] = fault
   }
 
   /** The host index for a node id. */
@@ -46,7 +55,9 @@ export class Hosts {
 
   /** The condition of a host address at the given time. */
   conditionAt(place: HostAddress, at: Instant): HostCondition {
-    return activeCondition(this.conditionsOf(place), at)
+    const condition = activeCondition(this.conditionsOf(place), at)
+    const listener = this.closedBy[place.host]
+    return listener === undefined ? condition : { ...condition, listener: 'refuses', by: { ...condition.by, listener } }
   }
 
   private conditionsOf({ host, address }: HostAddress): readonly HostCondition[] {
@@ -90,9 +101,10 @@ export class Hosts {
   }
 
   private resetsSince({ host, address }: HostAddress, since: Instant): Reset[] {
-    const { resets } = this.world.hosts[host] as Host
     const { now } = this.engine
-    return resets.filter((reset) => reset.at >= since && reset.at <= now && (reset.address ?? address) === address)
+    return this.resets[host].filter(
+      (reset) => reset.at >= since && reset.at <= now && (reset.address ?? address) === address,
+    )
   }
 
   /** The fault that makes a firewall drop the connections to this address in (now, `until`], or -1. */

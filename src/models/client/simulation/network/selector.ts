@@ -39,7 +39,7 @@ export class Selector {
   /** The time of the last event that had no effect on the client. */
   idleAt = 0 as Instant
 
-  private readonly hosts: Hosts
+  readonly hosts: Hosts
   readonly exchange: Exchange
   private readonly channels: Channel[] = []
   private readonly byNode = new Map<number, Channel>()
@@ -55,6 +55,7 @@ export class Selector {
   private readonly onArpTimeout: number
   private readonly onResetArrival: number
   private readonly onHandshake: number
+  private readonly onReset: number
   private readonly unreachables: Reachability
   /** The SYN schedule shared by all attempts. Undefined if it depends on the start time. */
   private readonly sharedSynSchedule: SynSchedule | undefined
@@ -93,7 +94,9 @@ export class Selector {
     )
     this.onResetArrival = this.registerChannelHandler((channel, _, cause) => this.reportReset(channel, cause))
     this.onHandshake = this.registerChannelHandler((channel, _, cause) => this.finishHandshake(channel, cause))
-    this.scheduleResets()
+    this.onReset = engine.on((host, nth) => this.reset(host, hosts.resets[host][nth]))
+    for (const [host, resets] of hosts.resets.entries())
+      for (const [nth, { at }] of resets.entries()) engine.schedule(at, RANK_WORLD, this.onReset, host, nth, -1)
   }
 
   /** Whether any connection attempt has been made. */
@@ -247,13 +250,17 @@ export class Selector {
     if (this.world.scripted && !this.world.producer) this.wake(cause)
   }
 
-  private scheduleResets(): void {
-    const onReset = this.engine.on((host, nth) => this.reset(host, this.world.hosts[host]?.resets[nth] as Reset))
-    this.world.hosts.forEach(({ resets }, host) => {
-      resets.forEach(({ at }, nth) => {
-        this.engine.schedule(at, RANK_WORLD, onReset, host, nth, -1)
-      })
-    })
+  /** A broker's process closes its port and its connections now. If the host cannot send RST, it does so on demand. */
+  closePort(host: number, fault: number): void {
+    const { engine, hosts } = this
+    const { returns, latencyBack } = hosts.conditionAt({ host, address: 0 }, engine.now)
+    const add = (what: Reset['what'], at: Instant): void => {
+      const count = hosts.resets[host].push({ at, since: engine.now, fault, address: undefined, what })
+      engine.schedule(at, RANK_WORLD, this.onReset, host, count - 1, -1)
+    }
+    hosts.setClosedBy(host, fault)
+    add('forgotten by the host', engine.now)
+    if (returns) add('told', plus(engine.now, latencyBack))
   }
 
   /** Applies a reset to all affected connections of the host. */

@@ -104,6 +104,7 @@ export class Producer implements Caller {
 
   begins(cause: number): void {
     this.topic.start()
+    for (const node of this.producer.connected ?? []) this.client.ready(node, cause)
     for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
   }
 

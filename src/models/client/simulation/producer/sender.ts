@@ -39,6 +39,12 @@ const failures: { readonly [code: number]: Failure } = {
   [errorCodes.REQUEST_TIMED_OUT]: failure('REQUEST_TIMED_OUT', 'TimeoutException', true),
   [errorCodes.INVALID_TOPIC_EXCEPTION]: failure('INVALID_TOPIC_EXCEPTION', 'InvalidTopicException', false),
   [errorCodes.NOT_ENOUGH_REPLICAS]: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),
+  [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]: failure(
+    'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+    'NotEnoughReplicasAfterAppendException',
+    true,
+  ),
+  [errorCodes.INVALID_PRODUCER_EPOCH]: failure('INVALID_PRODUCER_EPOCH', 'InvalidProducerEpochException', false),
   [errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]: failure(
     'OUT_OF_ORDER_SEQUENCE_NUMBER',
     'OutOfOrderSequenceException',
@@ -133,7 +139,7 @@ export class Sender {
   }
 
   /** Handles a completed PRODUCE request. */
-  completed({ request, outcome, codes }: Completion, cause: number): void {
+  completed({ request, outcome, codes, leaders }: Completion, cause: number): void {
     const batches = this.inFlight.get(request)
     if (batches === undefined) return
     this.inFlight.delete(request)
@@ -148,6 +154,7 @@ export class Sender {
       if (isDone(batch)) this.accumulator.free(batch, cause)
       if (this.guaranteeMessageOrder) this.accumulator.muted.delete(batch.partition)
     })
+    if (leaders) this.topic.applyNewerLeaders(leaders)
   }
 
   /** forceClose: aborts all incomplete batches. */

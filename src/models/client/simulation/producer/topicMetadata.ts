@@ -95,9 +95,28 @@ export class TopicMetadata {
     const { epochs } = told
     const news =
       epochs.length === 0 || epochs.some((epoch, partition) => epoch > (this.lastSeenEpochs?.[partition] ?? -1))
-    this.current = told
-    this.lastSeenEpochs = epochs
+    this.current = this.withoutOlderEpochs(told)
+    this.lastSeenEpochs = this.current.epochs
     return news
+  }
+
+  /** Metadata.updatePartitionLeadership. */
+  applyNewerLeaders(told: Leaders): void {
+    if (!this.current) return
+    this.current = this.withoutOlderEpochs(told)
+    this.lastSeenEpochs = this.current.epochs
+  }
+
+  /** A broker that has missed a change cannot undo what the client knows (Metadata.updateLatestMetadata). */
+  private withoutOlderEpochs(told: Leaders): Leaders {
+    const known = this.current
+    if (!known || !told.epochs.some((epoch, partition) => epoch < known.epochs[partition])) return told
+    const newest = told.epochs.map((epoch, partition) => (epoch < known.epochs[partition] ? known : told))
+    return {
+      at: told.at,
+      leaders: newest.map(({ leaders }, partition) => leaders[partition]),
+      epochs: newest.map(({ epochs }, partition) => epochs[partition]),
+    }
   }
 
   /**

@@ -1,4 +1,4 @@
-// The settings of a consumer group as people write them in the configuration of a real consumer or broker.
+// Settings as people write them in the configurations of real clients, topics, brokers and controllers.
 
 import type { Problem } from '../../core/problem.ts'
 import { matchWord } from '../../core/text/spelling.ts'
@@ -6,9 +6,18 @@ import { declaredSetting, settingInAnyRelease } from '../../kafka/settings/form.
 import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../kafka/settings/settings.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 
+/** The configurations that a component combines, that of the client first. */
+const parts: { readonly [component in Component]?: readonly string[] } = {
+  group: ['consumer', 'broker'],
+  cluster: ['producer', 'topic', 'broker', 'controller'],
+}
+
 /** The keys of `config` that can hold the settings of a component. */
-export const sectionsOf = (component: Component): readonly string[] =>
-  component === 'group' ? [component, 'consumer', 'broker'] : [component]
+export const sectionsOf = (component: Component): readonly string[] => [component, ...(parts[component] ?? [])]
+
+/** The configurations in which a setting has an effect, the usual one first. Empty if the component has only one. */
+export const ownersOf = (component: Component, key: string): readonly string[] =>
+  parts[component] ? (declaredSetting(key).owners ?? [parts[component][0]]) : []
 
 /**
  * Whether a file's setting only gets a warning. A real consumer has settings of both the group and the network client,
@@ -36,13 +45,8 @@ export function misplacedSetting(
   key: string,
   component: Component,
 ): Omit<Problem, 'path'> | undefined {
-  const owner = declaredSetting(key).ofBroker ? 'broker' : 'consumer'
-  if (
-    component !== 'group' ||
-    isIgnoredIn(component, key) ||
-    !['broker', 'consumer'].includes(section) ||
-    section === owner
-  )
-    return undefined
+  const owners = ownersOf(component, key)
+  const [owner] = owners
+  if (!parts[component]?.includes(section) || isIgnoredIn(component, key) || owners.includes(section)) return undefined
   return { what: `A ${section} ignores this ${owner} setting, so the run does too.`, hint: `Move it to "${owner}".` }
 }

@@ -1,0 +1,20 @@
+// The behavior of brokers and their controller that differs between releases, as named switches.
+
+export const modes = ['KRaft', 'ZooKeeper'] as const
+
+export type Mode = (typeof modes)[number]
+
+/** switchTexts.ts describes each switch and names its source. */
+export type ClusterBehavior = {
+  readonly mode: Mode
+  readonly shrinkReleasesWrites: boolean
+  readonly minIsrHoldsHighWatermark: boolean
+  readonly joinNeedsSession: boolean
+  readonly namesNewLeader: boolean
+  // The others apply only to KRaft.
+  readonly shrinkBumpsEpoch: boolean
+  readonly uncleanWithKRaft: boolean
+  readonly periodicFencing: boolean
+  readonly sessionOutlivesFencing: boolean
+  readonly registrationRetry: 'up to the session' | 'up to half the session' | 'heartbeat interval'
+}

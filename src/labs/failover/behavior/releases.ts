@@ -1,0 +1,49 @@
+// The switches of each release, and the releases that have ZooKeeper or KRaft.
+
+import { clusterReleases, isAtLeastVersion, type Release, releaseById } from '../../../kafka/releases.ts'
+import type { Variant } from '../../../scenario/scenario.ts'
+import type { ClusterBehavior, Mode } from './behavior.ts'
+
+export const newestRelease: Release = clusterReleases[clusterReleases.length - 1]
+
+const FIRST_WITH_KRAFT = '3.3.0'
+const FIRST_WITHOUT_ZOOKEEPER = '4.0.0'
+
+const first: ClusterBehavior = {
+  mode: 'ZooKeeper',
+  shrinkReleasesWrites: true,
+  minIsrHoldsHighWatermark: false,
+  joinNeedsSession: false,
+  namesNewLeader: false,
+  shrinkBumpsEpoch: true,
+  uncleanWithKRaft: false,
+  periodicFencing: false,
+  sessionOutlivesFencing: false,
+  registrationRetry: 'up to the session',
+}
+
+const changes: readonly (readonly [since: string, change: Partial<ClusterBehavior>])[] = [
+  ['2.7.0', { shrinkReleasesWrites: false }],
+  ['3.1.0', { shrinkReleasesWrites: true }],
+  [FIRST_WITH_KRAFT, { mode: 'KRaft', joinNeedsSession: true }],
+  ['3.6.0', { shrinkBumpsEpoch: false }],
+  ['3.7.0', { minIsrHoldsHighWatermark: true, namesNewLeader: true }],
+  ['3.9.0', { uncleanWithKRaft: true }],
+  ['4.0.0', { periodicFencing: true, sessionOutlivesFencing: true, registrationRetry: 'up to half the session' }],
+  ['4.1.0', { registrationRetry: 'heartbeat interval' }],
+]
+
+const isSince = (kafka: string, version: string): boolean =>
+  isAtLeastVersion(releaseById(kafka, clusterReleases) ?? newestRelease, version)
+
+/** The switches of a release or patch release. Falls back to the newest behavior if it is not supported. */
+export const releaseBehavior = (kafka: string): ClusterBehavior =>
+  Object.assign({}, first, ...changes.flatMap(([since, change]) => (isSince(kafka, since) ? change : [])))
+
+export const modeOf = ({ kafka, knobs }: Variant): Mode => knobs?.mode ?? releaseBehavior(kafka).mode
+
+/** Without the previews of KRaft in 2.8 to 3.2. */
+export const modesOf = (kafka: string): Mode[] => [
+  ...(isSince(kafka, FIRST_WITH_KRAFT) ? (['KRaft'] as const) : []),
+  ...(isSince(kafka, FIRST_WITHOUT_ZOOKEEPER) ? [] : (['ZooKeeper'] as const)),
+]

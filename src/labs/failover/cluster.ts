@@ -1,0 +1,202 @@
+// The cluster of a failover: the producer, the controller, and the brokers with the ends of their logs.
+
+import type { ClusterBuilder, ClusterLink, ClusterNode, ClusterSource, NodeState } from '../../cluster/cluster.ts'
+import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../cluster/faults.ts'
+import { countUpTo } from '../../core/binarySearch.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { indexLastRows, type LastRow } from '../../core/trace/lastRows.ts'
+import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import { STATE } from '../../models/client/trace/events.ts'
+import { subjectAt } from '../../results/names.ts'
+import type { ArmedTimer } from '../../results/result.ts'
+import { brokerStatesOf } from './results/brokerStates.ts'
+import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
+import { indexLogs, tailOf } from './results/logs.ts'
+import { timerOf } from './results/producerWaits.ts'
+import { compile } from './scenario/compile.ts'
+import { sessionKeyOf } from './scenario/settingKeys.ts'
+import { fromBits, HEARTBEAT, HIGH_WATERMARK, NO_LEADER, PARTITION } from './trace/events.ts'
+import { brokerName } from './trace/rows.ts'
+
+const PRODUCER = 'producer'
+const CONTROLLER = 'controller'
+const SHOWN_BATCHES = 4
+
+const offersOf = (node: number): Offer[] => [
+  { label: 'Kill', kind: 'kill', node },
+  { label: 'Shut down', kind: 'shut down', node },
+  { label: 'Pause', kind: 'pause', node },
+  { label: 'Drop all packets', kind: 'black hole', node },
+  { label: 'Cut its fetches', kind: 'cut replication', node },
+]
+
+export const clusterOf: ClusterBuilder = (source) => {
+  const { scenario, variant, trace } = source
+  const run = failoverRun(trace, compile(scenario, variant))
+  const { phases, latency } = run.input
+  const lastRow = indexLastRows(trace, [STATE, HEARTBEAT])
+  const logs = logViewer(run)
+  const nameOf = (subject: number): string =>
+    trace.subjects[subject].kind === 'client' ? PRODUCER : trace.subjects[subject].name
+  return {
+    nodes: [producerOf(run), controllerOf(run), ...phases.map((_, broker) => brokerOf(source, run, broker, logs))],
+    links: phases.flatMap((_, broker) => linksOf(source, run, broker, lastRow)),
+    messages: source.messages.flatMap((message) => {
+      const [from, to] = [message.from, message.to].map(nameOf)
+      // The picture has no links between brokers. Their logs show what they have fetched.
+      if (![from, to].some((name) => name === PRODUCER || name === CONTROLLER)) return []
+      const sentAt = message.isResponse ? message.at - Math.max(latency, 1) : message.at
+      return { ...message, from, to, sentAt, endsAt: Math.max(message.endsAt ?? 0, sentAt + Math.max(latency, 1)) }
+    }),
+    timersAt: (at) =>
+      [...sessionTimers(run, lastRow, at), ...requestTimers(run, at)].sort((a, b) => a.deadline - b.deadline),
+  }
+}
+
+/** Returns a function that finds the latest of a partition's rows of a kind, or -1. */
+function indexRows({ trace, partition }: FailoverRun, kind: number, broker?: number): (at: number) => number {
+  const rows = rowsOfKind(trace, kind).filter(
+    (row) => fieldOf(trace, row, 'partition') === partition && subjectAt(trace, row).host === broker,
+  )
+  return (at) => rows[countUpTo(rows, at, (row) => timeOfRow(trace, row)) - 1] ?? -1
+}
+
+function producerOf(run: FailoverRun): ClusterNode {
+  const { trace, records, outages } = run
+  const ends = records.flatMap(({ ended }) => (ended < 0 ? [] : timeOfRow(trace, ended))).sort((a, b) => a - b)
+  const stateAt = (at: number): NodeState => {
+    const sent = countUpTo(records, at, (record) => timeOfRow(trace, record.sent))
+    const facts = [`${formatCount(sent - countUpTo(ends, at, (end) => end), 'record')} open`]
+    const isBlocked = outages.some(({ from, to, next }) => from <= at && (at < to || !next))
+    return {
+      state: isBlocked ? 'blocked' : 'sending',
+      tone: isBlocked ? 'failed' : 'healthy',
+      row: records[sent - 1]?.sent ?? -1,
+      facts,
+    }
+  }
+  return { name: PRODUCER, isHub: true, stateAt }
+}
+
+function controllerOf(run: FailoverRun): ClusterNode {
+  const { trace, input, partition } = run
+  const rowAt = indexRows(run, PARTITION)
+  const stateAt = (at: number): NodeState => {
+    const row = rowAt(at)
+    const replicas = input.assignments[partition]
+    const leader = row < 0 ? replicas[0] : fieldOf(trace, row, 'leader')
+    const isr = (row < 0 ? replicas.toSorted((a, b) => a - b) : fromBits(fieldOf(trace, row, 'isr'))).map(
+      (broker) => broker + 1,
+    )
+    const facts = [`ISR: ${isr.join(', ') || 'empty'}`, `partition ${partition}`]
+    if (leader === NO_LEADER) return { state: 'no leader', tone: 'failed', row, facts }
+    return { state: `${brokerName(trace, leader)} leads`, tone: 'plain', row, facts }
+  }
+  return { name: CONTROLLER, isHub: true, stateAt }
+}
+
+type LogViewer = (broker: number, at: number) => Pick<NodeState, 'items' | 'facts'>
+
+/** A batch is green once a leader's high watermark has passed it, and red if the log later loses it. */
+function logViewer(run: FailoverRun): LogViewer {
+  const { trace, input, partition } = run
+  const logAt = indexLogs(trace, partition)
+  const marks = input.phases.map((_, broker) => indexRows(run, HIGH_WATERMARK, broker))
+  const lostRows = new Set(run.lost)
+  const lost = new Set(run.records.flatMap(({ ended, batch }) => (lostRows.has(ended) ? batch : [])))
+  return (broker, at) => {
+    if (!input.assignments[partition].includes(broker)) return {}
+    const log = logAt(broker, at)
+    const mark = Math.max(...marks.map((rowAt) => rowAt(at)))
+    const batches = tailOf(log, SHOWN_BATCHES)
+    const committed = (mark < 0 ? 0 : fieldOf(trace, mark, 'offset')) - ((log?.length ?? 0) - batches.length)
+    return {
+      items: batches.map((batch, n) => ({
+        label: `b${batch}`,
+        tone: lost.has(batch) ? 'failed' : n < committed ? 'healthy' : 'pending',
+      })),
+      facts: [`log end ${log?.length ?? 0}`],
+    }
+  }
+}
+
+function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt: LogViewer): ClusterNode {
+  const faults = new FaultTarget(source, (fault) => fault.node === broker && !isLinkFault(fault), offersOf(broker))
+  const states = brokerStatesOf(run, broker)
+  const stateAt = (at: number): NodeState => {
+    const { label, tone, row } = states[Math.max(countUpTo(states, at, (state) => state.at) - 1, 0)]
+    return { state: label.replace(' · fenced', ', fenced').split(' · ')[0], tone, row, ...logAt(broker, at) }
+  }
+  return { name: brokerName(run.trace, broker), stateAt, actionsAt: faults.actionsAt }
+}
+
+const subjectWith = ({ subjects }: Trace, kind: string, broker: number): number =>
+  subjects.findLastIndex((subject) => subject.kind === kind && subject.host === broker)
+
+function linksOf(
+  source: ClusterSource,
+  { trace, input }: FailoverRun,
+  broker: number,
+  lastRow: LastRow,
+): ClusterLink[] {
+  const name = brokerName(trace, broker)
+  const faults = new FaultTarget(
+    source,
+    (fault) => fault.node === broker && isLinkFault(fault),
+    linkOffers({ node: broker }),
+  )
+  const connectionAt: ClusterLink['stateAt'] = (at) => {
+    const row = lastRow(STATE, subjectWith(trace, 'connection', broker), at)
+    const state = row < 0 ? 'DISCONNECTED' : wordAt(trace, row, 'to')
+    return state === 'DISCONNECTED'
+      ? undefined
+      : { state, tone: state === 'READY' ? 'healthy' : 'plain', isDashed: state !== 'READY' }
+  }
+  const sessionAt: ClusterLink['stateAt'] = (at) => {
+    const row = lastRow(HEARTBEAT, subjectWith(trace, 'broker', broker), at)
+    const silence = at - (row < 0 ? 0 : timeOfRow(trace, row))
+    if (silence > input.config.sessionTimeout) return undefined
+    return silence > input.config.heartbeatInterval
+      ? { state: 'no heartbeat', tone: 'failed', isDashed: true }
+      : { state: 'session', tone: 'plain' }
+  }
+  return [
+    {
+      ends: [PRODUCER, name],
+      stateAt: (at) => faults.linkStateAt(at) ?? connectionAt(at),
+      actionsAt: faults.actionsAt,
+    },
+    { ends: [CONTROLLER, name], stateAt: sessionAt },
+  ]
+}
+
+function sessionTimers(
+  { trace, input }: FailoverRun,
+  lastRow: LastRow,
+  at: number,
+): (ArmedTimer & { isRoutine: boolean })[] {
+  return input.phases.flatMap((_, broker) => {
+    const subject = subjectWith(trace, 'broker', broker)
+    const row = lastRow(HEARTBEAT, subject, at)
+    if (row < 0 || fieldOf(trace, row, 'expiresAt') <= at) return []
+    const armedAt = timeOfRow(trace, row)
+    const name = `${brokerName(trace, broker)}: ${sessionKeyOf(input.behavior)}`
+    return {
+      name,
+      row,
+      armedAt,
+      deadline: fieldOf(trace, row, 'expiresAt'),
+      owner: 'setting',
+      isRoutine: at - armedAt <= input.config.heartbeatInterval,
+    }
+  })
+}
+
+function requestTimers({ trace, producer }: FailoverRun, at: number): ArmedTimer[] {
+  return producer().waits.flatMap((wait) => {
+    const { key, armedAt, deadline } = timerOf(trace, wait)
+    return wait.from <= at && at < wait.to
+      ? { name: `${PRODUCER}: ${key}`, row: wait.startRow, armedAt, deadline, owner: 'setting' }
+      : []
+  })
+}

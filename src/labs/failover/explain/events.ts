@@ -1,0 +1,133 @@
+// Describes and explains the events of a failover.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { causeOf, hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { causeChainOf } from '../../../models/client/explain/causes.ts'
+import { decidedForRecords } from '../../../models/client/explain/requests/decidingSetting.ts'
+import { recordCause } from '../../../models/client/explain/requests/recordCause.ts'
+import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTexts.ts'
+import { topicOf, topics } from '../../../models/client/explain/topics.ts'
+import { addRuleTexts, clientRuleText } from '../../../models/client/trace/ruleTexts.ts'
+import { type CauseLink, type DecidingFactor, withSetting } from '../../../results/result.ts'
+import { settingValue } from '../../../results/settingValue.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { LabEvents } from '../../model.ts'
+import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
+import type { Outage, Part } from '../results/outages.ts'
+import { lengthOf, longestOf } from '../results/periods.ts'
+import { describeParts } from '../results/result.ts'
+import { compile } from '../scenario/compile.ts'
+import * as kind from '../trace/events.ts'
+import { isElection } from '../trace/rows.ts'
+import { FOLLOWER_LAGS } from '../trace/rules.ts'
+import { ruleTexts } from './ruleTexts.ts'
+import { sentence } from './sentences.ts'
+import { sequence } from './sequence.ts'
+
+addRuleTexts({ ...requestRuleTexts, ...ruleTexts })
+
+const kindsByTopic = {
+  sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT],
+  'leaders and ISR': [kind.PARTITION, kind.ROLE, kind.WRITES, kind.TRUNCATED],
+  replication: [kind.COPIED, kind.HIGH_WATERMARK],
+}
+
+const topicByKind = new Map(
+  Object.entries(kindsByTopic).flatMap(([topic, kinds]) => kinds.map((each) => [each, topic] as const)),
+)
+
+const isClusterEvent = (trace: Trace, row: number): boolean => row >= 0 && topicByKind.has(kindOf(trace, row))
+
+/** The outage that an acknowledgment ends, if any. */
+function outageEndedBy(
+  trace: Trace,
+  row: number,
+  scenario: Scenario,
+  variant: number,
+): [FailoverRun, Outage | undefined] {
+  const run = failoverRun(trace, compile(scenario, variant))
+  return [run, run.outages.find(({ next }) => next?.ended === row)]
+}
+
+const chainOf = (trace: Trace, row: number): CauseLink[] =>
+  causeChainOf(trace, row, sentence, isClusterEvent(trace, row) ? undefined : recordCause)
+
+/** A longer chain keeps its latest links and its origin. */
+const MAX_LINKS = 12
+
+/** The end of an outage is explained by the events that end its parts. */
+function causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[] {
+  const [run, outage] = outageEndedBy(trace, row, scenario, variant)
+  if (!outage) return chainOf(trace, row)
+  const linksOf = ({ kind: what, startRow, endRow }: Part): CauseLink[] => {
+    if (what === 'request' || endRow < 0) return []
+    const chain = chainOf(trace, endRow)
+    if (what === 'backoff') return chain.slice(0, 1)
+    if (what !== 'producer waits') return [...chain, ...chainOf(trace, startRow)]
+    return chain.filter((link, n) => n === 0 || link.link === 'looked' || hasKind(trace, link.row, FAULT))
+  }
+  const [own, ...ownCauses] = chainOf(trace, row)
+  const byRow = new Map(
+    run
+      .partsOf(outage)
+      .flatMap(linksOf)
+      .map((link) => [link.row, link]),
+  )
+  const links = [...byRow.values()].filter((link) => link.row > 0 && link.row < row).sort((a, b) => b.row - a.row)
+  if (links.length === 0) return [own, ...ownCauses]
+  const origin = links.findLast((link) => hasKind(trace, link.row, FAULT)) ?? ownCauses[ownCauses.length - 1]
+  return [own, ...links.filter((link) => link.row !== origin.row).slice(0, MAX_LINKS), origin]
+}
+
+/** A change of a partition is decided by the session that has ended, unless it has a setting of its own. */
+function decidedInCluster(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
+  const bySession = hasKind(trace, row, kind.PARTITION) && ruleOf(trace, row).owner === 'client'
+  const rule = ruleOf(trace, bySession ? causeOf(trace, row) : row)
+  const factor = withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
+  return factor.owner === 'setting' && !factor.setting ? { ...factor, owner: 'client' } : factor
+}
+
+function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
+  const factorOf = (of: number): DecidingFactor =>
+    (isClusterEvent(trace, of) ? decidedInCluster : decidedForRecords)(trace, of, scenario, variant)
+  const [run, outage] = outageEndedBy(trace, row, scenario, variant)
+  const part = outage && longestOf(run.partsOf(outage))
+  if (!outage || !part) return factorOf(row)
+  const factor = factorOf(part.endRow < 0 ? row : part.endRow)
+  const lead = `No writes for ${formatDuration(lengthOf(outage))}${factor.setting ? ', mainly because of' : ''}`
+  return { ...factor, lead, description: describeParts(run, outage) }
+}
+
+const notable = [
+  ['fault starts', 'faults start'],
+  ['broker fenced', 'brokers fenced'],
+  ['election', 'elections'],
+  ['lagging follower removed', 'lagging followers removed'],
+  ['truncation', 'truncations'],
+] as const
+
+function notableOf(trace: Trace, row: number): string | undefined {
+  const matches = [
+    hasKind(trace, row, FAULT),
+    hasKind(trace, row, kind.SESSION) && wordAt(trace, row, 'state') === 'fenced',
+    isElection(trace, row),
+    hasRule(trace, row, FOLLOWER_LAGS),
+    hasKind(trace, row, kind.TRUNCATED),
+  ]
+  return notable[matches.indexOf(true)]?.[0]
+}
+
+export const events: LabEvents = {
+  sentence,
+  causes,
+  decided,
+  sequence,
+  ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
+  deciders: { world: 'The scenario decides, not a timeout', client: 'The protocol decides, not a timeout' },
+  topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2)],
+  topicOf: (what) => topicByKind.get(what) ?? topicOf(what),
+  notable,
+  notableOf,
+  snapText: (trace, row) => (hasKind(trace, row, FAULT) ? undefined : notableOf(trace, row)),
+}

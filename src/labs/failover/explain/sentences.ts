@@ -1,0 +1,148 @@
+// One sentence for each event of the brokers and the controller. The client's model describes those of the producer.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
+import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
+import {
+  armedByOf,
+  fieldOf,
+  hasRule,
+  kindOf,
+  restFieldsOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
+import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
+import { subjectAt } from '../../../results/names.ts'
+import * as kind from '../trace/events.ts'
+import { brokerName, isElection } from '../trace/rows.ts'
+import * as rule from '../trace/rules.ts'
+
+/** A row with its readers. `who` is its subject, capitalized. */
+type Event = {
+  readonly trace: Trace
+  readonly row: number
+  readonly who: string
+  field(name: string): number
+  has(why: number): boolean
+  /** The name of the broker in a field, and the names of the set in a field. */
+  broker(name: string): string
+  brokers(name: string): string
+}
+
+export function sentence(trace: Trace, row: number): string {
+  const field = (name: string): number => fieldOf(trace, row, name)
+  const own = describers.get(kindOf(trace, row))?.({
+    trace,
+    row,
+    who: capitalize(subjectAt(trace, row).name),
+    field,
+    has: (why) => hasRule(trace, row, why),
+    broker: (name) => brokerName(trace, field(name)),
+    brokers: (name) => formatList(kind.fromBits(field(name)).map((each) => brokerName(trace, each))) || 'empty',
+  })
+  return own ?? requestSentence(trace, row)
+}
+
+const faultTexts: { readonly [what: string]: readonly [start: string, end?: string] | undefined } = {
+  kill: ['is killed. Its host resets its connections.', 'may start again.'],
+  'shut down': ['is told to shut down.', 'may start again.'],
+  restart: ['is told to restart.'],
+  'cut replication': ['cannot fetch from its leaders. It still has its session.', 'can fetch again.'],
+}
+
+function describeFault({ trace, row, who }: Event): string | undefined {
+  const what = wordAt(trace, row, 'what')
+  if (what === 'rolling restart') return 'A rolling restart begins.'
+  const text = faultTexts[what]?.[kindOf(trace, row) === FAULT ? 0 : 1]
+  return text && `${who} ${text}`
+}
+
+function describeProcess({ trace, row, who, has }: Event): string {
+  const state = wordAt(trace, row, 'state')
+  if (state === 'starting') return `${who} starts.`
+  if (state === 'running') return `${who} accepts clients again.`
+  if (state === 'stopping') return `${who} begins a controlled shutdown.`
+  return has(rule.OLD_NODE)
+    ? `${who} exits, because its old ZooKeeper node still exists.`
+    : `The process of ${subjectAt(trace, row).name} ends.`
+}
+
+function describeSession({ trace, row, has, ...event }: Event): string {
+  const broker = event.broker('broker')
+  const contact = armedByOf(trace, row)
+  const since =
+    contact < 0 ? '' : `, ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, contact))} after its last`
+  if (has(rule.SESSION_EXPIRED)) return `The controller fences ${broker}${since && `${since} heartbeat`}.`
+  if (has(rule.ZOOKEEPER_SESSION_EXPIRED)) return `The ZooKeeper session of ${broker} ends${since && `${since} ping`}.`
+  const texts: { readonly [state in kind.SessionState]: string } = {
+    refused: `${broker} cannot register, because the session of its previous process has not ended.`,
+    registered: `${broker} registers. It is still fenced.`,
+    unfenced: `${broker} has a session again.`,
+    stopping: `the controller prepares the shutdown of ${broker}.`,
+    fenced: `the controlled shutdown of ${broker} is complete.`,
+  }
+  return capitalize(texts[wordAt(trace, row, 'state') as kind.SessionState])
+}
+
+function describePartition({ trace, row, field, has, broker, brokers }: Event): string {
+  const partition = `partition ${field('partition')}`
+  const sets = `The ISR is ${brokers('isr')}.${field('elr') === 0 ? '' : ` The ELR is ${brokers('elr')}.`}`
+  const although = has(rule.CLEAN_ELECTION) ? '' : ', although it is not in the ISR'
+  if (isElection(trace, row))
+    return `The controller makes ${broker('leader')} the leader of ${partition}${although}. ${sets}`
+  if (has(rule.NO_CANDIDATE)) return `No available replica may lead ${partition}. ${sets}`
+  if (has(rule.FOLLOWER_JOINS)) return `The leader of ${partition} adds ${brokers('changed')} to the ISR. ${sets}`
+  if (has(rule.FOLLOWER_LAGS))
+    return `The leader of ${partition} removes ${brokers('changed')} from the ISR for lagging. ${sets}`
+  if (field('changed') === 0) return `The ELR of ${partition} changes. ${sets}`
+  return `The controller removes ${brokers('changed')} from the ISR of ${partition}. ${sets}`
+}
+
+function describeRole({ trace, row, who, field, broker, brokers }: Event): string {
+  const partition = `partition ${field('partition')}`
+  if (field('leader') === kind.NO_LEADER) return `${who} learns that ${partition} has no leader.`
+  if (field('leader') === subjectAt(trace, row).host)
+    return `${who} leads ${partition}, with ${brokers('isr')} in the ISR.`
+  return `${who} follows ${broker('leader')} for ${partition}.`
+}
+
+function describeWrites({ trace, row, field, broker }: Event): string {
+  const texts: { readonly [state in kind.WriteState]: string } = {
+    writable: 'can acknowledge writes',
+    'leader failed': `is still assigned to ${broker('broker')}, which does not work`,
+    'follower failed': `waits for ${broker('broker')}, which is still in the ISR`,
+    election: 'waits until its leader has applied the controller’s change',
+    'no leader': 'has no leader',
+    'too few replicas': 'has fewer in-sync replicas than min.insync.replicas',
+    'high watermark stuck': 'acknowledges nothing until its next append',
+  }
+  return `Partition ${field('partition')} ${texts[wordAt(trace, row, 'state') as kind.WriteState]}.`
+}
+
+const describers = new Map<number, (event: Event) => string | undefined>([
+  [FAULT, describeFault],
+  [HEALED, describeFault],
+  [kind.PROCESS, describeProcess],
+  [kind.SESSION, describeSession],
+  [kind.PARTITION, describePartition],
+  [kind.ROLE, describeRole],
+  [kind.WRITES, describeWrites],
+  [kind.HEARTBEAT, ({ who, field }) => `${who} renews its session until ${formatDuration(field('expiresAt'))}.`],
+  [
+    kind.COPIED,
+    ({ who, field, broker }) =>
+      `${who} has fetched ${formatCount(field('logEnd'), 'batch', 'batches')} of partition ${field('partition')} from ${broker('leader')}.`,
+  ],
+  [
+    kind.HIGH_WATERMARK,
+    ({ field }) =>
+      `The whole ISR has the first ${formatCount(field('offset'), 'batch', 'batches')} of partition ${field('partition')}.`,
+  ],
+  [
+    kind.TRUNCATED,
+    ({ trace, row, who, field }) =>
+      `${who} removes ${formatCount(restFieldsOf(trace, row).length, 'batch', 'batches')} from partition ${field('partition')}, to match the leader’s log.`,
+  ],
+])

@@ -1,0 +1,50 @@
+// The messages between the producer, the brokers and the controller, for a sequence diagram and the cluster view.
+
+import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
+import {
+  causeOf,
+  fieldOf,
+  hasKind,
+  kindOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
+import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../models/client/trace/events.ts'
+import { subjectAt } from '../../../results/names.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
+import * as kind from '../trace/events.ts'
+
+const NOTED_KINDS = new Set([FAULT, HEALED, LIMIT, kind.PROCESS, kind.SESSION, kind.PARTITION, kind.TRUNCATED])
+
+export function sequence(trace: Trace): Sequence {
+  const subject = (what: string, host?: number): number =>
+    trace.subjects.findIndex((each) => each.kind === what && each.host === host)
+  const [client, controller] = [subject('client'), subject('controller')]
+  const messages: SequenceMessage[] = []
+  const notes: SequenceNote[] = []
+  for (let row = 0; row < trace.rows; row++) {
+    const what = kindOf(trace, row)
+    const broker = (): number => subject('broker', subjectAt(trace, row).host)
+    const add = (from: number, to: number, text: string, rest: Partial<SequenceMessage>): number =>
+      messages.push({ at: timeOfRow(trace, row), row, from, to, text, ...rest })
+    if (what === SEND || what === RECEIVE) {
+      const api = wordAt(trace, row, 'api')
+      const isRoutine = api === 'PRODUCE'
+      if (what === SEND) add(client, broker(), api, { endsAt: fieldOf(trace, row, 'arrivesAt'), isRoutine })
+      else add(broker(), client, `${api} response`, { isResponse: true, isRoutine })
+    } else if (what === kind.HEARTBEAT) add(broker(), controller, 'heartbeat', { isRoutine: true })
+    else if (what === kind.COPIED)
+      add(subject('broker', fieldOf(trace, row, 'leader')), broker(), 'records', { isResponse: true, isRoutine: true })
+    else if (what === kind.ROLE && hasKind(trace, causeOf(trace, row), kind.PARTITION))
+      add(controller, broker(), 'new metadata', { isResponse: true })
+    else if (what === CLOSE || what === DROPPED) notes.push({ row, over: client })
+    else if (NOTED_KINDS.has(what)) notes.push({ row, over: subjectOf(trace, row) })
+  }
+  return {
+    messages,
+    notes,
+    remark: 'Fetch requests and TCP handshakes are not shown. Responses have the time at which they arrive.',
+  }
+}

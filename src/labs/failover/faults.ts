@@ -1,0 +1,75 @@
+// The faults of a broker, and those of the producer's connections to it.
+
+import { brokerFaults } from '../../models/client/faults.ts'
+import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
+import { restartWording } from '../../scenario/faultKind.ts'
+
+const clusterFaults = {
+  kill: {
+    label: 'is killed',
+    help: 'The process ends at once, and its host resets all connections. The controller notices nothing until the session ends. The log survives.',
+    wording: restartWording('is killed'),
+  },
+  'shut down': {
+    label: 'shuts down',
+    help: 'A controlled shutdown. The controller moves the broker’s leaders and removes it from the ISRs before the process ends.',
+    wording: restartWording('shuts down'),
+  },
+  restart: {
+    label: 'restarts',
+    help: 'A controlled shutdown. The process starts again as soon as it has ended.',
+    isMomentary: true,
+  },
+  pause: {
+    label: brokerFaults.pause.label,
+    help: 'The process freezes, as in a long garbage collection. It sends no heartbeats and no fetches. Its kernel keeps connections open and accepts new ones.',
+  },
+  'black hole': {
+    label: brokerFaults['black hole'].label,
+    help: 'The host reaches neither the producer, the other brokers nor the controller, as after a loss of power. Nothing is reset.',
+    leavesOut: 'The TCP backoff between brokers. They continue as soon as the fault ends.',
+  },
+  'cut replication': {
+    label: 'cannot fetch from its leaders',
+    help: 'As a follower, the broker gets no records. It still sends heartbeats and serves clients.',
+  },
+  'rolling restart': {
+    label: 'brokers restart one by one',
+    help: 'Each broker in turn has a controlled shutdown and starts again. The next one waits until it is back in all its ISRs.',
+    isMomentary: true,
+    wording: {
+      target: 'cluster',
+      end: '',
+      phrase: ({ at }, format) => `starts a rolling restart at ${format(at)}`,
+    },
+  },
+} satisfies FaultKinds
+
+const connectionKinds = [
+  'cut link',
+  'slow link',
+  'unreachable',
+  'refuse',
+  'backlog full',
+  'mute',
+  'stall',
+  'lose message',
+  'forget connections',
+] as const
+
+function forProducerOnly({ help, details, ...kind }: FaultKindRecord): FaultKindRecord {
+  return {
+    ...kind,
+    help: `${help} This affects only the producer, so no leader moves.`,
+    details: (fault) => ['producer only', details?.(fault)].filter(Boolean).join(', '),
+  }
+}
+
+export type ClusterFaultKind = keyof typeof clusterFaults
+
+export const isClusterFault = (kind: string): kind is ClusterFaultKind => Object.hasOwn(clusterFaults, kind)
+
+export const failoverFaults: FaultKinds = {
+  ...clusterFaults,
+  ...Object.fromEntries(connectionKinds.map((kind) => [kind, forProducerOnly(brokerFaults[kind])])),
+}

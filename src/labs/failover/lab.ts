@@ -1,0 +1,43 @@
+// The `failover` lab: how long writes stop when a broker fails, and what is lost.
+
+import { clusterReleases } from '../../kafka/releases.ts'
+import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
+import type { Lab } from '../lab.ts'
+import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
+import { switches } from './behavior/switches.ts'
+import { failoverFaults } from './faults.ts'
+import { failoverMeasures } from './measures.ts'
+import { failoverPresets, worldWith } from './presets.ts'
+import { format, problems } from './scenario/format.ts'
+import { failoverInputs } from './scenario/inputs.ts'
+import { keys, unusedKeys } from './scenario/settingKeys.ts'
+import { MAX_BROKERS } from './scenario/types.ts'
+
+export const lab: Lab = {
+  name: 'failover',
+  title: 'Broker failover',
+  workloads: { failover: 'cluster' },
+  world: 'all',
+  host: 'broker',
+  maxNodes: MAX_BROKERS,
+  releases: clusterReleases,
+  switches: { ...switches, ...requestSwitches },
+  behaviorOf: (kafka) => ({ ...releaseBehavior(kafka), ...switchValuesOf(kafka) }),
+  faults: failoverFaults,
+  measures: failoverMeasures,
+  inputs: failoverInputs,
+  mainInputs: [keys.session, keys.zookeeperSession, 'request.timeout.ms', 'nodes', 'replicas', keys.minIsr, 'acks'],
+  ignoresSetting: (variant, key) => unusedKeys[modeOf(variant)].includes(key),
+  problems,
+  presets: failoverPresets,
+  blank: {
+    v: 1,
+    lab: 'failover',
+    title: 'My cluster',
+    seed: 1,
+    until: 60_000,
+    world: worldWith([]),
+    variants: [{ name: newestRelease.name, kafka: newestRelease.id, config: {} }],
+  },
+  format,
+}

@@ -1,0 +1,222 @@
+// Builds the lanes of a failover: the writes, the parts of each outage, the leader, the records and the brokers.
+
+import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
+import type { Lane, LaneGroup, Tone } from '../../core/lanes/lane.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { capitalize, formatCount } from '../../core/text/grammar.ts'
+import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import type { InitialView } from '../engine.ts'
+import { brokerStatesOf } from './results/brokerStates.ts'
+import type { FailoverRun } from './results/failoverRun.ts'
+import type { Part } from './results/outages.ts'
+import { joinPeriods, lengthOf, type Period } from './results/periods.ts'
+import { timerOf } from './results/producerWaits.ts'
+import { partName } from './results/result.ts'
+import { keys } from './scenario/settingKeys.ts'
+import { NO_LEADER, PARTITION, SESSION } from './trace/events.ts'
+import { brokerName } from './trace/rows.ts'
+import { FOLLOWER_LAGS } from './trace/rules.ts'
+
+type Tracks = { readonly spans: TrackColumns; readonly timers: TrackColumns }
+
+function lane(
+  run: FailoverRun,
+  about: Pick<Lane, 'id' | 'name'> & Partial<Lane>,
+  draw: (tracks: Tracks) => void,
+): Lane {
+  const labels = new Labels()
+  const tracks = { spans: new TrackColumns('span', labels), timers: new TrackColumns('bracket', labels) }
+  draw(tracks)
+  return {
+    about: '',
+    ...about,
+    labels: labels.texts,
+    tracks: finishTracks([tracks.timers, tracks.spans], run.trace.until),
+  }
+}
+
+export function failoverLanes(run: FailoverRun): LaneGroup {
+  const { input, partition } = run
+  const others = [...input.assignments.keys()].filter((each) => each !== partition)
+  const about = others.length > 0 ? `partition ${partition}` : ''
+  return {
+    // The lengths of outages are the result, and folds would shrink the longest ones.
+    toScale: true,
+    lanes: [
+      writesLane(run, partition, { id: 'writes', name: 'Writes', about, role: 'summary', measures: ['outage'] }),
+      partsLane(run),
+      leaderLane(run),
+      recordsLane(run),
+      ...input.phases.map((_, broker) => brokerLane(run, broker)),
+      ...others.map((other) =>
+        writesLane(run, other, { id: `writes ${other}`, name: 'Writes', about: `partition ${other}`, role: 'detail' }),
+      ),
+    ],
+  }
+}
+
+const outagesIn = ({ outages }: FailoverRun, shown: number) => outages.filter(({ partition }) => partition === shown)
+
+const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeof lane>[1]): Lane =>
+  lane(run, about, ({ spans }) => {
+    const works = run.input.producer.config.acknowledged ? 'acknowledged' : 'sent'
+    let [at, row] = [0, 0]
+    for (const outage of outagesIn(run, partition)) {
+      if (outage.from > at) spans.push(at, outage.from, 'healthy', works, row)
+      row = outage.next?.ended ?? run.partsOf(outage).at(-1)?.startRow ?? 0
+      spans.push(
+        outage.from,
+        outage.to,
+        'failed',
+        `blocked${outage.next ? ` · ${formatDuration(lengthOf(outage))}` : ''}`,
+        row,
+      )
+      at = outage.to
+    }
+    if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)
+  })
+
+const partTones: { readonly [kind in Part['kind']]?: Tone } = {
+  'leader failed': 'setting',
+  'follower failed': 'setting',
+  'producer waits': 'setting',
+  election: 'seeks',
+  backoff: 'backoff',
+  request: 'pending',
+}
+
+function partsLane(run: FailoverRun): Lane {
+  const { trace } = run
+  const outages = outagesIn(run, run.partition)
+  const about = {
+    id: 'outage',
+    name: 'Parts',
+    ...(outages.length === 0 && ({ role: 'detail', placeholder: 'no outage' } as const)),
+  }
+  return lane(run, about, ({ spans, timers }) => {
+    for (const part of outages.flatMap(run.partsOf)) {
+      const row = part.endRow < 0 ? part.startRow : part.endRow
+      spans.push(part.from, part.to, partTones[part.kind] ?? 'plain', partLabel(run, part), row)
+      if (part.kind === 'follower failed') addDetectionTimer(run, timers, part)
+      if (!part.wait) continue
+      const { key, armedAt, deadline } = timerOf(trace, part.wait)
+      timers.setEnd(timers.push(armedAt, deadline, 'setting', timerLabel(key, deadline - armedAt), row), part.wait.to)
+    }
+  })
+}
+
+function partLabel({ trace }: FailoverRun, part: Part): string {
+  const broker = brokerName(trace, part.broker)
+  if (part.kind === 'producer waits') return `producer waits · for ${broker}`
+  if (part.kind === 'follower failed') return `leader waits · for ${broker}`
+  return part.kind === 'leader failed' && !hasKind(trace, part.endRow, PARTITION) ? 'not detected' : partName(part)
+}
+
+const timerLabel = (key: string, length: number): string => `${key} ${formatDuration(length)}`
+
+/** The session or the lag time that ends a period, if one does. */
+function addDetectionTimer(
+  { trace, input: { config } }: FailoverRun,
+  timers: TrackColumns,
+  { from, to, endRow }: Pick<Period, 'from' | 'to' | 'endRow'>,
+): void {
+  if (!hasKind(trace, endRow, PARTITION)) return
+  const add = (start: number, length: number, key: string, row: number): void =>
+    timers.setEnd(timers.push(start, start + length, 'setting', timerLabel(key, length), row), to)
+  if (hasRule(trace, endRow, FOLLOWER_LAGS))
+    return add(Math.min(from, to - config.lagTime), config.lagTime, keys.lagTime, endRow)
+  const fenced = causeOf(trace, endRow)
+  const { setting } = ruleOf(trace, fenced)
+  const contact = armedByOf(trace, fenced)
+  if (setting && hasKind(trace, fenced, SESSION))
+    add(contact < 0 ? 0 : timeOfRow(trace, contact), config.sessionTimeout, setting, fenced)
+}
+
+function leaderLane(run: FailoverRun): Lane {
+  const periods = joinPeriods(run.periods[run.partition], ({ leader, state, broker }) =>
+    leader === NO_LEADER ? `${state} ${broker}` : leader,
+  )
+  return lane(run, { id: 'leader', name: 'Leader', measures: ['leaderless'] }, ({ spans, timers }) => {
+    for (const period of periods) {
+      const { from, to, leader, state, broker, startRow, endRow } = period
+      const row = endRow < 0 ? startRow : endRow
+      if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
+      else if (state === 'leader failed')
+        spans.push(from, to, 'plain', `${brokerName(run.trace, broker)} · not fenced yet`, row)
+      else spans.push(from, to, state === 'election' ? 'seeks' : 'failed', state, row)
+      if (state === 'leader failed') addDetectionTimer(run, timers, period)
+    }
+  })
+}
+
+/** One span for each series of records with the same problem, over the times of their send(). */
+function recordsLane(run: FailoverRun): Lane {
+  const { trace, records, lost, failed, duplicates, lossRow, input } = run
+  const measures = ['lost', 'failed', 'duplicates', 'failedButWritten']
+  const isEmpty = lost.length + failed.length + duplicates.length === 0
+  const about = {
+    id: 'records',
+    name: 'Records',
+    measures,
+    ...(isEmpty && ({ role: 'detail', placeholder: 'none lost, failed or duplicated' } as const)),
+  }
+  const lostRows = new Set(lost)
+  const series: { from: number; to: number; count: number; what: string; row: number }[] = []
+  for (const record of records) {
+    const copy = run.duplicateRowOf(record)
+    const hasFailed = record.ended >= 0 && !record.isAcknowledged
+    const what = lostRows.has(record.ended)
+      ? 'lost'
+      : hasFailed
+        ? `failed · ${wordAt(trace, record.ended, 'outcome')}`
+        : copy >= 0 && 'duplicated'
+    if (!what) continue
+    const [at, last] = [timeOfRow(trace, record.sent), series.at(-1)]
+    const to = at + input.workload.recordEvery
+    if (last?.what === what && at <= last.to) Object.assign(last, { to, count: last.count + 1 })
+    else
+      series.push({
+        from: Math.max(at, last?.to ?? 0),
+        to,
+        count: 1,
+        what,
+        row: what === 'lost' ? lossRow : hasFailed ? record.ended : copy,
+      })
+  }
+  return lane(run, about, ({ spans }) => {
+    for (const { from, to, count, what, row } of series)
+      spans.push(
+        from,
+        to,
+        what === 'duplicated' ? 'collateral' : 'failed',
+        `${formatCount(count, 'record')} ${what}`,
+        row,
+      )
+  })
+}
+
+function brokerLane(run: FailoverRun, broker: number): Lane {
+  const states = brokerStatesOf(run, broker)
+  const hasFault = states.some(({ tone }) => tone === 'fault' || tone === 'seeks')
+  const about = {
+    id: `broker ${broker + 1}`,
+    name: capitalize(brokerName(run.trace, broker)),
+    role: hasFault ? 'minor' : 'detail',
+  } as const
+  return lane(run, about, ({ spans }) => {
+    for (const [n, { at, row, label, tone }] of states.entries()) {
+      const to = states[n + 1]?.at ?? run.trace.until
+      if (to > at) spans.push(at, to, tone, label, row)
+    }
+  })
+}
+
+/** The range of all outages and of the first loss. */
+export function initialViewOf({ trace, outages, longest, lossRow, input }: FailoverRun): InitialView | undefined {
+  if (!longest || outages.length === 0) return undefined
+  const times = [...outages.flatMap(({ from, to }) => [from, to]), ...(lossRow < 0 ? [] : [timeOfRow(trace, lossRow)])]
+  const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
+  const pad = Math.max(Math.round((last - first) * 0.15), input.config.heartbeatInterval)
+  const range = { from: Math.max(first - pad, 0), to: Math.min(last + pad, trace.until) }
+  return { rank: lengthOf(longest), at: longest.from, ...range, counted: range }
+}

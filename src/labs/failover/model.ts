@@ -1,0 +1,73 @@
+// Prepares the runs of the `failover` lab and puts them into words.
+
+import type { Trace } from '../../core/trace/trace.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import type { LabModel } from '../model.ts'
+import { events } from './explain/events.ts'
+import { realRuns } from './realRuns.ts'
+import { releaseNotes } from './releaseNotes.ts'
+import { coverageRemarks } from './results/coverage.ts'
+import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
+import { readingsOf } from './results/readings.ts'
+import { resultOf } from './results/result.ts'
+import { statements } from './results/statements.ts'
+import { compile } from './scenario/compile.ts'
+import { describe, faultRemarks, settingMarks } from './scenario/remarks.ts'
+
+const runOf = (trace: Trace, scenario: Scenario, variant: number): FailoverRun =>
+  failoverRun(trace, compile(scenario, variant))
+
+export const model: LabModel = {
+  compile,
+  describe,
+  settingMarks,
+  faultRemarks,
+  releaseNotes,
+  realRuns,
+  resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
+  statements,
+  remarks({ scenario }, variants) {
+    const indexes = variants.map(({ index }) => index)
+    const adjusted = indexes.flatMap((variant) =>
+      settingMarks(scenario, variant).flatMap(({ text, isUnused }) => (isUnused ? [] : text)),
+    )
+    return [...[...new Set(adjusted)].map((text) => [text]), ...coverageRemarks(scenario, indexes)]
+  },
+  verification(scenario) {
+    const { config, faults } = compile(scenario, 0)
+    const { heartbeatInterval, sessionCheckInterval, lagTime } = config
+    const kill = { kind: 'kill', node: 0, at: 2 * heartbeatInterval, on: true }
+    const hasLag = faults.some(({ kind }) => kind === 'cut replication') || lagTime < config.sessionTimeout
+    return {
+      period: hasLag ? Math.floor(lagTime / 2) : Math.max(heartbeatInterval, sessionCheckInterval),
+      usualFaults: [
+        { label: 'if the leader is killed', fault: kill, measures: ['outage', 'lost', 'failed'] },
+        {
+          label: 'if the leader pauses for 5 s',
+          fault: { ...kill, kind: 'pause', until: kill.at + 5000 },
+          measures: ['outage', 'lost', 'failed', 'duplicates'],
+        },
+      ],
+    }
+  },
+  firstEvent({ scenario, traces }, measure, variants) {
+    const shown = variants.map(({ index: variant }) => {
+      const run = runOf(traces[variant], scenario, variant)
+      const readings: { readonly [id: string]: { value: number; row: number } | undefined } = readingsOf(run)
+      const { value = 0, row = -1 } = readings[measure] ?? {}
+      const blockedBy = run.longest && run.partsOf(run.longest).at(-1)?.startRow
+      return { variant, value, row: row < 0 ? (blockedBy ?? 0) : row }
+    })
+    const { variant, row } = shown.reduce((a, b) => (b.value > a.value ? b : a))
+    return { variant, row: Math.max(row, 0) }
+  },
+  events,
+  legend: [
+    ['healthy', 'working'],
+    ['failed', 'blocked'],
+    ['setting', 'setting decides'],
+    ['backoff', 'backoff'],
+    ['leads', 'leader'],
+    ['seeks', 'changing'],
+  ],
+}

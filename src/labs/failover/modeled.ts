@@ -1,0 +1,40 @@
+// The texts that tell the user what the failover model covers and what it leaves out.
+
+import type { ModeledFact } from '../../results/modeled.ts'
+
+export const modeledFailover: readonly ModeledFact[] = [
+  {
+    title: 'Detection',
+    models:
+      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first.',
+    leavesOut: 'Failures of the controller and of ZooKeeper, and the latency of requests to them.',
+    held: 'real failovers',
+  },
+  {
+    title: 'Elections',
+    models:
+      'The candidates are the ISR, then the ELR, then the last leader, and with an unclean election any replica. Brokers apply each change after the metadata delay. Until then, a replaced leader accepts writes.',
+    leavesOut: 'Preferred leader elections, which by default move a leader back within 5 min, and reassignments.',
+    held: 'real failovers',
+  },
+  {
+    title: 'Replication',
+    models:
+      'Followers fetch with long polls and truncate to the leader’s log. With acks=all, a write waits for the whole ISR, and blocks the later requests of its connection. The leader removes a follower that lags.',
+    leavesOut: 'Bandwidth. The startup time and the catch-up time are inputs, and do not depend on the size of a log.',
+    held: 'real failovers',
+  },
+  {
+    title: 'Measures',
+    models:
+      'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer is that of the Requests lab.',
+    leavesOut: 'Consumers, and the order of records.',
+    held: 'tables',
+  },
+]
+
+export const failoverLimitations: readonly string[] = [
+  'In a real cluster, acks=all can stop for 1 s more after an election, if a follower learns of it before the new leader. Here all brokers learn of it at the same time.',
+  'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
+  'A topic has 1 producer, which has the same release as the brokers. Other producers would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
+]

@@ -1,0 +1,15 @@
+import { Facts, FaultFacts } from '../../../app/modeled/Facts.tsx'
+import type { Modeled } from '../../page.ts'
+import { switchTexts } from '../behavior/switchTexts.ts'
+import { lab } from '../lab.ts'
+import { failoverLimitations, modeledFailover } from '../modeled.ts'
+
+/** What the failover model covers and what it leaves out. */
+export const modeled: Modeled = {
+  chapters: [
+    { title: 'Broker failover', Contents: () => <Facts facts={modeledFailover} /> },
+    { title: 'Failover faults', Contents: () => <FaultFacts lab={lab} /> },
+  ],
+  switches: switchTexts,
+  gaps: failoverLimitations,
+}

@@ -1,0 +1,20 @@
+// The panels of the `failover` lab.
+
+import { lazy } from 'react'
+import type { LabPage } from '../../page.ts'
+import { model } from '../model.ts'
+
+export const page: LabPage = {
+  model,
+  World: lazy(() => import('./World.tsx')),
+  sections: [],
+  help: {
+    subject: 'This lab simulates a producer and a replicated topic while brokers fail, millisecond by millisecond',
+    colors: [
+      ['ready', 'Green: writes are acknowledged, or a follower is in sync'],
+      ['config', 'Blue: a wait that a Kafka setting decides'],
+      ['backoff', 'Hatched gray: the producer backs off'],
+      ['fail', 'Red: a fault, blocked writes, or records that fail or are lost'],
+    ],
+  },
+}

@@ -1,0 +1,2 @@
+import type { RealRuns } from '../../results/realRun.ts'
+export const realRuns: RealRuns = {}

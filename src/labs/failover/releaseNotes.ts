@@ -1,0 +1,30 @@
+// What changed for a failover in each release.
+
+import { clusterReleases } from '../../kafka/releases.ts'
+import type { LabModel } from '../model.ts'
+
+const changes: { readonly [id: string]: string | undefined } = {
+  '2.5': 'Brokers have ZooKeeper sessions of 18 s (KIP-537). The producer’s default is acks=1.',
+  '2.7':
+    'Removing a lagging follower no longer releases waiting writes (KAFKA-13091). Connection attempts have a setup timeout (KIP-601).',
+  '3.0': 'The producer’s defaults are acks=all and idempotence (KIP-679).',
+  '3.1': 'Removing a lagging follower releases waiting writes again (KAFKA-13091).',
+  '3.3':
+    'KRaft is ready for production (KIP-833), with sessions of 9 s. A fenced follower cannot join the ISR (KIP-841).',
+  '3.6': 'With KRaft, an ISR shrink no longer raises the leader epoch (KAFKA-15021).',
+  '3.7':
+    'The high watermark waits for min.insync.replicas (KAFKA-15583). A former leader names the new one (KIP-951). Retry backoffs grow (KIP-580).',
+  '3.9': 'A KRaft controller applies unclean.leader.election.enable.',
+  '4.0':
+    'ZooKeeper is removed. The controller checks sessions periodically, and a session outlives a controlled shutdown.',
+  '4.1':
+    'Eligible leader replicas are on by default (KIP-966). A refused registration is repeated every heartbeat interval.',
+}
+
+/** The changes since the previous release in the list. */
+export const releaseNotes: LabModel['releaseNotes'] = Object.fromEntries(
+  clusterReleases.map(({ id }, index) => {
+    const lastChange = clusterReleases.slice(0, index).findLast((release) => changes[release.id])
+    return [id, changes[id] ?? `The simulated cluster behaves as in ${lastChange?.name}.`]
+  }),
+)

@@ -1,0 +1,81 @@
+// What a broker is doing over time, for its lane and for the cluster view.
+
+import type { Tone } from '../../../core/lanes/lane.ts'
+import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, kindOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
+import { fromBits, PARTITION, PROCESS, type ProcessState, ROLE, SESSION } from '../trace/events.ts'
+import type { FailoverRun } from './failoverRun.ts'
+
+export type BrokerState = { readonly at: number; readonly row: number; readonly label: string; readonly tone: Tone }
+
+type Facts = {
+  process: ProcessState
+  isFenced: boolean
+  /** Whether it thinks that it leads, and what the controller says. */
+  leads: boolean
+  isLeader: boolean
+  isInIsr: boolean
+  readonly hasReplica: boolean
+  /** By the index of each active fault, its kind. */
+  readonly faults: Map<number, string>
+}
+
+const kinds = new Set([FAULT, HEALED, PROCESS, ROLE, SESSION, PARTITION])
+
+/** Each state lasts until the next. Its role is that in the run's shown partition. */
+export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker: number): BrokerState[] {
+  const replicas = input.assignments[partition]
+  const [leads, hasReplica] = [replicas[0] === broker, replicas.includes(broker)]
+  const facts: Facts = {
+    process: 'running',
+    isFenced: false,
+    leads,
+    isLeader: leads,
+    isInIsr: true,
+    hasReplica,
+    faults: new Map(),
+  }
+  const states: BrokerState[] = [{ at: 0, row: 0, ...styleOf(facts) }]
+  for (let row = 0; row < trace.rows; row++) {
+    const kind = kindOf(trace, row)
+    if (!kinds.has(kind)) continue
+    const field = (name: string): number => fieldOf(trace, row, name)
+    const isOwn = subjectAt(trace, row).host === broker
+    if (kind === FAULT && isOwn) facts.faults.set(field('fault'), wordAt(trace, row, 'what'))
+    else if (kind === HEALED) facts.faults.delete(field('fault'))
+    else if (kind === PROCESS && isOwn) facts.process = wordAt(trace, row, 'state') as ProcessState
+    else if (kind === ROLE && isOwn && field('partition') === partition) facts.leads = field('leader') === broker
+    else if (kind === SESSION && field('broker') === broker && wordAt(trace, row, 'state') !== 'refused')
+      facts.isFenced = ['fenced', 'registered'].includes(wordAt(trace, row, 'state'))
+    else if (kind === PARTITION && field('partition') === partition) {
+      facts.isLeader = field('leader') === broker
+      facts.isInIsr = fromBits(field('isr')).includes(broker)
+    }
+    const style = styleOf(facts)
+    if (style.label !== states[states.length - 1].label) states.push({ at: timeOfRow(trace, row), row, ...style })
+  }
+  return states
+}
+
+function styleOf({
+  process,
+  isFenced,
+  leads,
+  isLeader,
+  isInIsr,
+  hasReplica,
+  faults,
+}: Facts): Pick<BrokerState, 'label' | 'tone'> {
+  const has = (kind: string): boolean => [...faults.values()].includes(kind)
+  const failed = (label: string, tone: Tone = 'fault') => ({ label: isFenced ? `${label} · fenced` : label, tone })
+  if (process === 'down') return failed('down')
+  if (has('pause')) return failed('paused')
+  if (has('black hole')) return failed('cut off')
+  if (process === 'starting') return failed('starting', 'seeks')
+  if (process === 'stopping') return { label: 'shutting down', tone: 'seeks' }
+  if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
+  if (!hasReplica) return { label: 'no replica', tone: 'plain' }
+  if (has('cut replication')) return { label: `cannot fetch · ${isInIsr ? 'in' : 'out of'} the ISR`, tone: 'fault' }
+  return isInIsr ? { label: 'follower', tone: 'healthy' } : { label: 'out of the ISR', tone: 'plain' }
+}

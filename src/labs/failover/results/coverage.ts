@@ -1,0 +1,48 @@
+// Says what a scenario has that no recording of a real cluster has.
+
+import { formatList } from '../../../core/text/grammar.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
+import { releaseName } from '../../../kafka/releases.ts'
+import { minorOf } from '../../../kafka/versions.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { worldOf } from '../../../scenario/variantWorld.ts'
+import type { Mode } from '../behavior/behavior.ts'
+import { isClusterFault } from '../faults.ts'
+import { compile } from '../scenario/compile.ts'
+
+const recordedModes: { readonly [minor: string]: Mode | undefined } = {
+  '2.8': 'ZooKeeper',
+  '3.9': 'KRaft',
+  '4.4': 'KRaft',
+}
+
+/** The recordings were made on one machine, with a record every 200 ms. */
+const MAX_RECORDED_DELAY_MS = 10
+const RECORDED_INTERVAL_MS = 200
+
+function unrecorded(scenario: Scenario, variant: number): string[] {
+  const { kafka } = scenario.variants[variant]
+  const { workload, behavior, producer } = compile(scenario, variant)
+  const { faults, latency, service, nodes } = worldOf(scenario, variant)
+  const kinds = faults.flatMap(({ on, node, kind }) => (on && node < nodes.length ? kind : []))
+  const recordedMode = recordedModes[minorOf(kafka)]
+  const facts = [
+    recordedMode !== behavior.mode && `${releaseName(kafka)}${recordedMode ? ` with ${behavior.mode}` : ''}`,
+    workload.partitions > 1 && 'several partitions',
+    workload.replicas > 3 && 'more than 3 replicas',
+    workload.recordEvery !== RECORDED_INTERVAL_MS && 'this record rate',
+    workload.recordSize > 0 && 'a full buffer',
+    !producer.config.acknowledged && 'acks=0',
+    Math.max(latency, service) > MAX_RECORDED_DELAY_MS && 'a slow network or broker',
+    kinds.includes('black hole') && 'a host that drops all packets',
+    kinds.includes('rolling restart') && 'a whole rolling restart',
+    !kinds.every(isClusterFault) && 'a fault that only the producer sees',
+  ]
+  return facts.filter((fact) => fact !== false)
+}
+
+/** One sentence, or none if the recordings cover these variants. */
+export function coverageRemarks(scenario: Scenario, variants: readonly number[]): RichTextParts[] {
+  const facts = [...new Set(variants.flatMap((variant) => unrecorded(scenario, variant)))]
+  return facts.length > 0 ? [[`No recording of a real failover covers ${formatList(facts, 'or')}.`]] : []
+}

@@ -1,0 +1,76 @@
+// A run together with its input and its measurements. It has no texts, because the worker uses it too.
+
+import { groupBy } from '../../../core/groupBy.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import type { FailoverInput } from '../scenario/world.ts'
+import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'
+import { leaderlessOf, lengthOf, longestOf, type Period, periodsOf } from './periods.ts'
+import { type ProducerWaits, producerWaitsOf } from './producerWaits.ts'
+import { type RecordOutcomes, recordOutcomesOf } from './records.ts'
+
+export type FailoverRun = RecordOutcomes & {
+  readonly trace: Trace
+  readonly input: FailoverInput
+  /** The longest wait for an acknowledgment in a healthy cluster, in ms. */
+  readonly usualWait: number
+  /** By partition. */
+  readonly periods: readonly (readonly Period[])[]
+  /** Those that are longer than usual. */
+  readonly outages: readonly Outage[]
+  /** The longest wait for an acknowledgment, even if it is usual. */
+  readonly longest: Outage | undefined
+  readonly leaderless: Period | undefined
+  /** The partition to show: the first that loses a record, or else that of the longest outage. */
+  readonly partition: number
+  producer(): ProducerWaits
+  partsOf(outage: Outage): Part[]
+}
+
+const cache = new WeakMap<Trace, FailoverRun>()
+
+/** Cached by trace. */
+export function failoverRun(trace: Trace, input: FailoverInput): FailoverRun {
+  const run = cache.get(trace) ?? measure(trace, input)
+  cache.set(trace, run)
+  return run
+}
+
+function measure(trace: Trace, input: FailoverInput): FailoverRun {
+  const outcomes = recordOutcomesOf(trace, input)
+  const byPartition = groupBy(outcomes.records, ({ partition }) => partition)
+  const periods = periodsOf(trace, input.workload.partitions)
+  const usualWait = usualWaitOf(input)
+  const waits = [...byPartition].flatMap(([partition, records]) => outagesOf(trace, partition, records))
+  const outages = waits.filter((wait) => lengthOf(wait) > usualWait)
+  const longest = longestOf(outages) ?? longestOf(waits.filter(({ next }) => next)) ?? waits.at(0)
+  let producerWaits: ProducerWaits | undefined
+  const producer = (): ProducerWaits => {
+    producerWaits ??= producerWaitsOf(trace, usualWait, input.producer.config.acknowledged)
+    return producerWaits
+  }
+  const firstLost = outcomes.records.find(({ ended }) => ended === outcomes.lost[0])
+  return {
+    ...outcomes,
+    trace,
+    input,
+    usualWait,
+    periods,
+    outages,
+    longest,
+    leaderless: longestOf(periods.flatMap(leaderlessOf)),
+    partition: firstLost?.partition ?? (outages.length > 0 ? longest?.partition : undefined) ?? 0,
+    producer,
+    partsOf: (outage) =>
+      partsOf(trace, outage, {
+        ...producer(),
+        periods: periods[outage.partition],
+        records: byPartition.get(outage.partition) ?? [],
+      }),
+  }
+}
+
+/** A first record needs a connection, API_VERSIONS, its PRODUCE and a fetch: 4 round trips and 2 responses. */
+function usualWaitOf({ world, latency, producer }: FailoverInput): number {
+  const slack = 10
+  return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
+}

@@ -1,0 +1,37 @@
+// The log of each replica over time, rebuilt from the trace.
+
+import { countUpTo } from '../../../core/binarySearch.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { APPENDED } from '../../../models/client/trace/producerEvents.ts'
+import { subjectAt } from '../../../results/names.ts'
+import { COPIED, TRUNCATED } from '../trace/events.ts'
+
+/** A log by its last entry. Logs share the entries that they have in common. Undefined is an empty log. */
+export type Log = { readonly batch: number; readonly length: number; readonly before: Log } | undefined
+
+function truncated(log: Log, length: number): Log {
+  let last = log
+  while (last && last.length > length) last = last.before
+  return last
+}
+
+/** Returns a function that gives a broker's log of the partition at an instant in ms. */
+export function indexLogs(trace: Trace, partition: number): (broker: number, at: number) => Log {
+  const versions: { readonly at: number; readonly log: Log }[][] = trace.subjects.map(() => [])
+  const latest = (broker: number): Log => versions[broker].at(-1)?.log
+  for (let row = 0; row < trace.rows; row++) {
+    const kind = kindOf(trace, row)
+    if (![APPENDED, COPIED, TRUNCATED].includes(kind) || fieldOf(trace, row, 'partition') !== partition) continue
+    const broker = subjectAt(trace, row).host ?? 0
+    const log =
+      kind === APPENDED
+        ? { batch: fieldOf(trace, row, 'batch'), length: fieldOf(trace, row, 'offset') + 1, before: latest(broker) }
+        : truncated(latest(kind === COPIED ? fieldOf(trace, row, 'leader') : broker), fieldOf(trace, row, 'logEnd'))
+    versions[broker].push({ at: timeOfRow(trace, row), log })
+  }
+  return (broker, at) => versions[broker][countUpTo(versions[broker], at, (each) => each.at) - 1]?.log
+}
+
+/** The last `count` batches, oldest first. */
+export const tailOf = (log: Log, count: number): number[] =>
+  log && count > 0 ? [...tailOf(log.before, count - 1), log.batch] : []

@@ -1,0 +1,70 @@
+// The times in which records wait and none is acknowledged, and their parts.
+
+import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { WriteState } from '../trace/events.ts'
+import { lengthOf, type Period } from './periods.ts'
+import type { ProducerWait, ProducerWaits } from './producerWaits.ts'
+import type { ProducedRecord } from './records.ts'
+
+export type Outage = {
+  readonly partition: number
+  /** From the previous acknowledgment, or from the next send() if no record waited then. */
+  readonly from: number
+  readonly to: number
+  /** The record whose acknowledgment ends it. Undefined if the run ends first. */
+  readonly next: ProducedRecord | undefined
+}
+
+/** The cluster blocks writes, or the producer has not found the leader, or the last request is on its way. */
+export type Part = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
+  readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'request'
+  readonly wait?: ProducerWait
+}
+
+/** All waits for an acknowledgment in a partition, in order. `records` are those of the partition. */
+export function outagesOf(trace: Trace, partition: number, records: readonly ProducedRecord[]): Outage[] {
+  const acknowledged = records.filter(({ isAcknowledged }) => isAcknowledged).sort((a, b) => a.ended - b.ended)
+  const outages: Outage[] = []
+  let [previous, oldest] = [0, 0]
+  for (const next of [...acknowledged, undefined]) {
+    while (oldest < records.length && records[oldest].ended >= 0 && records[oldest].ended <= previous) oldest++
+    if (oldest === records.length) break
+    const from = timeOfRow(trace, Math.max(previous, records[oldest].sent))
+    outages.push({ partition, from, to: next ? timeOfRow(trace, next.ended) : trace.until, next })
+    previous = next?.ended ?? previous
+  }
+  return outages
+}
+
+type Sources = ProducerWaits & { readonly periods: readonly Period[]; readonly records: readonly ProducedRecord[] }
+
+/** Splits an outage into adjacent parts. `periods` and `records` are those of its partition. */
+export function partsOf(trace: Trace, outage: Outage, sources: Sources): Part[] {
+  return sources.periods.flatMap((period) => {
+    const range = { from: Math.max(period.from, outage.from), to: Math.min(period.to, outage.to) }
+    if (lengthOf(range) <= 0) return []
+    return period.state === 'writable'
+      ? producerParts(trace, outage, { ...period, ...range }, sources)
+      : { ...period, ...range, kind: period.state }
+  })
+}
+
+function producerParts(trace: Trace, { next }: Outage, period: Period, { waits, lastSends, records }: Sources): Part[] {
+  const isRelevant = ({ broker, batches }: ProducerWait): boolean =>
+    broker === period.leader || batches.length === 0 || records.some(({ batch }) => batches.includes(batch))
+  const relevant = waits.filter((wait) => wait.to > period.from && wait.from < period.to && isRelevant(wait))
+  const sendRow = (next && lastSends[next.batch]) ?? -1
+  const sentAt = sendRow < 0 ? Infinity : timeOfRow(trace, sendRow)
+  const parts: Part[] = []
+  for (let from = period.from; from < period.to; from = parts[parts.length - 1].to) {
+    const wait = relevant.find((each) => each.from <= from && from < each.to)
+    const starts = [...relevant.map((each) => each.from), sentAt].filter((at) => at > from)
+    const to = Math.min(period.to, ...(wait ? [wait.to] : starts))
+    const { leader: broker, startRow } = period
+    if (wait) parts.push({ ...wait, kind: 'producer waits', wait, from, to })
+    else if (from < sentAt)
+      parts.push({ kind: 'backoff', broker, from, to, startRow, endRow: to === sentAt ? sendRow : -1 })
+    else parts.push({ kind: 'request', broker, from, to, startRow: sendRow, endRow: next?.ended ?? -1 })
+  }
+  return parts
+}

@@ -1,0 +1,59 @@
+// The periods in which the cluster can or cannot acknowledge writes to a partition.
+
+import { causeOf, fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { NO_LEADER, WRITES, type WriteState } from '../trace/events.ts'
+
+export type Period = {
+  readonly state: WriteState
+  /** The working leader, and the broker that blocks. */
+  readonly leader: number
+  readonly broker: number
+  readonly from: number
+  readonly to: number
+  /** The events that begin and end it. The end is -1 if the run ends first. */
+  readonly startRow: number
+  readonly endRow: number
+}
+
+export const lengthOf = ({ from, to }: Pick<Period, 'from' | 'to'>): number => to - from
+
+/** The longest item, or the first of several. */
+export const longestOf = <Item extends Pick<Period, 'from' | 'to'>>(items: readonly Item[]): Item | undefined =>
+  items.reduce((best, item) => (lengthOf(item) > lengthOf(best) ? item : best), items[0])
+
+/** By partition, in order of time. */
+export function periodsOf(trace: Trace, partitions: number): Period[][] {
+  const rows = rowsOfKind(trace, WRITES)
+  // The end of a fault changes no role, so it is the WRITES row itself that shows it.
+  const eventOf = (row: number): number =>
+    timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row) ? causeOf(trace, row) : row
+  return Array.from({ length: partitions }, (_, partition) =>
+    rows
+      .filter((row) => fieldOf(trace, row, 'partition') === partition)
+      .map((row, n, own) => ({
+        state: wordAt(trace, row, 'state') as WriteState,
+        leader: fieldOf(trace, row, 'leader'),
+        broker: fieldOf(trace, row, 'broker'),
+        from: timeOfRow(trace, row),
+        to: n + 1 < own.length ? timeOfRow(trace, own[n + 1]) : trace.until,
+        startRow: eventOf(row),
+        endRow: n + 1 < own.length ? eventOf(own[n + 1]) : -1,
+      }))
+      .filter((period) => lengthOf(period) > 0 || period.endRow < 0),
+  )
+}
+
+/** Joins adjacent periods that have the same key. The result has the first one's state. */
+export function joinPeriods(periods: readonly Period[], keyOf: (period: Period) => unknown): Period[] {
+  const joined: Period[] = []
+  for (const period of periods) {
+    const last = joined.at(-1)
+    if (last && keyOf(last) === keyOf(period))
+      joined[joined.length - 1] = { ...last, to: period.to, endRow: period.endRow }
+    else joined.push(period)
+  }
+  return joined
+}
+
+export const leaderlessOf = (periods: readonly Period[]): Period[] =>
+  joinPeriods(periods, ({ leader }) => leader === NO_LEADER).filter(({ leader }) => leader === NO_LEADER)

@@ -1,0 +1,108 @@
+// Reads the measures of a failover, and whether its outcome is known.
+
+import { countReading, type Progress, type Reading, type Readings } from '../../../core/measure.ts'
+import { kindOf, timeOfRow } from '../../../core/trace/trace.ts'
+import type { failoverMeasures } from '../measures.ts'
+import { PARTITION, PROCESS, SESSION, TRUNCATED } from '../trace/events.ts'
+import type { FailoverRun } from './failoverRun.ts'
+import { lengthOf } from './periods.ts'
+
+/** A controlled shutdown stops writes for less than this. */
+const NOTABLE_MS = 1000
+
+export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> {
+  const { lost, lossRow, failed, duplicates, failedButWritten, input } = run
+  const noun = 'record'
+  return {
+    lost: {
+      ...countReading(lost, 'failure', {
+        subject: 'the cluster',
+        predicate: 'loses #',
+        noun: input.producer.config.acknowledged ? 'acknowledged record' : noun,
+        figure: lost.length > 0 ? '# lost' : 'no record lost',
+      }),
+      row: lossRow,
+    },
+    outage: outageReading(run),
+    failed: countReading(failed, 'failure', {
+      subject: 'the producer',
+      predicate: 'fails to send #',
+      noun,
+      figure: '# failed',
+    }),
+    duplicates: countReading(duplicates, 'problem', { subject: 'the log', predicate: 'has #', noun: 'duplicate' }),
+    failedButWritten: countReading(failedButWritten, 'problem', {
+      subject: 'the log',
+      predicate: 'holds # despite an error',
+      noun,
+      figure: '# failed but written',
+    }),
+    leaderless: leaderlessReading(run),
+  }
+}
+
+function outageReading({ longest, outages, usualWait, failed }: FailoverRun): Reading {
+  const value = longest ? lengthOf(longest) : 0
+  const row = longest?.next?.ended ?? -1
+  if (outages.length === 0)
+    return { value, row, severity: 'none', subject: 'writes', predicate: 'do not stop', figure: 'writes do not stop' }
+  const isNotable = value >= usualWait + NOTABLE_MS
+  return {
+    value,
+    row,
+    atLeast: row < 0,
+    // Where records fail, the outage is still the first thing to know.
+    severity: !isNotable ? 'ordinary' : row < 0 || failed.length > 0 ? 'failure' : 'problem',
+    subject: 'writes',
+    predicate: 'stop for #',
+    figure: 'no writes for #',
+  }
+}
+
+function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
+  const subject = input.workload.partitions > 1 ? 'a partition' : 'the partition'
+  if (!leaderless)
+    return { value: 0, row: -1, severity: 'none', subject, predicate: 'always has a leader', figure: 'always a leader' }
+  return {
+    value: lengthOf(leaderless),
+    row: leaderless.endRow < 0 ? leaderless.startRow : leaderless.endRow,
+    atLeast: leaderless.endRow < 0,
+    // The outage says what this means for the producer.
+    severity: 'ordinary',
+    subject,
+    predicate: 'has no working leader for #',
+    figure: '# without a leader',
+  }
+}
+
+/** A run shows this much of the recovered cluster. */
+const TAIL_MS = 2000
+const changes = [PROCESS, SESSION, PARTITION, TRUNCATED]
+
+/** A run has settled when the cluster no longer changes, and each partition has acknowledged a record sent since. */
+export function progressOf({ trace, input, records, outages }: FailoverRun, faultsEndAt: number): Progress {
+  const { config, workload, producer, world } = input
+  let last = trace.rows - 1
+  while (last > 0 && !changes.includes(kindOf(trace, last))) last--
+  const changedAt = Math.max(faultsEndAt, timeOfRow(trace, last))
+  const recoveredAt = input.assignments.map((_, partition) => {
+    const first = records.find(
+      (each) => each.partition === partition && each.isAcknowledged && timeOfRow(trace, each.sent) > changedAt,
+    )
+    return first ? timeOfRow(trace, first.ended) : Infinity
+  })
+  const settledAt = Math.max(...recoveredAt, ...outages.map(({ to }) => to)) + TAIL_MS
+  const isChanging = trace.totals?.isChanging === 1
+  if (!isChanging && settledAt <= trace.until) return { settledAt }
+
+  const detection = Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
+  const restarts = config.sessionTimeout * 2 + workload.startupTime + workload.catchUpTime
+  const isRolling = input.faults.some(({ kind }) => kind === 'rolling restart')
+  const recovery = (isRolling ? world.hosts.length : 1) * restarts
+  const isBlocked = outages.some(({ next }) => !next)
+  return {
+    ongoing: isBlocked ? 'writes are still blocked' : isChanging ? 'the cluster is still changing' : undefined,
+    tryUntil:
+      faultsEndAt + Math.max(detection, recovery, producer.config.deliveryTimeout) + workload.recordEvery + 5 * TAIL_MS,
+  }
+}

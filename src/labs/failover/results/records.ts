@@ -1,0 +1,105 @@
+// What has become of the records of a run: in the producer, and in the logs at the end.
+
+import { fieldOf, hasRule, kindOf, restFieldsOf, rowsOfKind, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { word } from '../../../core/trace/words.ts'
+import { APPEND, APPENDED, ASKED, CALLBACK, THREW } from '../../../models/client/trace/producerEvents.ts'
+import { subjectAt } from '../../../results/names.ts'
+import type { FailoverInput } from '../scenario/world.ts'
+import { PARTITION, TRUNCATED } from '../trace/events.ts'
+import { finalLogOf, isElection } from '../trace/rows.ts'
+import { CLEAN_ELECTION } from '../trace/rules.ts'
+
+export type ProducedRecord = {
+  readonly partition: number
+  /** The rows of its send() and of its outcome. That is -1 if it has none yet. */
+  readonly sent: number
+  ended: number
+  isAcknowledged: boolean
+  /** -1 if it is in none. */
+  batch: number
+}
+
+/** Each list has a row for each record. */
+export type RecordOutcomes = {
+  readonly records: readonly ProducedRecord[]
+  readonly failed: readonly number[]
+  readonly failedButWritten: readonly number[]
+  /** The acknowledgments of the records that are missing. */
+  readonly lost: readonly number[]
+  /** The last append of its batch, for each extra copy. */
+  readonly duplicates: readonly number[]
+  /** The election or truncation that removed the first lost record, or -1. */
+  readonly lossRow: number
+  /** The last append of a record that is in the log more than once, or -1. */
+  duplicateRowOf(record: ProducedRecord): number
+}
+
+const OK = word('ok')
+
+export function recordOutcomesOf(
+  trace: Trace,
+  { workload: { partitions }, world, latency }: FailoverInput,
+): RecordOutcomes {
+  const { records, appends } = readRecords(trace)
+  const copies: number[] = []
+  for (let partition = 0; partition < partitions; partition++)
+    for (const batch of finalLogOf(trace, partition)) copies[batch] = (copies[batch] ?? 0) + 1
+  const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
+  // With acks=0, a record is complete before it reaches the broker.
+  const isInTransit = ({ batch, ended }: ProducedRecord): boolean =>
+    appends[batch] === undefined &&
+    trace.until - timeOfRow(trace, ended) <= latency + world.hosts[0].conditions[0][0].service
+  const lost = records.filter((record) => record.isAcknowledged && !copies[record.batch] && !isInTransit(record))
+  return {
+    records,
+    failed: failed.map(({ ended }) => ended),
+    failedButWritten: failed.filter(({ batch }) => copies[batch]).map(({ ended }) => ended),
+    lost: lost.map(({ ended }) => ended),
+    duplicates: records.flatMap(({ batch }) =>
+      copies[batch] > 1 ? Array(copies[batch] - 1).fill(appends[batch]) : [],
+    ),
+    duplicateRowOf: ({ batch }) => (copies[batch] > 1 ? (appends[batch] ?? -1) : -1),
+    lossRow: lost.length > 0 ? lossRowOf(trace, lost[0], appends[lost[0].batch]) : -1,
+  }
+}
+
+/** `appends` has the last APPENDED row of each batch. */
+function readRecords(trace: Trace): { records: ProducedRecord[]; appends: (number | undefined)[] } {
+  const records: ProducedRecord[] = []
+  const appends: number[] = []
+  for (let row = 0; row < trace.rows; row++) {
+    const kind = kindOf(trace, row)
+    if (kind === ASKED)
+      records.push({
+        partition: fieldOf(trace, row, 'partition'),
+        sent: row,
+        ended: -1,
+        isAcknowledged: false,
+        batch: -1,
+      })
+    else if (kind === APPEND) records[fieldOf(trace, row, 'record')].batch = fieldOf(trace, row, 'batch')
+    else if (kind === APPENDED) appends[fieldOf(trace, row, 'batch')] = row
+    else if (kind === CALLBACK || kind === THREW) {
+      const record = records[fieldOf(trace, row, 'record')]
+      record.ended = row
+      record.isAcknowledged = fieldOf(trace, row, 'outcome') === OK
+    }
+  }
+  return { records, appends }
+}
+
+function lossRowOf(trace: Trace, { batch, partition, ended }: ProducedRecord, appended: number | undefined): number {
+  if (appended === undefined) return ended
+  const elections = rowsOfKind(trace, PARTITION).filter(
+    (row) => fieldOf(trace, row, 'partition') === partition && isElection(trace, row),
+  )
+  const before = elections.findLast((row) => row < appended)
+  const wasReplaced = before !== undefined && fieldOf(trace, before, 'leader') !== subjectAt(trace, appended).host
+  const truncation = rowsOfKind(trace, TRUNCATED).find(
+    (row) => row > appended && restFieldsOf(trace, row).includes(batch),
+  )
+  if (wasReplaced) return truncation ?? before
+  // After an election between in-sync replicas, a later one can be the one that loses the record.
+  const later = elections.filter((row) => row > appended && row < (truncation ?? Infinity))
+  return later.find((row) => !hasRule(trace, row, CLEAN_ELECTION)) ?? later.at(0) ?? truncation ?? ended
+}

@@ -1,0 +1,99 @@
+// Compiles a variant into the input of a run: the producer, the settings in force and the faults of the cluster.
+
+import { scaleToInt, uniform } from '../../../core/random.ts'
+import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
+import { producerBehaviorOf } from '../../../models/client/behavior/resolveProducer.ts'
+import { compileClient } from '../../../models/client/compile/client.ts'
+import { withRandomness } from '../../../models/client/compile/compile.ts'
+import { compileProducer } from '../../../models/client/compile/producer.ts'
+import { isTrue } from '../../../models/client/scenario/settings.ts'
+import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
+import { endOf, type Scenario, withWorld } from '../../../scenario/scenario.ts'
+import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import type { ClusterBehavior } from '../behavior/behavior.ts'
+import { releaseBehavior } from '../behavior/releases.ts'
+import { isClusterFault } from '../faults.ts'
+import { failoverOf } from './format.ts'
+import { keys } from './settingKeys.ts'
+import type { ClusterConfig, FailoverInput, Phases } from './world.ts'
+
+/** The scenario must have passed `parse`. Throws if it belongs to another lab. */
+export function compile(scenario: Scenario, variant: number, rowLimit?: number): FailoverInput {
+  const workload = failoverOf(scenario)
+  const { partitions, recordSize, replicas, tickTime } = workload
+  const spec = variantOf(scenario, variant)
+  const setting = effectiveSettings(spec, 'cluster')
+  const produce: ProduceWorkload = {
+    kind: 'produce',
+    partitions,
+    topicKnown: true,
+    calls: [],
+    ...(recordSize && { recordSize }),
+  }
+  const ofClient = withWorld(scenario, { workload: produce, service: Math.max(scenario.world.service, 1) })
+  const world = worldOf(ofClient, variant)
+  const { length: brokers } = world.nodes
+  const client = { ...compileClient(ofClient, variant, setting, rowLimit), cluster: { lab: scenario.lab } }
+  const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
+  const config = configOf(setting, behavior, tickTime)
+  return {
+    ...withRandomness(client, scenario, variant),
+    producer: compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
+    workload,
+    firstRecordAt: 0,
+    latency: world.latency,
+    assignments: Array.from({ length: partitions }, (_, partition) =>
+      Array.from({ length: Math.min(replicas, brokers) }, (_, n) => (partition + n) % brokers),
+    ),
+    config,
+    behavior,
+    phases: world.nodes.map((_, broker) => phasesOf(seedOf(scenario, variant), broker, config)),
+    faults: world.faults
+      .flatMap(({ kind, node, at, until = Infinity, on }, index) =>
+        on && node < brokers && isClusterFault(kind) ? { index, kind, broker: node, at, until } : [],
+      )
+      .sort((a, b) => a.at - b.at),
+  }
+}
+
+function configOf(setting: EffectiveSettings, behavior: ClusterBehavior, tickTime: number): ClusterConfig {
+  const isKRaft = behavior.mode === 'KRaft'
+  return {
+    waitsForIsr: ['all', '-1'].includes(String(setting('acks')).trim()),
+    minIsr: Number(setting(keys.minIsr)),
+    allowsUnclean: isTrue(setting(keys.unclean) ?? false) && (!isKRaft || behavior.uncleanWithKRaft),
+    hasElr: String(setting(keys.elr)) === '1',
+    ...(isKRaft ? kraftSession(setting, behavior) : zookeeperSession(setting, tickTime)),
+    lagTime: Number(setting(keys.lagTime)),
+    fetchBackoff: Number(setting(keys.fetchBackoff)),
+  }
+}
+
+type Session = Pick<ClusterConfig, 'sessionTimeout' | 'heartbeatInterval' | 'sessionCheckInterval'>
+
+/** QuorumController.maybeFenceStaleBrokerPeriodNs. */
+function kraftSession(setting: EffectiveSettings, { periodicFencing }: ClusterBehavior): Session {
+  const sessionTimeout = Number(setting(keys.session))
+  return {
+    sessionTimeout,
+    heartbeatInterval: Number(setting(keys.heartbeat)),
+    sessionCheckInterval: periodicFencing ? Math.max(Math.round(sessionTimeout / 8), 1) : 0,
+  }
+}
+
+/** ZooKeeperServer.processConnectRequest limits the timeout. ClientCnxn pings after half of its read timeout. */
+function zookeeperSession(setting: EffectiveSettings, tickTime: number): Session {
+  const sessionTimeout = Math.min(Math.max(Number(setting(keys.zookeeperSession)), 2 * tickTime), 20 * tickTime)
+  return { sessionTimeout, heartbeatInterval: Math.ceil(sessionTimeout / 3), sessionCheckInterval: tickTime }
+}
+
+/** A timer keeps its relative position if its period changes. All brokers share the check of the sessions. */
+function phasesOf(seed: number, broker: number, config: ClusterConfig): Phases {
+  const within = (period: number, subject: string, name: string): number =>
+    scaleToInt(uniform(seed, subject, name, 0), period)
+  return {
+    heartbeat: within(config.heartbeatInterval, String(broker), 'heartbeat'),
+    sessionCheck: within(config.sessionCheckInterval, 'controller', 'session check'),
+    lagCheck: within(config.lagTime / 2, String(broker), 'lag check'),
+  }
+}

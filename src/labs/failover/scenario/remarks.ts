@@ -1,0 +1,58 @@
+// Describes a scenario, and points out the settings and faults that do not work as they seem to.
+
+import { formatMillis, formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { isTrue } from '../../../models/client/scenario/settings.ts'
+import { settingValue } from '../../../results/settingValue.ts'
+import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
+import { endOf, type Scenario } from '../../../scenario/scenario.ts'
+import type { SettingMark } from '../../model.ts'
+import { compile } from './compile.ts'
+import { failoverOf } from './format.ts'
+import { keys, unusedKeys } from './settingKeys.ts'
+
+export function describe(scenario: Scenario): readonly string[] {
+  const { nodes, latency } = scenario.world
+  const { partitions, replicas, recordEvery, startupTime, catchUpTime, metadataDelay } = failoverOf(scenario)
+  const [every, startup, catchUp, delay] = [recordEvery, startupTime, catchUpTime, metadataDelay].map(
+    formatPreciseDuration,
+  )
+  return [
+    `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
+    `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each gets a record every ${every}.`,
+    `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${delay}.`,
+  ]
+}
+
+export function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
+  const { behavior, config, workload } = compile(scenario, variant)
+  const given = (key: string): string => settingValue(scenario, variant, key)?.value ?? ''
+  const unused = (key: string, label: string, text: string): SettingMark => ({ key, label, text, isUnused: true })
+  const marks = unusedKeys[behavior.mode].map((key) =>
+    unused(key, `not with ${behavior.mode}`, `A cluster with ${behavior.mode} ignores this setting.`),
+  )
+  if (workload.recordSize === 0)
+    for (const key of ['batch.size', 'buffer.memory'])
+      marks.push(unused(key, 'needs a record size', 'This setting applies only if records have a size.'))
+  if (isTrue(given(keys.unclean)) && !config.allowsUnclean)
+    marks.push({
+      key: keys.unclean,
+      label: 'ignored',
+      text: `Up to Kafka 3.8, a KRaft controller ignores ${keys.unclean}.`,
+    })
+  if (behavior.mode === 'ZooKeeper' && Number(given(keys.zookeeperSession)) !== config.sessionTimeout) {
+    const text = `ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is ${formatPreciseDuration(config.sessionTimeout)}.`
+    marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text })
+  }
+  return marks
+}
+
+export function faultRemarks(scenario: Scenario): FaultRemark[] {
+  const { partitions, replicas } = failoverOf(scenario)
+  return scenario.world.faults.flatMap(({ at, node }, fault) => {
+    const hasReplica = node < partitions + replicas - 1
+    const text =
+      lateFaultRemark(at, endOf(scenario)) ?? (hasReplica ? undefined : 'This broker has no replica of the topic.')
+    return text ? { fault, text } : []
+  })
+}

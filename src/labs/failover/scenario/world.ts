@@ -1,0 +1,73 @@
+// The input of a failover run. Times are in ms, and brokers are identified by their index.
+
+import type { ClientInput, ProducerWorld } from '../../../models/client/compile/world.ts'
+import type { ClusterBehavior } from '../behavior/behavior.ts'
+import type { ClusterFaultKind } from '../faults.ts'
+import type { Failover } from './types.ts'
+
+/** The values in force under the variant's release and mode. */
+export type ClusterConfig = {
+  readonly waitsForIsr: boolean
+  readonly minIsr: number
+  readonly allowsUnclean: boolean
+  readonly hasElr: boolean
+  /** Of KRaft or of ZooKeeper, which limits it. */
+  readonly sessionTimeout: number
+  /** With ZooKeeper, the time between pings. */
+  readonly heartbeatInterval: number
+  /** The time between 2 checks of the sessions. 0 if a session ends exactly. */
+  readonly sessionCheckInterval: number
+  readonly lagTime: number
+  readonly fetchBackoff: number
+}
+
+export type ClusterFault = {
+  /** Its index in the scenario. */
+  readonly index: number
+  readonly kind: ClusterFaultKind
+  readonly broker: number
+  readonly at: number
+  /** Infinity if it has no end. */
+  readonly until: number
+}
+
+/** For each of a broker's periodic timers, an instant at which it fires. */
+export type Phases = { readonly heartbeat: number; readonly sessionCheck: number; readonly lagCheck: number }
+
+export type Startup = {
+  /** Its first attempt to register, and when it has loaded its logs. */
+  readonly asksAt: number
+  readonly readyAt: number
+  /** The time from its registration to the heartbeat that unfences it. */
+  readonly unfenceDelay: number
+}
+
+/** The durations that depend on the machine. A run takes them from its inputs, and a replay from the recording. */
+export type Timing = {
+  startup(broker: number, now: number): Startup
+  /** How long a broker takes to apply the controller's metadata, or to catch up with it after a pause. */
+  metadataDelay(broker: number, isResuming: boolean): number
+  /** When a follower that is outside the ISR and starts to fetch now has caught up. */
+  caughtUpAt(broker: number, now: number, isBehind: boolean): number
+  /** When a controlled shutdown ends. If absent, the protocol decides. */
+  readonly shutdownEndsAt?: number | undefined
+}
+
+export type FailoverInput = ClientInput & {
+  /** Its calls are added when the length of the run is known. */
+  readonly producer: ProducerWorld
+  readonly workload: Failover
+  readonly firstRecordAt: number
+  /** One way, between brokers. */
+  readonly latency: number
+  /** The replicas of each partition. The first one leads at the start. */
+  readonly assignments: readonly (readonly number[])[]
+  readonly config: ClusterConfig
+  readonly behavior: ClusterBehavior
+  /** By broker. */
+  readonly phases: readonly Phases[]
+  /** The enabled faults that affect the cluster, sorted by `at`. */
+  readonly faults: readonly ClusterFault[]
+  /** Only a replay has it. */
+  readonly timing?: Timing
+}

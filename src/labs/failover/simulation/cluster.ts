@@ -1,0 +1,159 @@
+// Models      a cluster as its producer sees it: the responses to METADATA and PRODUCE.
+// Kafka       KafkaApis.handleTopicMetadataRequest; ReplicaManager.appendRecords; DelayedProduce.
+// Leaves out  quotas, and the threads of a broker.
+
+import { START } from '../../../core/time.ts'
+import { NO_RULE } from '../../../core/trace/rules.ts'
+import { word } from '../../../core/trace/words.ts'
+import type { Leaders } from '../../../models/client/compile/world.ts'
+import { type Brokers, errorCodes, type Respond } from '../../../models/client/simulation/network/brokers.ts'
+import type { BrokerResponse } from '../../../models/client/simulation/network/channel.ts'
+import type { Selector } from '../../../models/client/simulation/network/selector.ts'
+import { NO_LEADER, WRITES } from '../trace/events.ts'
+import { type Context, nextTick } from './context.ts'
+import { type ClusterMetadata, Controller } from './controller.ts'
+import { Faults } from './faults.ts'
+import { Fetchers } from './fetchers.ts'
+import { KRaftLifecycle } from './kraftLifecycle.ts'
+import { BrokerProcess } from './process.ts'
+import { Replica } from './replica.ts'
+import { type Writes, writesOf } from './writeState.ts'
+import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
+
+export class Cluster implements Brokers {
+  readonly canWait = true
+  private readonly controller: Controller
+  private readonly processes: readonly BrokerProcess[]
+  /** By partition, in the order of the assignment. */
+  private readonly replicas: readonly (readonly Replica[])[]
+  private readonly fetchers: Fetchers
+  private readonly faults: Faults
+  private readonly writes: (Writes | undefined)[] = []
+
+  constructor(
+    private readonly context: Context,
+    network: Selector,
+  ) {
+    const { phases, assignments, behavior } = context.input
+    const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
+    this.controller = new Controller(context, {
+      published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
+      faultRowOf: (broker) => this.processes[broker].faultRow,
+    })
+    this.processes = phases.map(
+      (_, id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),
+    )
+    this.replicas = assignments.map((brokers, partition) =>
+      brokers.map((id) => new Replica(partition, this.processes[id])),
+    )
+    this.fetchers = new Fetchers(context, this.replicas)
+    this.faults = new Faults(context, this.processes, this.fetchers)
+    context.afterTimer = () => this.review()
+    context.at(0, () => {})
+    for (const process of this.processes) this.scheduleLagCheck(process)
+  }
+
+  /** Whether a timer of the cluster will still change something. */
+  get isChanging(): boolean {
+    const { controller, faults, fetchers, writes, context } = this
+    const isPassing = ({ id, state, isWorking, faults }: BrokerProcess): boolean =>
+      (faults.silent === 0 && (state === 'starting' || state === 'stopping')) || isWorking === controller.isFenced(id)
+    const lags = (replica: Replica): boolean =>
+      replica.process.faults.cut > 0 &&
+      !replica.isLeader &&
+      controller.metadata.partitions[replica.partition].isr.includes(replica.process.id)
+    return (
+      this.processes.some(isPassing) ||
+      this.replicas.flat().some(lags) ||
+      fetchers.isCatchingUp ||
+      faults.isRolling ||
+      writes.some((each) => each?.state === 'election') ||
+      context.input.config.heartbeatInterval > context.input.config.sessionTimeout
+    )
+  }
+
+  /** By partition, the batches in the log of the leader. Without one, it is the log of the replica that would lead. */
+  get logs(): number[][] {
+    return this.controller.metadata.partitions.map(({ lastLeader }, partition) =>
+      (this.replicaOf(partition, lastLeader)?.log ?? []).map(({ batch }) => batch),
+    )
+  }
+
+  metadata(answer: BrokerResponse): void {
+    const { metadata } = this.processes[answer.channel.host]
+    answer.brokers = metadata.unfenced.map(nodeId)
+    answer.leaders = leadersIn(metadata, () => true)
+  }
+
+  produce(answer: BrokerResponse, respond: Respond): void {
+    const { channel, request, row } = answer
+    const process = this.processes[channel.host]
+    if (!process.isListening || !request.produce) return
+    const { batches, partitions, sequences } = request.produce
+    const codes: number[] = partitions.map(() => errorCodes.REQUEST_TIMED_OUT)
+    let open = partitions.length
+    const finish = (cause?: number): void => {
+      open = 0
+      const hasMoved = (partition: number, leader: number): boolean =>
+        leader !== NO_LEADER && codes[partitions.indexOf(partition)] === errorCodes.NOT_LEADER_OR_FOLLOWER
+      if (this.context.input.behavior.namesNewLeader && codes.includes(errorCodes.NOT_LEADER_OR_FOLLOWER))
+        answer.leaders = leadersIn(process.metadata, hasMoved)
+      respond(codes, cause)
+    }
+    partitions.forEach((partition, i) => {
+      const complete = (code: number, cause?: number): void => {
+        if (open === 0) return
+        codes[i] = code
+        if (--open === 0) finish(cause)
+      }
+      const replica = this.replicaOf(partition, process.id)
+      const wasStuck = replica?.isStuck
+      if (replica) replica.produce(batches[i], sequences[i], row, complete)
+      else complete(errorCodes.NOT_LEADER_OR_FOLLOWER)
+      if (wasStuck) this.review()
+    })
+    if (open > 0) process.at(this.context.now + request.timeout, () => open > 0 && finish())
+  }
+
+  private replicaOf(partition: number, broker: number): Replica | undefined {
+    return this.replicas[partition].find(({ process }) => process.id === broker)
+  }
+
+  /** ReplicaManager's isr-expiration task. A check that is due during a pause is skipped. */
+  private scheduleLagCheck(process: BrokerProcess): void {
+    const { context } = this
+    const { phases, config } = context.input
+    context.at(nextTick(context.now, phases[process.id].lagCheck, Math.floor(config.lagTime / 2)), () => {
+      if (process.isWorking)
+        for (const partition of this.replicas.keys())
+          this.replicaOf(partition, process.id)?.removeLaggingFollowers((broker) => this.processes[broker].faultRow)
+      this.scheduleLagCheck(process)
+    })
+  }
+
+  /** Records each change of what blocks writes. */
+  private review(): void {
+    const { context } = this
+    this.faults.continueRolling()
+    this.controller.metadata.partitions.forEach((state, partition) => {
+      const [before, after] = [this.writes[partition], writesOf(state, this.replicas[partition])]
+      if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
+      this.writes[partition] = after
+      const fields = [partition, word(after.state), after.leader, after.broker]
+      context.record(context.controllerSubject, WRITES, NO_RULE, context.lastChange, fields)
+    })
+  }
+}
+
+/** A broker's id in metadata. */
+const nodeId = (broker: number): number => broker + 1
+
+/** A partition that is not included has the epoch -1. */
+const leadersIn = (
+  { partitions }: ClusterMetadata,
+  includes: (partition: number, leader: number) => boolean,
+): Leaders => ({
+  at: START,
+  leaders: partitions.map(({ leader }) => (leader === NO_LEADER ? undefined : nodeId(leader))),
+  epochs: partitions.map(({ leader, leaderEpoch }, partition) => (includes(partition, leader) ? leaderEpoch : -1)),
+})

@@ -1,0 +1,73 @@
+// What the parts of a simulated cluster share: the input, the clock, the timers and the trace.
+
+import { type Engine, RANK_WORLD } from '../../../core/engine/engine.ts'
+import { instant } from '../../../core/time.ts'
+import type { TraceContext } from '../../../models/client/simulation/subjects.ts'
+import type { FailoverInput, Timing } from '../scenario/world.ts'
+
+export class Context {
+  readonly timing: Timing
+  readonly controllerSubject: number
+  /** The latest row that changed a process, a session or a role. */
+  lastChange = 0
+  /** Called after each timer. */
+  afterTimer: () => void = () => {}
+  private readonly actions = new Map<number, () => void>()
+  private timers = 0
+  private readonly onTimer: number
+
+  constructor(
+    readonly input: FailoverInput,
+    readonly engine: Engine,
+    readonly tracing: TraceContext,
+  ) {
+    this.timing = input.timing ?? timingOf(input)
+    this.controllerSubject = tracing.writer.subjects.length - 1
+    this.onTimer = engine.on((id) => {
+      const action = this.actions.get(id)
+      this.actions.delete(id)
+      action?.()
+      this.afterTimer()
+    })
+  }
+
+  get now(): number {
+    return this.engine.now
+  }
+
+  /** Runs an action at an instant, or now if that has passed. Fetches and records are too frequent for this. */
+  at(at: number, action: () => void): void {
+    if (at === Infinity) return
+    this.actions.set(this.timers, action)
+    this.engine.schedule(instant(Math.max(at, this.now)), RANK_WORLD, this.onTimer, this.timers++, 0, -1)
+  }
+
+  record(subject: number, kind: number, rule: number, cause: number, fields: readonly number[], armedBy = -1): number {
+    const { writer } = this.tracing
+    const row = writer.row(this.now, subject, kind, rule, cause, armedBy)
+    for (const field of fields) writer.field(field)
+    return row
+  }
+
+  /** Like `record`, for a change of a process, a session or a role. */
+  recordChange(...row: Parameters<Context['record']>): number {
+    this.lastChange = this.record(...row)
+    return this.lastChange
+  }
+}
+
+function timingOf({ workload: { startupTime, catchUpTime, metadataDelay } }: FailoverInput): Timing {
+  return {
+    startup: (_, now) => ({
+      asksAt: now + startupTime,
+      readyAt: now + startupTime + metadataDelay,
+      unfenceDelay: metadataDelay,
+    }),
+    metadataDelay: () => metadataDelay,
+    caughtUpAt: (_, now, isBehind) => (isBehind ? now + catchUpTime : now),
+  }
+}
+
+/** The first instant after `at` at which a periodic timer fires. It fires at `phase`. */
+export const nextTick = (at: number, phase: number, period: number): number =>
+  phase + (Math.floor((at - phase) / period) + 1) * period

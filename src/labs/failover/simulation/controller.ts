@@ -1,0 +1,220 @@
+// Models      the sessions of brokers, and the changes of partitions that follow from them.
+// Kafka       ClusterControlManager.registerBroker; BrokerHeartbeatManager; ReplicationControlManager.
+//             With ZooKeeper: ExpiryQueue; KafkaController.onBrokerFailure, onBrokerStartup, doControlledShutdown.
+// Leaves out  failures of the controller or of ZooKeeper. Requests to them take no time.
+
+import { word } from '../../../core/trace/words.ts'
+import { HEARTBEAT, NO_LEADER, PARTITION, SESSION, type SessionState, toBits } from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { type Context, nextTick } from './context.ts'
+import { elect, type PartitionState } from './election.ts'
+
+/** What the controller tells the brokers. */
+export type ClusterMetadata = {
+  readonly version: number
+  readonly partitions: readonly PartitionState[]
+  readonly unfenced: readonly number[]
+}
+
+type Session = {
+  state: Exclude<SessionState, 'refused'>
+  /** The last heartbeat, and its row. */
+  contactAt: number
+  contactRow: number
+  stoppingSince: number
+  isCheckScheduled: boolean
+}
+
+export type ControllerListener = {
+  published(metadata: ClusterMetadata): void
+  /** The row of the fault that keeps a broker from sending heartbeats. */
+  faultRowOf(broker: number): number
+}
+
+export class Controller {
+  metadata: ClusterMetadata
+  private readonly partitions: PartitionState[]
+  private readonly sessions: Session[]
+  private readonly isKRaft: boolean
+
+  constructor(
+    private readonly context: Context,
+    private readonly brokers: ControllerListener,
+  ) {
+    const { assignments, phases, config, behavior } = context.input
+    this.isKRaft = behavior.mode === 'KRaft'
+    this.partitions = assignments.map((isr) => ({
+      leader: isr[0],
+      lastLeader: isr[0],
+      leaderEpoch: 1,
+      isr,
+      elr: [],
+      row: 0,
+    }))
+    this.sessions = phases.map(({ heartbeat }) => ({
+      state: 'unfenced',
+      contactAt: nextTick(-1, heartbeat, config.heartbeatInterval) - config.heartbeatInterval,
+      contactRow: -1,
+      stoppingSince: 0,
+      isCheckScheduled: false,
+    }))
+    this.metadata = { version: 0, partitions: [...this.partitions], unfenced: [...phases.keys()] }
+    for (const broker of phases.keys()) this.scheduleCheck(broker)
+  }
+
+  /** Whether a broker can lead and join an ISR. */
+  isActive(broker: number): boolean {
+    return this.sessions[broker].state === 'unfenced'
+  }
+
+  isFenced(broker: number): boolean {
+    const { state } = this.sessions[broker]
+    return state === 'fenced' || state === 'registered'
+  }
+
+  /** The time since a broker's last heartbeat. */
+  silenceOf(broker: number): number {
+    return this.context.now - this.sessions[broker].contactAt
+  }
+
+  /** Renews a session. */
+  touch(broker: number): void {
+    const { context } = this
+    const session = this.sessions[broker]
+    session.contactAt = context.now
+    const why = this.isKRaft ? rule.HEARTBEAT_SENT : rule.PING_SENT
+    const expiresAt = context.now + context.input.config.sessionTimeout
+    session.contactRow = context.record(context.tracing.broker(broker), HEARTBEAT, why, -1, [expiresAt])
+    this.scheduleCheck(broker)
+  }
+
+  /** Registers a new process. Returns false if the session of its predecessor is in the way. */
+  register(broker: number, wasClean: boolean, cause: number): boolean {
+    const { behavior, config } = this.context.input
+    const isRecent = this.silenceOf(broker) <= config.sessionTimeout
+    const isFenced = this.isFenced(broker)
+    if (this.isKRaft ? isRecent && (!isFenced || behavior.sessionOutlivesFencing) : !isFenced) {
+      this.recordSession(broker, 'refused', this.isKRaft ? rule.OLD_SESSION : rule.OLD_NODE, cause)
+      return false
+    }
+    if (!isFenced) this.expire(broker)
+    this.touch(broker)
+    if (this.isKRaft) this.enter(broker, 'registered', rule.REGISTRATION, cause, wasClean ? undefined : broker)
+    else this.unfence(broker, cause)
+    return true
+  }
+
+  unfence(broker: number, cause: number): void {
+    this.enter(broker, 'unfenced', rule.REGISTRATION, cause)
+  }
+
+  /** Starts a controlled shutdown, or tries again to move the broker's leaders. */
+  startShutdown(broker: number, cause: number): void {
+    this.sessions[broker].stoppingSince = this.context.now
+    this.enter(broker, 'stopping', rule.CONTROLLED_SHUTDOWN, cause)
+  }
+
+  /** KRaft: whether all active brokers have reported that they know of a controlled shutdown. */
+  isShutdownKnown(broker: number): boolean {
+    const appliedAt = this.sessions[broker].stoppingSince + this.context.input.workload.metadataDelay
+    return this.sessions.every(({ state, contactAt }) => state !== 'unfenced' || contactAt > appliedAt)
+  }
+
+  /** ZooKeeper: whether a controlled shutdown has left the broker as the leader of a replicated partition. */
+  stillLeads(broker: number): boolean {
+    const { assignments } = this.context.input
+    return this.partitions.some(({ leader }, partition) => leader === broker && assignments[partition].length > 1)
+  }
+
+  endShutdown(broker: number, cause: number): void {
+    if (!this.isFenced(broker)) this.enter(broker, 'fenced', rule.CONTROLLED_SHUTDOWN, cause)
+  }
+
+  /** AlterPartition. Returns the new state, or undefined if the leader's state is out of date. */
+  alterIsr(
+    partition: number,
+    known: PartitionState,
+    isr: readonly number[],
+    why: number,
+    cause: number,
+  ): PartitionState | undefined {
+    if (known !== this.partitions[partition]) return undefined
+    const { assignments, config } = this.context.input
+    const { elr } = elect(known, assignments[partition], { isr, isActive: () => true }, config)
+    this.change(partition, { ...known, isr, elr }, why, cause)
+    this.publish()
+    return this.partitions[partition]
+  }
+
+  private expiresAt(broker: number): number {
+    const { config, phases } = this.context.input
+    const endsAt = this.sessions[broker].contactAt + config.sessionTimeout
+    const period = config.sessionCheckInterval
+    return period > 0 ? nextTick(endsAt, phases[broker].sessionCheck, period) : endsAt + 1
+  }
+
+  private scheduleCheck(broker: number): void {
+    const session = this.sessions[broker]
+    if (session.isCheckScheduled) return
+    session.isCheckScheduled = true
+    this.context.at(this.expiresAt(broker), () => {
+      session.isCheckScheduled = false
+      if (this.expiresAt(broker) > this.context.now) this.scheduleCheck(broker)
+      else if (!this.isFenced(broker)) this.expire(broker)
+    })
+  }
+
+  private expire(broker: number): void {
+    const why = this.isKRaft ? rule.SESSION_EXPIRED : rule.ZOOKEEPER_SESSION_EXPIRED
+    this.enter(broker, 'fenced', why, this.brokers.faultRowOf(broker))
+  }
+
+  private enter(broker: number, state: Session['state'], why: number, cause: number, unclean?: number): void {
+    this.sessions[broker].state = state
+    const row = this.recordSession(broker, state, why, cause)
+    for (const partition of this.partitions.keys()) this.update(partition, broker, unclean, row)
+    this.publish()
+  }
+
+  /** generateLeaderAndIsrUpdates, after a broker's state has changed. */
+  private update(partition: number, broker: number, unclean: number | undefined, cause: number): void {
+    const { assignments, config, behavior } = this.context.input
+    const before = this.partitions[partition]
+    const isr = before.isr.filter((each) => each !== broker || this.isActive(broker))
+    const isActive = (each: number): boolean => this.isActive(each)
+    const { rule: why, ...after } = elect(before, assignments[partition], { isr, unclean, isActive }, config)
+    // With ZooKeeper, a controlled shutdown only hands over to an in-sync replica.
+    const isHandover = !this.isKRaft && this.sessions[broker].state === 'stopping'
+    if (isHandover && before.leader === broker && why !== rule.CLEAN_ELECTION) return
+    const isNewLeader = after.leader !== before.leader
+    if (!isNewLeader && toBits(after.isr) === toBits(before.isr) && toBits(after.elr) === toBits(before.elr)) return
+    const bumpsEpoch = isNewLeader || !this.isKRaft || behavior.shrinkBumpsEpoch
+    const lastLeader = after.leader === NO_LEADER ? before.lastLeader : after.leader
+    this.change(
+      partition,
+      { ...before, ...after, lastLeader, leaderEpoch: before.leaderEpoch + Number(bumpsEpoch) },
+      why,
+      cause,
+    )
+  }
+
+  private change(partition: number, after: PartitionState, why: number, cause: number): void {
+    const isr = toBits(after.isr)
+    const changed = isr ^ toBits(this.partitions[partition].isr)
+    const fields = [partition, after.leader, after.leaderEpoch, isr, toBits(after.elr), changed]
+    const row = this.context.recordChange(this.context.controllerSubject, PARTITION, why, cause, fields)
+    this.partitions[partition] = { ...after, row }
+  }
+
+  private publish(): void {
+    const unfenced = [...this.sessions.keys()].filter((broker) => !this.isFenced(broker))
+    this.metadata = { version: this.metadata.version + 1, partitions: [...this.partitions], unfenced }
+    this.brokers.published(this.metadata)
+  }
+
+  private recordSession(broker: number, state: SessionState, why: number, cause: number): number {
+    const { context } = this
+    const armedBy = state === 'fenced' || state === 'refused' ? this.sessions[broker].contactRow : -1
+    return context.recordChange(context.controllerSubject, SESSION, why, cause, [broker, word(state)], armedBy)
+  }
+}

@@ -1,0 +1,84 @@
+// Applies the faults of a scenario to the processes of the brokers.
+
+import type { ClusterFaultKind } from '../faults.ts'
+import type { ClusterFault } from '../scenario/world.ts'
+import type { Context } from './context.ts'
+import type { Fetchers } from './fetchers.ts'
+import type { BrokerProcess } from './process.ts'
+
+type Effect = { readonly counts?: keyof BrokerProcess['faults']; readonly ends?: 'kill' | 'shutDown' }
+
+const effects: { readonly [kind in Exclude<ClusterFaultKind, 'rolling restart'>]: Effect } = {
+  kill: { counts: 'down', ends: 'kill' },
+  'shut down': { counts: 'down', ends: 'shutDown' },
+  restart: { ends: 'shutDown' },
+  pause: { counts: 'silent' },
+  'black hole': { counts: 'silent' },
+  'cut replication': { counts: 'cut' },
+}
+
+/** `broker` is restarting. It had this PROCESS row before. */
+type RollingRestart = { readonly fault: number; broker: number; row: number }
+
+export class Faults {
+  private rolling: RollingRestart[] = []
+
+  constructor(
+    private readonly context: Context,
+    private readonly processes: readonly BrokerProcess[],
+    private readonly fetchers: Fetchers,
+  ) {
+    for (const fault of context.input.faults) context.at(fault.at, () => this.begin(fault))
+  }
+
+  get isRolling(): boolean {
+    return this.rolling.length > 0
+  }
+
+  /** Restarts the next broker of a rolling restart once the current one is back in all its ISRs. */
+  continueRolling(): void {
+    if (!this.isRolling) return
+    const { assignments } = this.context.input
+    for (const restart of this.rolling) {
+      const { id, state, row, controller } = this.processes[restart.broker]
+      const isInSync = controller.metadata.partitions.every(
+        ({ isr }, n) => isr.includes(id) || !assignments[n].includes(id),
+      )
+      if (row > restart.row && state === 'running' && isInSync) this.restart(restart, id + 1)
+    }
+    this.rolling = this.rolling.filter(({ broker }) => broker < this.processes.length)
+  }
+
+  private restart(restart: RollingRestart, broker: number): void {
+    const process = this.processes[broker]
+    restart.broker = broker
+    if (!process) return
+    restart.row = process.row
+    process.fault = restart.fault
+    process.shutDown()
+  }
+
+  private begin({ kind, index, broker, until }: ClusterFault): void {
+    const process = this.processes[broker]
+    if (kind === 'rolling restart') {
+      const restart = { fault: index, broker: 0, row: 0 }
+      this.rolling.push(restart)
+      return this.restart(restart, 0)
+    }
+    const { counts, ends } = effects[kind]
+    process.fault = index
+    this.context.lastChange = process.faultRow
+    if (counts) {
+      process.faults[counts]++
+      this.context.at(until, () => this.end(process, counts))
+    }
+    if (ends) process[ends]()
+  }
+
+  private end(process: BrokerProcess, counts: keyof BrokerProcess['faults']): void {
+    if (--process.faults[counts] > 0) return
+    if (counts === 'down') return process.start(process.faultRow)
+    if (counts === 'silent') process.resume()
+    this.fetchers.retry(process.id, process.faultRow)
+  }
+}

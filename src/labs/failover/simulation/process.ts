@@ -1,0 +1,161 @@
+// Models      a broker's process: whether it runs, its timers, and the metadata that it has applied.
+// Kafka       BrokerServer, KafkaServer; BrokerMetadataPublisher; ReplicaManager.becomeLeaderOrFollower.
+// Leaves out  the recovery of logs. A kill loses nothing that was appended, because the page cache survives.
+
+import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
+import { word } from '../../../core/trace/words.ts'
+import type { Selector } from '../../../models/client/simulation/network/selector.ts'
+import { PROCESS, type ProcessState } from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import type { Context } from './context.ts'
+import type { ClusterMetadata, Controller } from './controller.ts'
+
+/** How a process keeps its session. Its timers end with the process. */
+export type Lifecycle = {
+  /** Continues the heartbeats of a process that runs at the start. */
+  begin(): void
+  /** Registers a new process, from `asksAt` on. */
+  register(asksAt: number, unfenceDelay: number): void
+  shutDown(): void
+}
+
+export type ReplicaListener = {
+  apply(metadata: ClusterMetadata): void
+  stop(): void
+}
+
+export class BrokerProcess {
+  state: ProcessState = 'running'
+  /** It has loaded its logs, and it accepts connections. */
+  isReady = true
+  isListening = true
+  /** Its last end was a controlled shutdown. */
+  wasClean = false
+  metadata: ClusterMetadata
+  /** Its latest PROCESS row. */
+  row = 0
+  /** The row at which the controller last unfenced it. With KRaft, a new process opens its port when it learns of that. */
+  admittedRow = -1
+  /** The index of its latest fault, or -1. */
+  fault = -1
+  /** The number of active faults that keep it down, that cut it off or pause it, and that cut its fetches. */
+  readonly faults = { down: 0, silent: 0, cut: 0 }
+  readonly replicas: ReplicaListener[] = []
+  readonly lifecycle: Lifecycle
+  private incarnation = 0
+  private overdue: (() => void)[] = []
+
+  constructor(
+    readonly id: number,
+    readonly context: Context,
+    readonly controller: Controller,
+    private readonly network: Selector,
+    createLifecycle: (process: BrokerProcess) => Lifecycle,
+  ) {
+    this.metadata = controller.metadata
+    this.lifecycle = createLifecycle(this)
+    this.lifecycle.begin()
+  }
+
+  /** Whether it exchanges messages with the other brokers. */
+  get isWorking(): boolean {
+    return this.isReady && this.faults.silent === 0
+  }
+
+  get faultRow(): number {
+    return this.network.hosts.faultRow(this.fault, 0)
+  }
+
+  /** Runs an action at an instant, unless the process has ended. It waits while the broker is paused or cut off. */
+  at(at: number, action: () => void): void {
+    const { incarnation } = this
+    const run = (): void => {
+      if (incarnation !== this.incarnation) return
+      if (this.faults.silent > 0) this.overdue.push(run)
+      else action()
+    }
+    this.context.at(at, run)
+  }
+
+  /** Called when a pause or a loss of all packets ends. Until it has new metadata, the broker keeps its old roles. */
+  resume(): void {
+    const { overdue, context } = this
+    this.overdue = []
+    for (const run of overdue) run()
+    this.learn(this.controller.metadata, context.timing.metadataDelay(this.id, true))
+  }
+
+  /** Applies metadata after a delay. A ZooKeeper controller sends it only to brokers that have a session. */
+  learn(metadata: ClusterMetadata, delay = this.context.timing.metadataDelay(this.id, false)): void {
+    if (this.context.input.behavior.mode === 'ZooKeeper' && this.controller.isFenced(this.id)) return
+    if (!this.isWorking) return
+    this.context.at(this.context.now + delay, () => {
+      if (this.isWorking && metadata.version > this.metadata.version) this.apply(metadata)
+    })
+  }
+
+  shutDown(): void {
+    if (this.state === 'starting') this.kill()
+    else if (this.state === 'running') this.at(this.context.now, () => this.beginShutdown())
+  }
+
+  kill(): void {
+    if (this.state !== 'down') this.exit(false, INJECTED_FAULT, this.faultRow)
+  }
+
+  /** Ends the process. It starts again unless a fault keeps it down. */
+  exit(isClean: boolean, why: number, cause: number): void {
+    this.closePort()
+    this.wasClean = isClean
+    this.incarnation++
+    this.enter('down', why, cause)
+    this.start(this.row)
+  }
+
+  /** Lets a starting process accept clients. It gives them this metadata until it has applied its own. */
+  openPort(metadata: ClusterMetadata): void {
+    if (this.state !== 'starting') return
+    this.metadata = metadata
+    this.isListening = true
+    this.network.hosts.setClosedBy(this.id, undefined)
+    this.enter('running', rule.STARTUP, this.admittedRow)
+  }
+
+  /** Stops serving clients and replicas. */
+  closePort(): void {
+    if (this.isListening) this.network.closePort(this.id, this.fault)
+    this.isListening = false
+    this.isReady = false
+    for (const replica of this.replicas) replica.stop()
+  }
+
+  /** Does nothing unless it is down and no fault keeps it so. */
+  start(cause: number): void {
+    if (this.state !== 'down' || this.faults.down > 0) return
+    const { asksAt, readyAt, unfenceDelay } = this.context.timing.startup(this.id, this.context.now)
+    this.enter('starting', rule.STARTUP, cause)
+    this.lifecycle.register(asksAt, unfenceDelay)
+    this.at(readyAt, () => {
+      this.isReady = true
+      this.apply(this.controller.metadata)
+    })
+  }
+
+  private beginShutdown(): void {
+    if (this.state !== 'running') return
+    this.enter('stopping', rule.CONTROLLED_SHUTDOWN, this.faultRow)
+    this.lifecycle.shutDown()
+  }
+
+  private apply(metadata: ClusterMetadata): void {
+    this.metadata = metadata
+    if (this.admittedRow > this.row) this.openPort(metadata)
+    for (const replica of this.replicas) replica.apply(metadata)
+  }
+
+  private enter(state: ProcessState, why: number, cause: number): void {
+    const { context } = this
+    this.state = state
+    this.row = context.recordChange(context.tracing.broker(this.id), PROCESS, why, cause, [word(state)])
+  }
+}

@@ -1,0 +1,196 @@
+// Models      one replica of a partition: its log, and as the leader its high watermark, ISR and waiting writes.
+// Kafka       cluster/Partition: makeLeader, appendRecordsToLeader, checkEnoughReplicasReachOffset, maybeShrinkIsr,
+//             maybeExpandIsr, maybeIncrementLeaderHW; cluster/Replica; ProducerStateEntry.
+// Leaves out  sizes. An offset is a batch.
+
+import { NO_RULE } from '../../../core/trace/rules.ts'
+import { errorCodes } from '../../../models/client/simulation/network/brokers.ts'
+import { followsSequence, type Sequence } from '../../../models/client/simulation/producer/batch.ts'
+import { APPENDED, KNOWN_AGAIN } from '../../../models/client/trace/producerEvents.ts'
+import { BATCH_DEDUPLICATED } from '../../../models/client/trace/producerRules.ts'
+import { HIGH_WATERMARK, ROLE, toBits } from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import type { PartitionState } from './election.ts'
+import type { BrokerProcess } from './process.ts'
+
+/** Replicas share their entries, so 2 logs agree up to the last entry that both have at the same offset. */
+export type LogEntry = { readonly batch: number; readonly sequence: Sequence | undefined }
+
+/** Completes the write of one batch. `cause` is the row that ends its wait. */
+export type Complete = (code: number, cause?: number) => void
+
+/** What the leader knows of a follower. */
+type Follower = { logEnd: number; caughtUpAt: number; fetchedAt: number; leaderEndAtFetch: number }
+
+/** ProducerStateEntry.NUM_BATCHES_TO_RETAIN. */
+const REMEMBERED_BATCHES = 5
+
+export class Replica {
+  readonly log: LogEntry[] = []
+  highWatermark = 0
+  /** As the broker knows it. Undefined while its process serves no replicas. */
+  state: PartitionState | undefined
+  /** The ISR has shrunk, and the high watermark has not followed. */
+  isStuck = false
+  /** Called when the log of the leader has grown. */
+  onAppend: () => void = () => {}
+  readonly subject: number
+  private roleRow = 0
+  private epochStart = 0
+  private newestBatch = -1
+  private followers: Follower[] = []
+  private waiting: { readonly end: number; readonly complete: Complete }[] = []
+
+  constructor(
+    readonly partition: number,
+    readonly process: BrokerProcess,
+  ) {
+    this.subject = process.context.tracing.broker(process.id)
+    this.state = process.metadata.partitions[partition]
+    this.resetFollowers(this.state)
+  }
+
+  get isLeader(): boolean {
+    return this.state?.leader === this.process.id
+  }
+
+  /** Since 3.7, the number of replicas limits it (Partition.effectiveMinIsr). */
+  get minIsr(): number {
+    const { config, behavior, assignments } = this.process.context.input
+    return behavior.minIsrHoldsHighWatermark
+      ? Math.min(config.minIsr, assignments[this.partition].length)
+      : config.minIsr
+  }
+
+  /** Takes the role that the controller has assigned, unless the replica knows a newer state. */
+  apply(state: PartitionState): void {
+    const before = this.state
+    if (before && state.row <= before.row) return
+    this.state = state
+    const fields = [this.partition, state.leader, state.leaderEpoch, toBits(state.isr)]
+    this.roleRow = this.process.context.recordChange(this.subject, ROLE, rule.METADATA_APPLIED, state.row, fields)
+    if (!this.isLeader) {
+      for (const { complete } of this.waiting.splice(0)) complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
+      return
+    }
+    if (state.leaderEpoch !== before?.leaderEpoch) this.resetFollowers(state)
+    this.advanceHighWatermark(this.roleRow)
+  }
+
+  /** The waiting writes end with their connections. */
+  stop(): void {
+    this.state = undefined
+    this.waiting = []
+  }
+
+  produce(batch: number, sequence: Sequence | undefined, cause: number, complete: Complete): void {
+    const { waitsForIsr } = this.process.context.input.config
+    if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
+    if (waitsForIsr && this.state.isr.length < this.minIsr)
+      return complete(errorCodes.NOT_ENOUGH_REPLICAS, this.state.row)
+    if (sequence && sequence.epoch < (this.log.at(-1)?.sequence?.epoch ?? 0))
+      return complete(errorCodes.INVALID_PRODUCER_EPOCH)
+    const offset = this.findCopy(batch, sequence, cause) ?? this.append(batch, sequence, cause)
+    if (offset === undefined) complete(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER)
+    else if (!waitsForIsr || offset < this.highWatermark) complete(errorCodes.NONE)
+    else this.waiting.push({ end: offset + 1, complete })
+  }
+
+  /** A fetch at `offset` proves that the follower has everything before it. `mayJoin`: it could enter the ISR. */
+  recordFetch(broker: number, offset: number, mayJoin: boolean, cause: number): void {
+    const { now } = this.process.context
+    const follower = this.followers[broker]
+    const hasAdvanced = offset !== follower.logEnd
+    if (offset >= this.log.length) follower.caughtUpAt = now
+    else if (offset >= follower.leaderEndAtFetch)
+      follower.caughtUpAt = Math.max(follower.caughtUpAt, follower.fetchedAt)
+    follower.logEnd = offset
+    follower.fetchedAt = now
+    follower.leaderEndAtFetch = this.log.length
+    if (mayJoin && this.state && offset >= Math.max(this.highWatermark, this.epochStart))
+      this.alterIsr([...this.state.isr, broker], rule.FOLLOWER_JOINS, cause)
+    if (hasAdvanced) this.advanceHighWatermark(cause)
+  }
+
+  /** maybeShrinkIsr. A follower that has the whole log stays. `causeOf` gives the row of a broker's fault. */
+  removeLaggingFollowers(causeOf: (broker: number) => number): void {
+    const { id, context } = this.process
+    if (!this.state || !this.isLeader) return
+    const lagging = this.state.isr.filter((broker) => {
+      const { logEnd, caughtUpAt } = this.followers[broker]
+      return broker !== id && logEnd !== this.log.length && context.now - caughtUpAt > context.input.config.lagTime
+    })
+    const isr = this.state.isr.filter((broker) => !lagging.includes(broker))
+    if (lagging.length > 0) this.alterIsr(isr, rule.FOLLOWER_LAGS, causeOf(lagging[0]))
+  }
+
+  private alterIsr(isr: readonly number[], why: number, cause: number): void {
+    const { controller, context, isListening } = this.process
+    const state = isListening && this.state && controller.alterIsr(this.partition, this.state, isr, why, cause)
+    if (!state) return
+    if (why === rule.FOLLOWER_JOINS || context.input.behavior.shrinkReleasesWrites) return this.apply(state)
+    this.state = state
+    this.isStuck = this.waiting.length > 0
+  }
+
+  private resetFollowers({ isr }: PartitionState): void {
+    const { now, input } = this.process.context
+    this.epochStart = this.log.length
+    this.followers = input.phases.map((_, broker) => ({
+      logEnd: -1,
+      caughtUpAt: isr.includes(broker) ? now : -Infinity,
+      fetchedAt: -Infinity,
+      leaderEndAtFetch: this.log.length,
+    }))
+  }
+
+  /** The offset of the batch with the same sequence, if the broker remembers one. */
+  private findCopy(batch: number, sequence: Sequence | undefined, cause: number): number | undefined {
+    const { log } = this
+    if (!sequence || log.at(-1)?.sequence?.epoch !== sequence.epoch) return undefined
+    for (let offset = log.length - 1; offset >= Math.max(log.length - REMEMBERED_BATCHES, 0); offset--) {
+      const known = log[offset].sequence
+      if (known?.epoch !== sequence.epoch || known.number !== sequence.number) continue
+      this.process.context.record(this.subject, KNOWN_AGAIN, BATCH_DEDUPLICATED, cause, [batch, this.partition, offset])
+      return offset
+    }
+    return undefined
+  }
+
+  /** Returns the offset, or undefined if the batch is out of order. A log without entries accepts any sequence. */
+  private append(batch: number, sequence: Sequence | undefined, cause: number): number | undefined {
+    const { log } = this
+    if (sequence && log.length > 0 && !followsSequence(log.at(-1)?.sequence, sequence)) return undefined
+    const offset = log.push({ batch, sequence }) - 1
+    const fields = [batch, this.partition, offset, this.copiesOf(batch)]
+    this.advanceHighWatermark(this.process.context.record(this.subject, APPENDED, NO_RULE, cause, fields))
+    this.onAppend()
+    return offset
+  }
+
+  /** Searches only for a batch that may be a retry: an old one, or one of the first after an election. */
+  private copiesOf(batch: number): number {
+    if (this.log.length - 1 === this.epochStart)
+      this.newestBatch = this.log.slice(0, -1).reduce((most, each) => Math.max(most, each.batch), -1)
+    const isNew = batch > this.newestBatch
+    this.newestBatch = Math.max(batch, this.newestBatch)
+    return isNew ? 1 : this.log.filter((entry) => entry.batch === batch).length
+  }
+
+  private advanceHighWatermark(cause: number): void {
+    const { id, context } = this.process
+    const isr = this.state?.isr ?? []
+    this.isStuck = false
+    if (context.input.behavior.minIsrHoldsHighWatermark && isr.length < this.minIsr) return
+    let offset = this.log.length
+    for (const broker of isr) if (broker !== id) offset = Math.min(offset, this.followers[broker].logEnd)
+    if (offset <= this.highWatermark) return
+    this.highWatermark = offset
+    const row = context.record(this.subject, HIGH_WATERMARK, rule.ALL_IN_SYNC, cause, [this.partition, offset])
+    const code = isr.length < this.minIsr ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NONE
+    const { waiting } = this
+    if (waiting.length === 0) return
+    this.waiting = waiting.filter(({ end }) => end > offset)
+    for (const { end, complete } of waiting) if (end <= offset) complete(code, row)
+  }
+}

@@ -1,0 +1,37 @@
+// Finds what keeps the cluster from acknowledging a write to a partition. No real component knows all of this.
+
+import { NO_LEADER, type WriteState } from '../trace/events.ts'
+import type { PartitionState } from './election.ts'
+import type { Replica } from './replica.ts'
+
+/** The fields of a WRITES row. */
+export type Writes = { readonly state: WriteState; readonly leader: number; readonly broker: number }
+
+const serves = ({ process }: Replica): boolean => process.isWorking && process.isListening
+
+/** `state` is the controller's. */
+export function writesOf(state: PartitionState, replicas: readonly Replica[]): Writes {
+  const elected = replicas.find(({ process }) => process.id === state.leader)
+  // In a controlled shutdown, the old leader serves until it learns of its successor.
+  const leader = [elected, ...replicas.filter(({ process }) => process.state === 'stopping')].find(
+    (replica) => replica?.isLeader && serves(replica),
+  )
+  if (leader) return writesAt(leader, state, replicas)
+  if (!elected) return { state: 'no leader', leader: NO_LEADER, broker: NO_LEADER }
+  const { process } = elected
+  const isComing = process.faults.silent === 0 && (process.isListening || process.admittedRow > process.row)
+  return { state: isComing ? 'election' : 'leader failed', leader: NO_LEADER, broker: process.id }
+}
+
+function writesAt(leader: Replica, { isr: newest }: PartitionState, replicas: readonly Replica[]): Writes {
+  const { id, context } = leader.process
+  const isr = leader.state?.isr ?? []
+  const writes = (state: WriteState, broker = NO_LEADER): Writes => ({ state, leader: id, broker })
+  if (!context.input.config.waitsForIsr) return writes('writable')
+  if (isr.length < leader.minIsr) return writes('too few replicas')
+  const failed = replicas.find(
+    ({ process }) => process.id !== id && isr.includes(process.id) && (!process.isWorking || process.faults.cut > 0),
+  )?.process.id
+  if (failed !== undefined) return writes(newest.includes(failed) ? 'follower failed' : 'election', failed)
+  return writes(leader.isStuck ? 'high watermark stuck' : 'writable')
+}

@@ -1,0 +1,2 @@
+import type { ThingsToTry } from '../../learn/thingToTry.ts'
+export const thingsToTry: ThingsToTry = {}

@@ -1,0 +1,16 @@
+// Reads the rows of a failover's trace.
+
+import { hasRule, type Trace } from '../../../core/trace/trace.ts'
+import { CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION } from './rules.ts'
+
+const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
+
+/** Whether a PARTITION row names a new leader. */
+export const isElection = (trace: Trace, row: number): boolean => elections.some((why) => hasRule(trace, row, why))
+
+/** The name of a broker, by its index. */
+export const brokerName = ({ subjects }: Trace, broker: number): string =>
+  subjects.find(({ kind, host }) => kind === 'broker' && host === broker)?.name ?? ''
+
+/** The batches in a partition's log at the end of a run. */
+export const finalLogOf = ({ series }: Trace, partition: number): readonly number[] => series?.[partition] ?? []
