@@ -34,9 +34,6 @@ export type ClusterState = {
   readonly timers: readonly ArmedTimer[] | undefined
 }
 
-/** Added to a cursor that stands still, so that a message of 1 ms is drawn halfway. */
-export const STILL = 0.5
-
 /** With more nodes than this next to a hub, the minor ones are summarized. */
 const MAX_NODES = 5
 /** Of the messages that travel on a link at once, the latest are shown. */

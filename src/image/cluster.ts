@@ -2,7 +2,8 @@
 
 import { buildCluster } from '../cluster/build.ts'
 import { drawCluster } from '../cluster/picture.ts'
-import { STILL, stateReader } from '../cluster/state.ts'
+import { stateReader } from '../cluster/state.ts'
+import { STILL } from '../cluster/stillCursor.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import { formatExactInstant } from '../results/instantText.ts'

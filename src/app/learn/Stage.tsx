@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import { STILL } from '../../cluster/state.ts'
+import { STILL } from '../../cluster/stillCursor.ts'
 import type { Step } from '../../learn/lesson.ts'
 import { shownState } from '../../learn/stage.ts'
 import { formatClockInstant, isStepBased } from '../../results/instantText.ts'

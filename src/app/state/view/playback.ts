@@ -1,6 +1,6 @@
 // Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
 
-import { STILL } from '../../../cluster/state.ts'
+import { STILL } from '../../../cluster/stillCursor.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import { reportLoadError } from '../addressBar.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
