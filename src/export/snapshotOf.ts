@@ -1,6 +1,7 @@
 import { clipRange } from '../core/range.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
 import { comparedOf, measureOf } from '../results/measures.ts'
+import { withRealRuns } from '../results/realRun.ts'
 import { shownLanes, withRevealed } from '../results/shownLanes.ts'
 import type { ShownRun } from '../results/view.ts'
 import { initialEvent, initialRange } from '../results/view.ts'
@@ -31,13 +32,14 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   const choice = { open: compared, measure: measureOf(run), allLanes: view.allLanes ?? false, opened, revealed: [] }
   // A selection that only follows the playhead opens nothing.
   const revealed = chosen && view.playhead === undefined ? withRevealed(groups, choice, chosen) : []
+  const shown = shownLanes(groups, { ...choice, revealed })
 
   const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
   const range = scenario.view ? stored : initialRange(run, compared)
   return {
     ...run,
     groups,
-    shown: shownLanes(groups, { ...choice, revealed }),
+    shown: view.realRun ? withRealRuns(shown, run) : shown,
     compared,
     overlay: view.overlay,
     range: (range && clipRange(range, until)) ?? { from: 0, to: until },

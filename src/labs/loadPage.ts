@@ -8,4 +8,7 @@ const files = import.meta.glob<LabPage>('./**/panels/page.tsx', { import: 'page'
 const pages = Object.fromEntries(Object.entries(files).map(([path, load]) => [path.split('/').at(-3), load]))
 
 /** Rejects if its script cannot be fetched. */
-export const loadPage = (lab: string): Promise<LabPage> => pages[lab]()
+export async function loadPage(lab: string): Promise<LabPage> {
+  const page: LabPage = await pages[lab]()
+  return page.model.realRuns ? { ...page, evidence: await import('../results/realRun.ts') } : page
+}

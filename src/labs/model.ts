@@ -5,6 +5,7 @@ import type { RichTextParts } from '../core/text/richText.ts'
 import type { RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { Statement } from '../results/analysis.ts'
+import type { RealRuns } from '../results/realRun.ts'
 import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResult } from '../results/result.ts'
 import type { Sequence } from '../results/sequence.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
@@ -38,6 +39,8 @@ export type LabModel = {
   readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   /** Builds all lanes on the page, when a partial lane group is not enough. */
   allLanes?(trace: Trace, input: RunInput): LaneGroup
+  /** What real clusters did in the latest revisions of presets. */
+  readonly realRuns?: RealRuns
 }
 
 export type Verification = {

@@ -1,6 +1,7 @@
 // A lab as the page loads it: its model and its React panels, in one value.
 
 import type { ComponentType, ReactNode } from 'react'
+import type { hasRealRun, withRealRuns } from '../results/realRun.ts'
 import type { SwitchTexts } from './lab.ts'
 import type { LabModel } from './model.ts'
 
@@ -17,6 +18,8 @@ export type LabPage = {
   /** The lab's sections below the timeline. They are closed at first. */
   readonly sections: readonly Section[]
   readonly help: LabHelp
+  /** The shared code for `model.realRuns`. `loadPage` adds it, so that other labs do not download it. */
+  readonly evidence?: { readonly hasRealRun: typeof hasRealRun; readonly withRealRuns: typeof withRealRuns }
 }
 
 export type Section = {

@@ -150,6 +150,8 @@ export type View = {
   readonly allLanes?: boolean
   /** The timeline also draws the messages outside the selected chain of causes. */
   readonly allMessages?: boolean
+  /** The timeline also draws the recording of a real cluster, for each variant that has one. */
+  readonly realRun?: boolean
   /** What is shown instead of the timeline. */
   readonly tab?: (typeof viewTabs)[number]
   /** The name of the node that is selected in the cluster. */

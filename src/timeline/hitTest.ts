@@ -66,6 +66,7 @@ function nearestMark(
     if (!within(boxes[track] as Box, y, SOLID.has(columns.mark) ? 0 : 3)) continue
     const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track] as Box, axis.at(x), y) : undefined
     for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
+      if ((columns.row[index] as number) < 0) continue
       if (columns.idle && labels[columns.label[index] as number] === columns.idle) continue
       const away = distance(columns, index, axis, x)
       // A dot can lie on a span, which is at distance 0 all around it.

@@ -23,7 +23,7 @@ const HEIGHT = { span: 24, smallSpan: 18, density: 40, bracket: 18, baseline: 6,
 const ROW_GAP = 2
 
 /** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
-export function laneRowsOf({ tracks, isBrief }: Lane, top: number, scale: number, isLast: boolean): LaneRows {
+export function laneRowsOf({ tracks, isBrief, note }: Lane, top: number, scale: number, isLast: boolean): LaneRows {
   let bottom = top - ROW_GAP
   const addRow = (height: number): Box => {
     const box = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
@@ -43,7 +43,7 @@ export function laneRowsOf({ tracks, isBrief }: Lane, top: number, scale: number
   const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
   // Arrows are labeled between lanes, so they need no row below the last.
   const needsWords = has('message', 'saw') || (has('dot') && has('span', 'density')) || (has('arrow') && !isLast)
-  const words = needsWords && !isBrief ? addRow(HEIGHT.words) : undefined
+  const words = note || (needsWords && !isBrief) ? addRow(HEIGHT.words) : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.
   const dots = further.length > 0 || has('density') ? (words ?? states) : states
 

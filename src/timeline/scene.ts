@@ -64,7 +64,8 @@ export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): Z
     for (const [l, lane] of lanes.entries()) {
       const labels = sayings[l]
       if (!labels) continue
-      if (lane.placeholder) requestPlaceholder(paint, labels, lane.placeholder)
+      if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
+      if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
       for (const label of labels.words.placeAll(widthOf)) {
         const { x, y, zoom } = label
         const width = widthOf(label.text, label.font)
@@ -120,8 +121,8 @@ function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, saying: LaneLa
   }
 }
 
-function requestPlaceholder({ axis, theme }: DrawContext, { words, rows }: LaneLabels, text: string): void {
-  const range = { y: rows.span, from: PADDING, to: axis.width, align: 'start', slides: true } as const
+function requestText({ axis, theme }: DrawContext, { words }: LaneLabels, text: string, y: number): void {
+  const range = { y, from: PADDING, to: axis.width, align: 'start', slides: true } as const
   words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.inside, ink: theme.ink3, texts: [text] }])
 }
 

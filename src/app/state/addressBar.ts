@@ -47,7 +47,7 @@ function rangeForLink(range: AppState['range'], opens: AppState['opens'], until:
 /** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
 export function viewOf(state: AppState): View | undefined {
   const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
-  const { tab, node, hideRoutine } = state
+  const { tab, node, hideRoutine, realRun } = state
   if (tab === 'sweep') return { tab }
   const [first = 0, second] = state.compared ?? []
   const { variants } = draft.scenario
@@ -66,6 +66,7 @@ export function viewOf(state: AppState): View | undefined {
     ...(hasPair && { compared: [first, second] as const }),
     ...(allLanes && { allLanes }),
     ...(allMessages && { allMessages }),
+    ...(realRun && { realRun }),
     ...(tab && { tab, ...(node && { node }), ...(hideRoutine && { hideRoutine }) }),
   }
   // Only a link without a view gets the automatic range, so any other link must store it.
@@ -107,6 +108,7 @@ export function applyView(scenario: Scenario): Scenario {
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     allLanes: view?.allLanes ?? false,
     allMessages: view?.allMessages ?? false,
+    realRun: view?.realRun ?? false,
     tab: view?.tab,
     node: view?.node,
     hideRoutine: view?.hideRoutine ?? false,
@@ -320,6 +322,7 @@ const sameView = (a: AppState, b: AppState): boolean =>
   a.compared === b.compared &&
   a.allLanes === b.allLanes &&
   a.allMessages === b.allMessages &&
+  a.realRun === b.realRun &&
   a.tab === b.tab &&
   a.node === b.node &&
   a.hideRoutine === b.hideRoutine &&

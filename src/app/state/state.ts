@@ -89,6 +89,8 @@ export type AppState = {
   /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
   readonly allLanes: boolean
   readonly allMessages: boolean
+  /** Whether the timeline draws the real runs that apply. */
+  readonly realRun: boolean
   /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
   readonly revealed: readonly Revealed[]
   /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
@@ -140,6 +142,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   compared: undefined,
   allLanes: false,
   allMessages: false,
+  realRun: false,
   revealed: [],
   minimap: undefined,
   newFault: undefined,

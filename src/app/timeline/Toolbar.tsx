@@ -52,7 +52,7 @@ function RunControls({ run }: { readonly run: Run }) {
         onClick={playOrPause}
       />
       <Clock run={run} />
-
+      <RealRunSwitch run={run} />
       <span className="timelines-zoom">
         <IconButton icon="zoomOut" label="Zoom out" shortcut="-" onClick={zoomOut} />
         <IconButton icon="zoomIn" label="Zoom in" shortcut="+" onClick={zoomIn} />
@@ -74,6 +74,18 @@ function RunControls({ run }: { readonly run: Run }) {
       </Lazy>
       <output className="unseen">{foundDifference}</output>
     </>
+  )
+}
+
+function RealRunSwitch({ run }: { readonly run: Run }) {
+  const realRun = useAppState((state) => state.realRun)
+  const evidence = useAppState((state) => (state.tab ? undefined : state.draft.page.evidence))
+  if (!evidence?.hasRealRun(run)) return null
+  return (
+    <label className="timelines-real-run">
+      <input type="checkbox" checked={realRun} onChange={() => setAppState({ realRun: !realRun })} />
+      Real run
+    </label>
   )
 }
 

@@ -73,7 +73,7 @@ export type Track = {
   readonly tone: Uint8Array
   /** Index in the lane's `labels`. */
   readonly label: Uint16Array
-  /** The trace row that a click selects. */
+  /** The trace row that a click selects, or -1 for a mark without an event. */
   readonly row: Int32Array
   /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
   readonly lost: Uint8Array
@@ -93,6 +93,8 @@ export type Lane = {
   readonly about: string
   /** Explains why the lane has no spans, such as `not tried`. */
   readonly placeholder?: string
+  /** A line of text below the marks. */
+  readonly note?: string
   /**
    * When the lane is drawn. A `summary` lane is also drawn in a closed variant, and each group has one. A
    * `minor` lane is drawn if there is room, and a `detail` lane on demand. Other lanes are drawn in open variants.

@@ -14,7 +14,7 @@
 //   brush=100,200  overlay=1,2  only=differences  opened=partition+0,51  compared=2,4  allLanes=yes  allMessages=yes
 //   vary.1=linger.ms%3D0..100  require.1=failed+%3D+0
 //   steps=2  s1=The+leader+pauses  s1.playhead=2000  s1.tab=cluster
-//   tab=cluster  node=broker+2  hideRoutine=yes
+//   tab=cluster  node=broker+2  hideRoutine=yes  realRun=yes
 //   lab=requests  workload=produce  partitions=3  recordsPerBatch=2  topicKnown=no  metadataLag=500
 //   calls=3  c1=send,0  c1.partition=2  c1.count=10  c1.every=100  c2=flush,5000  c3=close,6000  c3.timeout=100
 //   v1.knob.producer.retryBackoff=constant
@@ -150,6 +150,7 @@ function putView(view: View | undefined, put: PutParam): void {
   put('compared', view?.compared?.map((variant) => variant + 1).join(','))
   put('allLanes', view?.allLanes === undefined ? undefined : yesNo(view.allLanes))
   put('allMessages', view?.allMessages === undefined ? undefined : yesNo(view.allMessages))
+  put('realRun', view?.realRun === undefined ? undefined : yesNo(view.realRun))
   put('tab', view?.tab)
   put('node', view?.node)
   put('hideRoutine', view?.hideRoutine === undefined ? undefined : yesNo(view.hideRoutine))
@@ -343,6 +344,7 @@ function viewIn(take: TakeParam): Input | undefined {
     compared: numbersIn(take('compared'))?.map(toZeroBased),
     allLanes: parseYesNo(take('allLanes')),
     allMessages: parseYesNo(take('allMessages')),
+    realRun: parseYesNo(take('realRun')),
     tab: take('tab'),
     node: take('node'),
     hideRoutine: parseYesNo(take('hideRoutine')),

@@ -18,6 +18,7 @@ const fields: { readonly [field in keyof View]-?: Schema } = {
   overlay: pair('The indexes of 2 variants that are drawn in the same lanes.', variant),
   allLanes: flag('Whether the timeline shows the detail lanes.'),
   allMessages: flag('Whether the timeline shows all messages.'),
+  realRun: flag('Whether the timeline shows the recording of a real cluster, for each variant that has one.'),
   tab: choice('Shows the cluster or the sweep instead of the timeline.', viewTabs),
   node: text('The name of the node that is selected in the cluster.', limits.nameLength),
   hideRoutine: flag('Whether the cluster leaves out routine heartbeats and fetches.'),

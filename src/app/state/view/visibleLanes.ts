@@ -54,16 +54,21 @@ const cache = new WeakMap<Run, CacheEntry>()
 const nothing: Shown = { groups: [], open: [] }
 
 function shownIn(state: AppState): Shown {
-  const { run, compared, allLanes, opened, room, overlay } = state
+  const { run, compared, allLanes, opened, room, overlay, realRun } = state
   if (run === undefined) return nothing
   // A selection can also come from a link. One that only follows the cursor opens nothing.
   const selected = state.playhead === undefined && room !== 0 ? state.selected : undefined
-  const inputs = [compared, allLanes, opened, state.revealed, selected, room, overlay]
+  const evidence = realRun ? state.draft.page.evidence : undefined
+  const inputs = [compared, allLanes, opened, state.revealed, selected, room, overlay, evidence]
   const found = cache.get(run)
   if (found?.inputs.every((input, i) => input === inputs[i])) return found
   const choice = { ...choiceOf(run, state), revealed: selected ? revealedFor(state, selected) : state.revealed }
-  const key = JSON.stringify(choice)
-  const groups = found?.key === key ? found.groups : shownLanes(lanesFor(run, choice), choice)
+  const key = JSON.stringify([choice, !evidence])
+  const build = (): readonly LaneGroup[] => {
+    const simulated = shownLanes(lanesFor(run, choice), choice)
+    return evidence?.withRealRuns(simulated, run) ?? simulated
+  }
+  const groups = found?.key === key ? found.groups : build()
   const entry = { inputs, key, groups, open: [...choice.open, ...choice.revealed.map(({ variant }) => variant)] }
   cache.set(run, entry)
   return entry
