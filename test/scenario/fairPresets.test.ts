@@ -78,6 +78,7 @@ test('a request, delivery or poll timeout has its default in at least 1 variant'
     'sweep-delivery-timeout': 'With the default request timeout, Kafka rejects each delivery timeout below 30 s.',
     'sweep-max-poll-records': 'With the default, each of its thousands of runs would be 10 times as long.',
     'refused-leader': 'With the defaults, thousands of connection attempts would fill the run.',
+    'recorded-crash': 'It has the settings of its recordings.',
   })
 })
 

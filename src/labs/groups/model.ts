@@ -6,6 +6,7 @@ import { faultRemarks } from './advice/faultRemarks.ts'
 import { settingMarks } from './advice/marks.ts'
 import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
+import { realRuns } from './realRuns.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { describe } from './results/describe.ts'
 import { firstEvent, remarks, statements } from './results/reason.ts'
@@ -20,6 +21,7 @@ export const model: LabModel = {
   settingMarks,
   faultRemarks,
   releaseNotes,
+  realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
   statements,
   remarks,

@@ -24,6 +24,17 @@ const commitSync = { [keys.autoCommit]: 'false' }
 /** A commit also restarts the session timer, so frequent commits would hide the effect of the heartbeat interval. */
 const rareCommits = { [keys.autoCommitInterval]: 60_000 }
 
+/** The settings of test/golden/groups.real.jsonl.gz. The broker's minimum only has to allow the session timeout. */
+const recorded = (assignor?: string) => ({
+  [keys.sessionTimeout]: 1500,
+  [keys.heartbeatInterval]: 500,
+  [keys.maxPollInterval]: 3000,
+  ...(assignor && { [keys.assignor]: assignor }),
+  [keys.autoCommitInterval]: 1000,
+  [keys.initialRebalanceDelay]: 500,
+  [keys.minSessionTimeout]: 1500,
+})
+
 const groupPreset = (about: Omit<Parameters<typeof preset>[0], 'lab'>): Preset => preset({ ...about, lab: 'groups' })
 
 const variant = (name: string, kafka: string, group?: { readonly [key: string]: Value }): Variant => ({
@@ -89,6 +100,25 @@ export const groupPresets: readonly Preset[] = [
       variant('Kafka 2.8', '2.8'),
       variant('Kafka 3.0', '3.0'),
       variant('Kafka 4.4, consumer protocol', '4.4', consumerProtocol),
+    ],
+  }),
+  groupPreset({
+    id: 'recorded-crash',
+    link: 'recorded',
+    title: 'A consumer crashes, compared with a real run',
+    question: 'How close is the simulation to a recording of real consumers?',
+    background:
+      'A crashed consumer keeps its partitions until its session times out. The timing of the heartbeats and the assignment differ in each run, and so does the result.',
+    measure: 'unread',
+    problem: CONSUMER_FAILS,
+    keywords: sessionTimeoutLogs,
+    inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
+    seed: 1,
+    until: 11_000,
+    world: worldWithGroup(3, { partitions: 4, recordEvery: 50, timePerRecord: 0 }, [fault('crash', 1, 6000)]),
+    variants: [
+      variant('eager rebalancing', '4.4', recorded()),
+      variant('cooperative rebalancing', '4.4', recorded('CooperativeStickyAssignor')),
     ],
   }),
   groupPreset({

@@ -26,6 +26,14 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v2.stopped > 30 s'],
     },
   ],
+  'recorded-crash': [
+    {
+      action: 'Set session.timeout.ms=3000',
+      apply: set(keys.sessionTimeout, 3000),
+      outcome: 'The partitions wait {v1.unread}. The recordings have another timeout, so they are no longer offered.',
+      expected: ['v1.unread > 2500 ms', 'v2.unread > 2500 ms'],
+    },
+  ],
   'slow-member': [
     {
       action: 'Set max.poll.interval.ms=20000',

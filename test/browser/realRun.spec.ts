@@ -1,0 +1,36 @@
+import { expect, test } from '@playwright/test'
+import { expectAccessible, framesLater, openLab, settled } from './lab.ts'
+
+test('a real run is drawn on demand, has no events, and goes away with an edit', async ({ page }) => {
+  const errors: Error[] = []
+  page.on('pageerror', (error) => errors.push(error))
+  const control = page.getByRole('checkbox', { name: 'Real run' })
+  const names = page.locator('.timeline-name', { hasText: 'Real run' })
+  await openLab(page, 'c1.recorded.1')
+  await expect(names).toHaveCount(0)
+  await control.check()
+  await expect(page).toHaveURL(/realRun=yes/)
+  await page.reload()
+  await expect(names).toHaveText([/Kafka 4\.4\.0/, /Kafka 4\.4\.0/])
+  await settled(page)
+  await expectAccessible(page, '.timelines')
+
+  // A click on its marks moves the cursor, as a click on the background does.
+  const { x, y, width } = (await names.first().boundingBox()) ?? { x: 0, y: 0, width: 0 }
+  await page.mouse.move(x + width + 200, y + 12)
+  await framesLater(page)
+  await page.mouse.click(x + width + 200, y + 12)
+  await expect(page).toHaveURL(/playhead=\d+/)
+
+  await page.getByRole('textbox', { name: /Session timeout/ }).fill('3000')
+  await page.keyboard.press('Enter')
+  await expect(control).toBeHidden()
+  await expect(names).toHaveCount(0)
+  await page.getByRole('button', { name: /^Undo/ }).click()
+  await expect(names).toHaveCount(2)
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await control.scrollIntoViewIfNeeded()
+  await expect(page.locator('.timelines-real-run')).toBeInViewport({ ratio: 1 })
+  expect(errors).toEqual([])
+})
