@@ -8,6 +8,7 @@ import { compile } from '../../labs/failover/scenario/compile.ts'
 import { keys } from '../../labs/failover/scenario/settingKeys.ts'
 import { defaultFailover } from '../../labs/failover/scenario/types.ts'
 import type { FailoverInput, Phases, Timing } from '../../labs/failover/scenario/world.ts'
+import { seededPhases } from '../../labs/failover/simulation/context.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { misplacedSetting } from '../../scenario/file/settingSections.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
@@ -78,7 +79,9 @@ export function failoverInputOf(recording: RecordedFailover, setup: CaseSetup, s
     },
     firstRecordAt: (((zero + firstSend) % recordsEveryMs) + recordsEveryMs) % recordsEveryMs,
     assignments: [replicas],
-    phases: input.phases.map((own, broker) => phasesOf(recording, input, own, BROKERS[broker], zero)),
+    phases: input.brokers.map((broker) =>
+      phasesOf(recording, input, seededPhases(input, broker), BROKERS[broker], zero),
+    ),
     timing: timingOf(recording, setup, seed),
   }
 }

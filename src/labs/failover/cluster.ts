@@ -33,14 +33,14 @@ const offersOf = (node: number): Offer[] => [
 export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
   const run = failoverRun(trace, compile(scenario, variant))
-  const { phases, latency } = run.input
+  const { brokers, latency } = run.input
   const lastRow = indexLastRows(trace, [STATE, HEARTBEAT])
   const logs = logViewer(run)
   const nameOf = (subject: number): string =>
     trace.subjects[subject].kind === 'client' ? PRODUCER : trace.subjects[subject].name
   return {
-    nodes: [producerOf(run), controllerOf(run), ...phases.map((_, broker) => brokerOf(source, run, broker, logs))],
-    links: phases.flatMap((_, broker) => linksOf(source, run, broker, lastRow)),
+    nodes: [producerOf(run), controllerOf(run), ...brokers.map((broker) => brokerOf(source, run, broker, logs))],
+    links: brokers.flatMap((broker) => linksOf(source, run, broker, lastRow)),
     messages: source.messages.flatMap((message) => {
       const [from, to] = [message.from, message.to].map(nameOf)
       // The picture has no links between brokers. Their logs show what they have fetched.
@@ -101,7 +101,7 @@ type LogViewer = (broker: number, at: number) => Pick<NodeState, 'items' | 'fact
 function logViewer(run: FailoverRun): LogViewer {
   const { trace, input, partition } = run
   const logAt = indexLogs(trace, partition)
-  const marks = input.phases.map((_, broker) => indexRows(run, HIGH_WATERMARK, broker))
+  const marks = input.brokers.map((broker) => indexRows(run, HIGH_WATERMARK, broker))
   const lostRows = new Set(run.lost)
   const lost = new Set(run.records.flatMap(({ ended, batch }) => (lostRows.has(ended) ? batch : [])))
   return (broker, at) => {
@@ -175,7 +175,7 @@ function sessionTimers(
   lastRow: LastRow,
   at: number,
 ): (ArmedTimer & { isRoutine: boolean })[] {
-  return input.phases.flatMap((_, broker) => {
+  return input.brokers.flatMap((broker) => {
     const subject = subjectWith(trace, 'broker', broker)
     const row = lastRow(HEARTBEAT, subject, at)
     if (row < 0 || fieldOf(trace, row, 'expiresAt') <= at) return []

@@ -9,7 +9,7 @@ import type { InitialView } from '../engine.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import type { Part } from './results/outages.ts'
-import { joinPeriods, lengthOf, type Period } from './results/periods.ts'
+import { formatLength, joinPeriods, lengthOf, type Period } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { partName } from './results/result.ts'
 import { keys } from './scenario/settingKeys.ts'
@@ -47,7 +47,7 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
       partsLane(run),
       leaderLane(run),
       recordsLane(run),
-      ...input.phases.map((_, broker) => brokerLane(run, broker)),
+      ...input.brokers.map((broker) => brokerLane(run, broker)),
       ...others.map((other) =>
         writesLane(run, other, { id: `writes ${other}`, name: 'Writes', about: `partition ${other}`, role: 'detail' }),
       ),
@@ -64,13 +64,7 @@ const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeo
     for (const outage of outagesIn(run, partition)) {
       if (outage.from > at) spans.push(at, outage.from, 'healthy', works, row)
       row = outage.next?.ended ?? run.partsOf(outage).at(-1)?.startRow ?? 0
-      spans.push(
-        outage.from,
-        outage.to,
-        'failed',
-        `blocked${outage.next ? ` · ${formatDuration(lengthOf(outage))}` : ''}`,
-        row,
-      )
+      spans.push(outage.from, outage.to, 'failed', `blocked${outage.next ? ` · ${formatLength(outage)}` : ''}`, row)
       at = outage.to
     }
     if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)

@@ -75,7 +75,7 @@ export const failoverPresets: readonly Preset[] = [
     inputs: usualInputs,
     until: 42_000,
     world: worldWith([fault('kill', 0), fault('pause', 0, undefined, false)]),
-    variants: oneFaultEach('leader killed', 'leader frozen'),
+    variants: oneFaultEach('a killed leader', 'a frozen leader'),
   }),
   failoverPreset({
     id: 'killed-or-shut-down',
@@ -89,7 +89,7 @@ export const failoverPresets: readonly Preset[] = [
     inputs: usualInputs,
     until: 20_000,
     world: worldWith([fault('kill', 0), fault('shut down', 0, undefined, false)]),
-    variants: oneFaultEach('leader killed', 'leader shut down'),
+    variants: oneFaultEach('a killed leader', 'a controlled shutdown'),
   }),
   failoverPreset({
     id: 'follower-fails',
@@ -103,7 +103,7 @@ export const failoverPresets: readonly Preset[] = [
     inputs: [keys.session, keys.zookeeperSession, keys.lagTime, 'acks', keys.minIsr],
     until: 60_000,
     world: worldWith([fault('kill', 1), fault('cut replication', 1, 50_000, false)]),
-    variants: oneFaultEach('follower killed', 'follower cut off'),
+    variants: oneFaultEach('a killed follower', 'a follower that cannot fetch'),
   }),
   failoverPreset({
     id: 'quick-restart',
@@ -117,7 +117,7 @@ export const failoverPresets: readonly Preset[] = [
     inputs: [keys.session, keys.zookeeperSession, 'startupTime', REQUEST],
     until: 22_000,
     world: worldWith([fault('kill', 0), fault('kill', 0, 200, false)]),
-    variants: oneFaultEach('leader stays down', 'leader restarted at once'),
+    variants: oneFaultEach('no restart', 'an immediate restart'),
   }),
   failoverPreset({
     id: 'zookeeper-or-kraft',
@@ -146,7 +146,7 @@ export const failoverPresets: readonly Preset[] = [
     inputs: [keys.session, keys.heartbeat, REQUEST, 'acks'],
     until: 18_000,
     world: worldWith([fault('pause', 0, 6000)]),
-    variants: [variant('9 s session'), variant('4 s session', { [keys.session]: 4000 })],
+    variants: [variant('9 s session timeout'), variant('4 s session timeout', { [keys.session]: 4000 })],
   }),
   failoverPreset({
     id: 'paused-leader-truncates',
@@ -177,8 +177,8 @@ export const failoverPresets: readonly Preset[] = [
     until: 20_000,
     world: worldWith([fault('kill', 1)]),
     variants: [
-      variant('without idempotence', { [REQUEST]: 3000, 'enable.idempotence': 'false' }),
-      variant('with idempotence', { [REQUEST]: 3000 }),
+      variant('idempotence off', { [REQUEST]: 3000, 'enable.idempotence': 'false' }),
+      variant('idempotence on', { [REQUEST]: 3000 }),
     ],
   }),
   failoverPreset({
@@ -201,12 +201,12 @@ export const failoverPresets: readonly Preset[] = [
     title: 'No loss and no blocking: acks against min.insync.replicas',
     question: 'Which settings lose no record and keep accepting writes while 1 of 3 brokers is out?',
     background:
-      'KAFKA-1555 asks for both. Here the leader pauses until it has been replaced, and then stays out of the ISR for a long time. Every configuration stops during the pause, so the second requirement allows 20 s.',
+      'KAFKA-1555 asks for both. Here the leader pauses until it has been replaced, and later fails for good. Every configuration stops during the pause, so the second requirement allows 20 s. The Replication lab shows why min.insync.replicas=1 can lose records if more goes wrong.',
     problem: WHICH_VALUE,
     keywords: ['KAFKA-1555', 'sweep', 'durability', 'availability'],
-    inputs: ['acks', keys.minIsr, 'replicas', 'catchUpTime'],
-    until: 55_000,
-    world: worldWith([fault('pause', 0, 15_000)], { catchUpTime: 30_000 }),
+    inputs: ['acks', keys.minIsr, 'replicas', keys.session],
+    until: 50_000,
+    world: worldWith([fault('pause', 0, 15_000), { ...fault('kill', 0), at: 25_000 }]),
     variants: [variant('Kafka 4.4')],
     vary: [`${keys.minIsr}=1..3`, 'acks=1,all'],
     requirements: ['lost = 0', 'outage <= 20 s'],

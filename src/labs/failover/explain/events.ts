@@ -1,6 +1,5 @@
 // Describes and explains the events of a failover.
 
-import { formatDuration } from '../../../core/text/duration.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { causeOf, hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
@@ -15,7 +14,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { LabEvents } from '../../model.ts'
 import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
 import type { Outage, Part } from '../results/outages.ts'
-import { lengthOf, longestOf } from '../results/periods.ts'
+import { formatLength, longestOf } from '../results/periods.ts'
 import { describeParts } from '../results/result.ts'
 import { compile } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
@@ -95,7 +94,7 @@ function decided(trace: Trace, row: number, scenario: Scenario, variant: number)
   const part = outage && longestOf(run.partsOf(outage))
   if (!outage || !part) return factorOf(row)
   const factor = factorOf(part.endRow < 0 ? row : part.endRow)
-  const lead = `No writes for ${formatDuration(lengthOf(outage))}${factor.setting ? ', mainly because of' : ''}`
+  const lead = `No writes for ${formatLength(outage)}${factor.setting ? ', mainly because of' : ''}`
   return { ...factor, lead, description: describeParts(run, outage) }
 }
 

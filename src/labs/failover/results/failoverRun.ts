@@ -63,6 +63,7 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
     partsOf: (outage) =>
       partsOf(trace, outage, {
         ...producer(),
+        usualWait,
         periods: periods[outage.partition],
         records: byPartition.get(outage.partition) ?? [],
       }),

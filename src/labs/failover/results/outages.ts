@@ -36,7 +36,11 @@ export function outagesOf(trace: Trace, partition: number, records: readonly Pro
   return outages
 }
 
-type Sources = ProducerWaits & { readonly periods: readonly Period[]; readonly records: readonly ProducedRecord[] }
+type Sources = ProducerWaits & {
+  readonly periods: readonly Period[]
+  readonly records: readonly ProducedRecord[]
+  readonly usualWait: number
+}
 
 /** Splits an outage into adjacent parts. `periods` and `records` are those of its partition. */
 export function partsOf(trace: Trace, outage: Outage, sources: Sources): Part[] {
@@ -49,7 +53,12 @@ export function partsOf(trace: Trace, outage: Outage, sources: Sources): Part[] 
   })
 }
 
-function producerParts(trace: Trace, { next }: Outage, period: Period, { waits, lastSends, records }: Sources): Part[] {
+function producerParts(
+  trace: Trace,
+  { next }: Outage,
+  period: Period,
+  { waits, lastSends, records, usualWait }: Sources,
+): Part[] {
   const isRelevant = ({ broker, batches }: ProducerWait): boolean =>
     broker === period.leader || batches.length === 0 || records.some(({ batch }) => batches.includes(batch))
   const relevant = waits.filter((wait) => wait.to > period.from && wait.from < period.to && isRelevant(wait))
@@ -61,8 +70,10 @@ function producerParts(trace: Trace, { next }: Outage, period: Period, { waits, 
     const starts = [...relevant.map((each) => each.from), sentAt].filter((at) => at > from)
     const to = Math.min(period.to, ...(wait ? [wait.to] : starts))
     const { leader: broker, startRow } = period
-    if (wait) parts.push({ ...wait, kind: 'producer waits', wait, from, to })
-    else if (from < sentAt)
+    // Once the leader can respond, the rest of a wait for it is the way back.
+    if (wait && (wait.broker !== broker || wait.to - from > usualWait))
+      parts.push({ ...wait, kind: 'producer waits', wait, from, to })
+    else if (!wait && from < sentAt)
       parts.push({ kind: 'backoff', broker, from, to, startRow, endRow: to === sentAt ? sendRow : -1 })
     else parts.push({ kind: 'request', broker, from, to, startRow: sendRow, endRow: next?.ended ?? -1 })
   }

@@ -1,5 +1,6 @@
 // The periods in which the cluster can or cannot acknowledge writes to a partition.
 
+import { formatResultDuration } from '../../../core/text/duration.ts'
 import { causeOf, fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { NO_LEADER, WRITES, type WriteState } from '../trace/events.ts'
 
@@ -57,3 +58,7 @@ export function joinPeriods(periods: readonly Period[], keyOf: (period: Period) 
 
 export const leaderlessOf = (periods: readonly Period[]): Period[] =>
   joinPeriods(periods, ({ leader }) => leader === NO_LEADER).filter(({ leader }) => leader === NO_LEADER)
+
+/** `9.1 s`, `31 s`, `100 ms`. */
+export const formatLength = (range: Pick<Period, 'from' | 'to'>): string =>
+  formatResultDuration(lengthOf(range), lengthOf(range) < 1000 ? [] : [60_000])

@@ -6,7 +6,7 @@ import { joinWithAnd, linkedNumber, type RichTextParts } from '../../../core/tex
 import type { VariantResult } from '../../../results/result.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import type { Outage, Part } from './outages.ts'
-import { lengthOf } from './periods.ts'
+import { formatLength, lengthOf } from './periods.ts'
 import { readingsOf } from './readings.ts'
 
 const partNames: { readonly [kind in Part['kind']]: string } = {
@@ -32,7 +32,7 @@ export function describeParts(run: FailoverRun, outage: Outage): RichTextParts {
   const longest = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_PARTS)
   const named = parts
     .filter((part) => longest.includes(part))
-    .map((part) => [linkedNumber(formatDuration(lengthOf(part)), part.endRow), ` (${partName(part)})`])
+    .map((part) => [linkedNumber(formatLength(part), part.endRow), ` (${partName(part)})`])
   return [parts.length > MAX_PARTS ? 'Longest parts: ' : 'Parts: ', ...joinWithAnd(named), '.']
 }
 
@@ -50,7 +50,7 @@ export function resultOf(run: FailoverRun): VariantResult {
     sentence: stop
       ? [
           `Writes stop at ${formatDuration(stop.from)} for ${row < 0 ? 'at least ' : ''}`,
-          linkedNumber(formatDuration(lengthOf(stop)), row),
+          linkedNumber(formatLength(stop), row),
           '. ',
           ...describeParts(run, stop),
         ]

@@ -8,6 +8,7 @@ import { settingCode } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
 import { type Statement, statement } from '../../../results/analysis.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { worldOf } from '../../../scenario/variantWorld.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'
@@ -15,15 +16,31 @@ import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { type FailoverRun, failoverRun } from './failoverRun.ts'
 import type { Part } from './outages.ts'
-import { lengthOf } from './periods.ts'
-import { timerOf } from './producerWaits.ts'
+import { formatLength, lengthOf } from './periods.ts'
+import { type ProducerWait, timerOf } from './producerWaits.ts'
 
-type Described = FailoverRun & { setting(key: string): RichTextPart }
+type Described = FailoverRun & {
+  setting(key: string): RichTextPart
+  /** Passes a broker's name to `write`. The name includes the broker's fault if the run has no other. */
+  about(broker: number, write: (name: string) => Statement): Statement
+}
 
-/** The most important first. */
-export function statements(trace: Trace, scenario: Scenario, measure: string, variant = 0): Statement[] {
-  const setting = (key: string): RichTextPart => settingCode(scenario, variant, key)
-  const run = { ...failoverRun(trace, compile(scenario, variant)), setting }
+const faultAdjectives: { readonly [kind: string]: string | undefined } = {
+  kill: 'killed',
+  pause: 'paused',
+  'black hole': 'unreachable',
+}
+
+/** The most important first. The scenario has 1 variant. */
+export function statements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
+  const setting = (key: string): RichTextPart => settingCode(scenario, 0, key)
+  const [fault, other] = worldOf(scenario, 0).faults.filter(({ on }) => on)
+  const about: Described['about'] = (broker, write) => {
+    const adjective = !other && fault?.node === broker && faultAdjectives[fault.kind]
+    const name = brokerName(trace, broker)
+    return adjective ? { ...write(`the ${adjective} ${name}`), namesFault: true } : write(name)
+  }
+  const run = { ...failoverRun(trace, compile(scenario, 0)), setting, about }
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
   const ofOutage = parts
     .filter(({ kind }) => measure !== 'leaderless' || kind === 'leader failed' || kind === 'no leader')
@@ -35,7 +52,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string, va
   return ofOutage
 }
 
-const timeOf = (part: Part): RichTextPart => linkedNumber(formatDuration(lengthOf(part)), part.endRow)
+const timeOf = (part: Part): RichTextPart => linkedNumber(formatLength(part), part.endRow)
 
 function partStatement(run: Described, part: Part): Statement | undefined {
   const { setting } = run
@@ -44,9 +61,11 @@ function partStatement(run: Described, part: Part): Statement | undefined {
   switch (part.kind) {
     case 'leader failed':
     case 'follower failed':
-      return detectionStatement(run, part)
+      return run.about(part.broker, (broker) => detectionStatement(run, part, broker))
     case 'producer waits':
-      return waitStatement(run, part)
+      return (
+        part.wait && run.about(part.broker, (broker) => waitStatement(run, part, part.wait as ProducerWait, broker))
+      )
     case 'too few replicas':
       return statement(
         ['the ISR is smaller than ', setting(keys.minIsr), ' ', ...lasts, ', so the leader accepts no writes'],
@@ -83,70 +102,58 @@ function partStatement(run: Described, part: Part): Statement | undefined {
   }
 }
 
-function detectionStatement({ trace, input, setting }: Described, part: Part): Statement {
-  const broker = brokerName(trace, part.broker)
+function detectionStatement({ trace, input, setting }: Described, part: Part, broker: string): Statement {
   const session = setting(sessionKeyOf(input.behavior))
-  const waits = ['with ', setting('acks'), `, the leader waits for ${broker}`]
   const isLeader = part.kind === 'leader failed'
+  const state = isLeader ? [`${broker} stays the leader`] : [`the leader waits for ${broker} (`, setting('acks'), ')']
   if (!hasKind(trace, part.endRow, PARTITION)) {
-    const subject = isLeader ? [`${broker} stays the leader`] : waits
+    const timeouts = isLeader ? [session, ' has not'] : ['neither ', session, ' nor ', setting(keys.lagTime), ' has']
     return statement(
-      [...subject, ', because neither its session (', session, ') nor another timeout ends in that time'],
+      [...state, part.endRow < 0 ? '' : ' until it is back', ', because ', ...timeouts, ' passed'],
       'faults',
     )
   }
-  const byLag = hasRule(trace, part.endRow, FOLLOWER_LAGS)
-  if (!isLeader)
-    return statement([
-      ...waits,
-      ' until ',
-      byLag ? setting(keys.lagTime) : session,
-      ' removes it from the ISR after ',
-      timeOf(part),
-    ])
-  return statement([
-    `${broker} stays the leader for `,
-    timeOf(part),
-    ', until ',
-    session,
-    ' has passed since its last contact',
-  ])
+  const timeout = hasRule(trace, part.endRow, FOLLOWER_LAGS) ? setting(keys.lagTime) : session
+  if (isLeader)
+    return statement([...state, ' for ', timeOf(part), ', until ', timeout, ' has passed since its last contact'])
+  return statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
 }
 
-function waitStatement({ trace, setting, longest, periods }: Described, part: Part): Statement | undefined {
-  if (!part.wait || !longest) return undefined
-  const { key } = timerOf(trace, part.wait)
-  const period = periods[longest.partition].findLast(({ from }) => from <= part.from)
-  const broker = brokerName(trace, part.broker)
-  const isReplaced = period !== undefined && period.leader !== part.broker && period.from > longest.from
+function waitStatement(
+  { trace, setting, longest, periods }: Described,
+  part: Part,
+  wait: ProducerWait,
+  broker: string,
+): Statement {
+  const { key } = timerOf(trace, wait)
+  const { partition = 0, from = 0 } = longest ?? {}
+  const period = periods[partition].findLast((each) => each.from <= part.from)
+  const isReplaced = period !== undefined && period.leader !== part.broker && period.from > from
   const start: RichTextParts = isReplaced
-    ? [
-        'there is a new leader after ',
-        linkedNumber(formatDuration(period.from - longest.from), period.startRow),
-        ', but the producer waits',
-      ]
-    : ['the producer waits']
+    ? ['there is a new leader after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
+    : []
+  const waits = [...start, `the producer waits for ${broker}`]
   if (hasKind(trace, part.endRow, CLOSE))
-    return statement([...start, ` for ${broker} until `, setting(key), ' closes the connection'])
-  return statement([...start, ` for ${broker} to respond, because `, setting(key), ' has not passed'], 'faults')
+    return statement([...waits, ' until ', setting(key), ' closes the connection'])
+  return statement([...waits, ' to respond, because ', setting(key), ' has not passed'])
 }
 
 function lossStatements({ trace, lossRow, setting, input }: Described): Statement[] {
   if (lossRow < 0) return []
-  const acks = ['with ', setting('acks'), ', ']
+  const acks = [' (', setting('acks'), ')']
   if (hasKind(trace, lossRow, TRUNCATED))
     return [
       statement(
-        [...acks, 'a leader that was already replaced accepts the records, and then truncates its log'],
+        ['a leader that was already replaced accepts the records on its own', ...acks, ', and then truncates its log'],
         'metadataDelay',
       ),
     ]
   if (!hasKind(trace, lossRow, PARTITION))
-    return [statement([...acks, 'the producer does not notice that the records reach no leader'])]
+    return [statement(['the producer does not notice that the records reach no leader', ...acks])]
   const leader = brokerName(trace, fieldOf(trace, lossRow, 'leader'))
   const { setting: allowedBy } = ruleOf(trace, lossRow)
   const early = statement(
-    [...acks, `the records count as written before ${leader} has them, and it becomes the leader`],
+    [`the records count as written before ${leader} has them`, ...acks, ', and it becomes the leader'],
     keys.minIsr,
   )
   if (!allowedBy) return [early]

@@ -1,6 +1,5 @@
 // Compiles a variant into the input of a run: the producer, the settings in force and the faults of the cluster.
 
-import { scaleToInt, uniform } from '../../../core/random.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
 import { producerBehaviorOf } from '../../../models/client/behavior/resolveProducer.ts'
 import { compileClient } from '../../../models/client/compile/client.ts'
@@ -9,13 +8,13 @@ import { compileProducer } from '../../../models/client/compile/producer.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { endOf, type Scenario, withWorld } from '../../../scenario/scenario.ts'
-import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
 import { isClusterFault } from '../faults.ts'
 import { failoverOf } from './format.ts'
 import { keys } from './settingKeys.ts'
-import type { ClusterConfig, FailoverInput, Phases } from './world.ts'
+import type { ClusterConfig, FailoverInput } from './world.ts'
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function compile(scenario: Scenario, variant: number, rowLimit?: number): FailoverInput {
@@ -47,7 +46,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit?: number):
     ),
     config,
     behavior,
-    phases: world.nodes.map((_, broker) => phasesOf(seedOf(scenario, variant), broker, config)),
+    brokers: [...world.nodes.keys()],
     faults: world.faults
       .flatMap(({ kind, node, at, until = Infinity, on }, index) =>
         on && node < brokers && isClusterFault(kind) ? { index, kind, broker: node, at, until } : [],
@@ -85,15 +84,4 @@ function kraftSession(setting: EffectiveSettings, { periodicFencing }: ClusterBe
 function zookeeperSession(setting: EffectiveSettings, tickTime: number): Session {
   const sessionTimeout = Math.min(Math.max(Number(setting(keys.zookeeperSession)), 2 * tickTime), 20 * tickTime)
   return { sessionTimeout, heartbeatInterval: Math.ceil(sessionTimeout / 3), sessionCheckInterval: tickTime }
-}
-
-/** A timer keeps its relative position if its period changes. All brokers share the check of the sessions. */
-function phasesOf(seed: number, broker: number, config: ClusterConfig): Phases {
-  const within = (period: number, subject: string, name: string): number =>
-    scaleToInt(uniform(seed, subject, name, 0), period)
-  return {
-    heartbeat: within(config.heartbeatInterval, String(broker), 'heartbeat'),
-    sessionCheck: within(config.sessionCheckInterval, 'controller', 'session check'),
-    lagCheck: within(config.lagTime / 2, String(broker), 'lag check'),
-  }
 }

@@ -64,10 +64,10 @@ export type FailoverInput = ClientInput & {
   readonly assignments: readonly (readonly number[])[]
   readonly config: ClusterConfig
   readonly behavior: ClusterBehavior
-  /** By broker. */
-  readonly phases: readonly Phases[]
+  readonly brokers: readonly number[]
   /** The enabled faults that affect the cluster, sorted by `at`. */
   readonly faults: readonly ClusterFault[]
-  /** Only a replay has it. */
+  /** Only a replay has these. Otherwise the seed and the workload decide. `phases` is by broker. */
+  readonly phases?: readonly Phases[]
   readonly timing?: Timing
 }

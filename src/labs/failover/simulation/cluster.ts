@@ -29,22 +29,24 @@ export class Cluster implements Brokers {
   private readonly fetchers: Fetchers
   private readonly faults: Faults
   private readonly writes: (Writes | undefined)[] = []
+  /** The latest change that `writes` reflects. */
+  private reviewedRow = 0
 
   constructor(
     private readonly context: Context,
     network: Selector,
   ) {
-    const { phases, assignments, behavior } = context.input
+    const { brokers, assignments, behavior } = context.input
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
     this.controller = new Controller(context, {
       published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
       faultRowOf: (broker) => this.processes[broker].faultRow,
     })
-    this.processes = phases.map(
-      (_, id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),
+    this.processes = brokers.map(
+      (id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),
     )
-    this.replicas = assignments.map((brokers, partition) =>
-      brokers.map((id) => new Replica(partition, this.processes[id])),
+    this.replicas = assignments.map((replicas, partition) =>
+      replicas.map((id) => new Replica(partition, this.processes[id])),
     )
     this.fetchers = new Fetchers(context, this.replicas)
     this.faults = new Faults(context, this.processes, this.fetchers)
@@ -122,8 +124,8 @@ export class Cluster implements Brokers {
   /** ReplicaManager's isr-expiration task. A check that is due during a pause is skipped. */
   private scheduleLagCheck(process: BrokerProcess): void {
     const { context } = this
-    const { phases, config } = context.input
-    context.at(nextTick(context.now, phases[process.id].lagCheck, Math.floor(config.lagTime / 2)), () => {
+    const { config } = context.input
+    context.at(nextTick(context.now, context.phases[process.id].lagCheck, Math.floor(config.lagTime / 2)), () => {
       if (process.isWorking)
         for (const partition of this.replicas.keys())
           this.replicaOf(partition, process.id)?.removeLaggingFollowers((broker) => this.processes[broker].faultRow)
@@ -139,9 +141,12 @@ export class Cluster implements Brokers {
       const [before, after] = [this.writes[partition], writesOf(state, this.replicas[partition])]
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
+      const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]
+      const cause = ofPartition.find((row) => row > this.reviewedRow) ?? context.lastChange
       const fields = [partition, word(after.state), after.leader, after.broker]
-      context.record(context.controllerSubject, WRITES, NO_RULE, context.lastChange, fields)
+      context.record(context.controllerSubject, WRITES, NO_RULE, cause, fields)
     })
+    this.reviewedRow = context.lastChange
   }
 }
 

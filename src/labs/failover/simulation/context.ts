@@ -1,12 +1,14 @@
 // What the parts of a simulated cluster share: the input, the clock, the timers and the trace.
 
 import { type Engine, RANK_WORLD } from '../../../core/engine/engine.ts'
+import { scaleToInt, uniform } from '../../../core/random.ts'
 import { instant } from '../../../core/time.ts'
 import type { TraceContext } from '../../../models/client/simulation/subjects.ts'
-import type { FailoverInput, Timing } from '../scenario/world.ts'
+import type { FailoverInput, Phases, Timing } from '../scenario/world.ts'
 
 export class Context {
   readonly timing: Timing
+  readonly phases: readonly Phases[]
   readonly controllerSubject: number
   /** The latest row that changed a process, a session or a role. */
   lastChange = 0
@@ -22,6 +24,7 @@ export class Context {
     readonly tracing: TraceContext,
   ) {
     this.timing = input.timing ?? timingOf(input)
+    this.phases = input.phases ?? input.brokers.map((broker) => seededPhases(input, broker))
     this.controllerSubject = tracing.writer.subjects.length - 1
     this.onTimer = engine.on((id) => {
       const action = this.actions.get(id)
@@ -71,3 +74,14 @@ function timingOf({ workload: { startupTime, catchUpTime, metadataDelay } }: Fai
 /** The first instant after `at` at which a periodic timer fires. It fires at `phase`. */
 export const nextTick = (at: number, phase: number, period: number): number =>
   phase + (Math.floor((at - phase) / period) + 1) * period
+
+/** A timer keeps its relative position if its period changes. All brokers share the check of the sessions. */
+export function seededPhases({ seed, config }: FailoverInput, broker: number): Phases {
+  const within = (period: number, subject: string, name: string): number =>
+    scaleToInt(uniform(seed, subject, name, 0), period)
+  return {
+    heartbeat: within(config.heartbeatInterval, String(broker), 'heartbeat'),
+    sessionCheck: within(config.sessionCheckInterval, 'controller', 'session check'),
+    lagCheck: within(config.lagTime / 2, String(broker), 'lag check'),
+  }
+}

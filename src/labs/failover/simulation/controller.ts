@@ -41,7 +41,7 @@ export class Controller {
     private readonly context: Context,
     private readonly brokers: ControllerListener,
   ) {
-    const { assignments, phases, config, behavior } = context.input
+    const { assignments, brokers: all, config, behavior } = context.input
     this.isKRaft = behavior.mode === 'KRaft'
     this.partitions = assignments.map((isr) => ({
       leader: isr[0],
@@ -51,15 +51,15 @@ export class Controller {
       elr: [],
       row: 0,
     }))
-    this.sessions = phases.map(({ heartbeat }) => ({
+    this.sessions = context.phases.map(({ heartbeat }) => ({
       state: 'unfenced',
       contactAt: nextTick(-1, heartbeat, config.heartbeatInterval) - config.heartbeatInterval,
       contactRow: -1,
       stoppingSince: 0,
       isCheckScheduled: false,
     }))
-    this.metadata = { version: 0, partitions: [...this.partitions], unfenced: [...phases.keys()] }
-    for (const broker of phases.keys()) this.scheduleCheck(broker)
+    this.metadata = { version: 0, partitions: [...this.partitions], unfenced: all }
+    for (const broker of all) this.scheduleCheck(broker)
   }
 
   /** Whether a broker can lead and join an ISR. */
@@ -147,10 +147,10 @@ export class Controller {
   }
 
   private expiresAt(broker: number): number {
-    const { config, phases } = this.context.input
+    const { config } = this.context.input
     const endsAt = this.sessions[broker].contactAt + config.sessionTimeout
     const period = config.sessionCheckInterval
-    return period > 0 ? nextTick(endsAt, phases[broker].sessionCheck, period) : endsAt + 1
+    return period > 0 ? nextTick(endsAt, this.context.phases[broker].sessionCheck, period) : endsAt + 1
   }
 
   private scheduleCheck(broker: number): void {

@@ -15,7 +15,10 @@ export class KRaftLifecycle implements Lifecycle {
   constructor(private readonly process: BrokerProcess) {}
 
   begin(): void {
-    const { phases, config } = this.process.context.input
+    const {
+      phases,
+      input: { config },
+    } = this.process.context
     this.scheduleHeartbeat(nextTick(-1, phases[this.process.id].heartbeat, config.heartbeatInterval))
   }
 

@@ -35,7 +35,8 @@ export class Replica {
   /** Called when the log of the leader has grown. */
   onAppend: () => void = () => {}
   readonly subject: number
-  private roleRow = 0
+  /** Its latest ROLE row. */
+  roleRow = 0
   private epochStart = 0
   private newestBatch = -1
   private followers: Follower[] = []
@@ -136,7 +137,7 @@ export class Replica {
   private resetFollowers({ isr }: PartitionState): void {
     const { now, input } = this.process.context
     this.epochStart = this.log.length
-    this.followers = input.phases.map((_, broker) => ({
+    this.followers = input.brokers.map((broker) => ({
       logEnd: -1,
       caughtUpAt: isr.includes(broker) ? now : -Infinity,
       fetchedAt: -Infinity,

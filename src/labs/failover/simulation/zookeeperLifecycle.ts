@@ -20,7 +20,10 @@ export class ZooKeeperLifecycle implements Lifecycle {
 
   begin(): void {
     const { process } = this
-    const { phases, config } = process.context.input
+    const {
+      phases,
+      input: { config },
+    } = process.context
     process.at(nextTick(-1, phases[process.id].heartbeat, config.heartbeatInterval), () => this.ping())
   }
 
