@@ -87,7 +87,7 @@ export class CauseFinder {
   /** Tests the other inputs too. A cause that `begin` has found stays. `seeds` are those of `Search`. */
   *finish(seeds: readonly number[]): Experiment<Finding> {
     const { search, enough, reading } = this
-    const { proposed, settings, inputs, scaled, reset, shortened } = this.candidates
+    const { described, proposed, settings, inputs, scaled, reset, shortened } = this.candidates
     const isFound = (): boolean => this.leading !== undefined || this.isFine() || search.bestLimit(enough) !== undefined
     search.seeds = seeds
     yield* search.confirmTried()
@@ -104,6 +104,9 @@ export class CauseFinder {
     yield* search.tryEach([...scaled(proposed, FAR), ...(third >= 1 ? shortened(timeouts, third) : [])], {
       isFar: true,
     })
+    // Of 2 timeouts that follow each other, a shorter one alone may only give the other more time.
+    const series = third >= 1 && !isFound() ? shortened(described.filter(isDuration), third).slice(0, 2) : []
+    if (series.length === 2 && search.best('fault', enough)) yield* search.try([series], { isFar: true })
     if (isFound() || search.best('fault', enough)) return this.conclude()
 
     yield* search.tryEach(scaled([...settings, ...inputs], NEAR))

@@ -79,13 +79,17 @@ function faultClause(side: Explained): Clause {
     ({ changes, isConfirmed, gain }) => changes[0].input?.keyIn && gain >= (isConfirmed ? SMALL_GAIN : CLEAR_GAIN),
   )
   const helps = helping.length > 0
-  const [much] = helping.filter(({ gain }) => gain >= LARGE_GAIN).sort((a, b) => b.gain - a.gain)
+  const [much] = helping
+    .filter(({ gain }) => gain >= LARGE_GAIN)
+    .sort((a, b) => a.changes.length - b.changes.length || b.gain - a.gain)
   const none = isComplete ? 'no timeout' : 'no tested timeout'
   if (limit) return { ...limitClause(side, limit), conclusion: helps ? undefined : `${none} avoids this` }
   const own = statementAbout(side, 'faults')
   const { isCutOff, length } = side.subject
   const conclusion = much
-    ? `only a large change of ${much.changes[0].id} shortens it`
+    ? much.changes.length > 1
+      ? `it takes a shorter ${much.changes.map(({ id }) => id).join(' and a shorter ')} to change it much`
+      : `only a large change of ${much.changes[0].id} shortens it`
     : `${none} ${helps ? 'changes it much' : 'helps'}${isCutOff ? ` within ${formatRunLength(length.until)}` : ''}`
   if (own) return toPlainText(own.text).startsWith('no timeout') ? own : { ...own, conclusion }
   return { text: main ? ['the result follows the length of the fault'] : [], conclusion }

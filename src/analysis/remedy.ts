@@ -105,6 +105,10 @@ export function listChanges(
       (change.kind === 'fault' || !avoids(subject, after)),
   )
   const near = single.filter(({ changes, isFar }) => !isFar && keys.includes(changes[0].id))
+  const best = Math.max(0, ...single.flatMap(({ changes, gain }) => (changes[0].input?.keyIn ? gain : [])))
+  const pairs = effects.filter(
+    ({ changes, gain, after }) => changes.length > 1 && gain >= best + LARGE_GAIN && !avoids(subject, after),
+  )
   const listed = [
     ...single
       .filter((effect) => effect.gain >= SMALL_GAIN && !isChance(effect))
@@ -114,6 +118,7 @@ export function listChanges(
           Number(a.isFar) - Number(b.isFar) ||
           b.gain - a.gain,
       ),
+    ...pairs.map((pair) => ({ ...pair, changes: [combine(pair.changes)] })),
     ...near.filter((effect) => effect.gain <= -SMALL_GAIN && !isChance(effect)).sort((a, b) => a.gain - b.gain),
     // The timeout that people would try first.
     ...near

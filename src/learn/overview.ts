@@ -36,7 +36,10 @@ export const areas: readonly Area[] = [
   {
     id: 'brokers',
     title: 'Brokers',
-    timeouts: of('topic', [['replica.lag.time.max.ms', 'how long a follower may lag in the ISR']]),
+    timeouts: [
+      ...of('topic', [['replica.lag.time.max.ms', 'how long a follower may lag in the ISR']]),
+      ...of('cluster', [['broker.session.timeout.ms', 'the time without a heartbeat to the controller']]),
+    ],
   },
   {
     id: 'heartbeat',

@@ -20,7 +20,7 @@ import { brokerName } from './trace/rows.ts'
 
 const PRODUCER = 'producer'
 const CONTROLLER = 'controller'
-const SHOWN_BATCHES = 4
+const SHOWN_BATCHES = 3
 
 const offersOf = (node: number): Offer[] => [
   { label: 'Kill', kind: 'kill', node },
@@ -112,7 +112,7 @@ function logViewer(run: FailoverRun): LogViewer {
     const committed = (mark < 0 ? 0 : fieldOf(trace, mark, 'offset')) - ((log?.length ?? 0) - batches.length)
     return {
       items: batches.map((batch, n) => ({
-        label: `b${batch}`,
+        label: String(batch),
         tone: lost.has(batch) ? 'failed' : n < committed ? 'healthy' : 'pending',
       })),
       facts: [`log end ${log?.length ?? 0}`],

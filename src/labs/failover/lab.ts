@@ -11,7 +11,7 @@ import { failoverPresets, worldWith } from './presets.ts'
 import { format, problems } from './scenario/format.ts'
 import { failoverInputs } from './scenario/inputs.ts'
 import { keys, unusedKeys } from './scenario/settingKeys.ts'
-import { MAX_BROKERS } from './scenario/types.ts'
+import { defaultFailover, MAX_BROKERS } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'failover',
@@ -36,7 +36,7 @@ export const lab: Lab = {
     title: 'My cluster',
     seed: 1,
     until: 60_000,
-    world: worldWith([]),
+    world: { ...worldWith([]), workload: defaultFailover },
     variants: [{ name: newestRelease.name, kafka: newestRelease.id, config: {} }],
   },
   format,

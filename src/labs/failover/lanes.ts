@@ -101,8 +101,8 @@ function partsLane(run: FailoverRun): Lane {
 
 function partLabel({ trace }: FailoverRun, part: Part): string {
   const broker = brokerName(trace, part.broker)
-  if (part.kind === 'producer waits') return `producer waits · for ${broker}`
-  if (part.kind === 'follower failed') return `leader waits · for ${broker}`
+  if (part.kind === 'producer waits') return `producer waits for ${broker}`
+  if (part.kind === 'follower failed') return `leader waits for ${broker}`
   return part.kind === 'leader failed' && !hasKind(trace, part.endRow, PARTITION) ? 'not detected' : partName(part)
 }
 
@@ -136,7 +136,7 @@ function leaderLane(run: FailoverRun): Lane {
       const row = endRow < 0 ? startRow : endRow
       if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
       else if (state === 'leader failed')
-        spans.push(from, to, 'plain', `${brokerName(run.trace, broker)} · not fenced yet`, row)
+        spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
       else spans.push(from, to, state === 'election' ? 'seeks' : 'failed', state, row)
       if (state === 'leader failed') addDetectionTimer(run, timers, period)
     }

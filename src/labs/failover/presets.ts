@@ -20,7 +20,7 @@ export const worldWith = (faults: readonly Fault[], workload: Partial<Failover> 
   workload: { ...defaultFailover, ...workload },
 })
 
-const FAULT_AT = 5000
+export const FAULT_AT = 5000
 
 const fault = (kind: ClusterFaultKind, node: number, lasts?: number, on = true): Fault => ({
   at: FAULT_AT,

@@ -1,2 +1,107 @@
-import type { ThingsToTry } from '../../learn/thingToTry.ts'
-export const thingsToTry: ThingsToTry = {}
+// The things to try of the presets about broker failover.
+
+import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../learn/thingToTry.ts'
+import { keys } from './scenario/settingKeys.ts'
+
+const REQUEST = 'request.timeout.ms'
+
+export const thingsToTry: ThingsToTry = {
+  'killed-or-frozen': [
+    {
+      action: 'Set broker.session.timeout.ms=4000',
+      apply: set(keys.session, 4000),
+      outcome: 'Writes stop for {v1.outage} with the killed leader. With the frozen one, it is still {v2.outage}.',
+      expected: ['v1.outage < 6 s', 'v2.outage > 30 s'],
+    },
+    {
+      action: 'Set request.timeout.ms=10000',
+      apply: set(REQUEST, 10_000),
+      outcome: 'The producer leaves the frozen leader sooner, and writes stop for {v2.outage}.',
+      expected: ['v2.outage < 15 s'],
+    },
+  ],
+  'killed-or-shut-down': [
+    {
+      action: 'Use 1 replica',
+      apply: all(set('replicas', 1), untilKnown),
+      outcome: 'No other broker can take over. Writes stop for {v2.outage}, even after a controlled shutdown.',
+      expected: ['v2.outage > 60 s'],
+    },
+  ],
+  'follower-fails': [
+    {
+      action: 'Set replica.lag.time.max.ms=10000',
+      apply: set(keys.lagTime, 10_000),
+      outcome: 'The follower that cannot fetch leaves the ISR sooner, and writes stop for {v2.outage}.',
+      expected: ['v2.outage < 16 s', 'v2.outage > 10 s'],
+    },
+    {
+      action: 'Set acks=1',
+      apply: set('acks', '1'),
+      outcome: 'The leader waits for no follower, so writes do not stop.',
+      expected: ['v1.outage < 100 ms', 'v2.outage < 100 ms'],
+    },
+  ],
+  'quick-restart': [
+    {
+      action: 'Kill a follower instead',
+      apply: all(changeFault(1, { node: 1 }), changeFault(2, { node: 1 })),
+      outcome: 'A restarted follower fetches before it is registered. That ends the wait after {v2.outage}.',
+      expected: ['v2.outage < 5 s', 'v1.outage > 7 s'],
+    },
+  ],
+  'zookeeper-or-kraft': [
+    {
+      action: 'Set zookeeper.session.timeout.ms=9000',
+      apply: set(keys.zookeeperSession, 9000, [1]),
+      outcome: 'With the same timeout, writes stop for {v1.outage} with ZooKeeper and for {v2.outage} with KRaft.',
+      expected: ['v1.outage < 12 s'],
+    },
+  ],
+  'broker-gc-pause': [
+    {
+      action: 'Set request.timeout.ms=4000',
+      apply: set(REQUEST, 4000),
+      outcome: 'Now the shorter session helps the producer too: writes stop for {v2.outage} instead of {v1.outage}.',
+      expected: ['v2.outage < 5500 ms', 'v1.outage > 5900 ms'],
+    },
+  ],
+  'paused-leader-truncates': [
+    {
+      action: 'End the pause after 6 s',
+      apply: set('fault.1.length', 6000),
+      outcome: 'The session outlasts the pause. The broker is still the leader, and no record is lost.',
+      expected: ['v1.lost = 0'],
+    },
+  ],
+  'failover-duplicates': [
+    {
+      action: 'Set request.timeout.ms=30000',
+      apply: set(REQUEST, 30_000),
+      outcome: 'The follower leaves the ISR before a request times out. Without a retry, there is no duplicate.',
+      expected: ['v1.duplicates = 0'],
+    },
+  ],
+  'broker-rolling-restart': [
+    {
+      action: 'Use 3 replicas',
+      apply: set('replicas', 3),
+      outcome: '2 replicas are always in sync, so no record waits longer than {v1.outage}.',
+      expected: ['v1.outage < 1 s'],
+    },
+    {
+      action: 'Use Kafka 3.9 in the first variant',
+      apply: release('3.9', 1),
+      outcome: 'A broker can register as soon as it has started, so writes stop for only {v1.outage}.',
+      expected: ['v1.outage < 15 s'],
+    },
+  ],
+  'sweep-acks-min-isr': [
+    {
+      action: 'Set acks=1',
+      apply: set('acks', '1'),
+      outcome: 'The paused leader acknowledges {v1.lost} records that are then lost.',
+      expected: ['v1.lost > 0'],
+    },
+  ],
+}

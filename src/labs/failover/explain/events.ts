@@ -14,7 +14,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { LabEvents } from '../../model.ts'
 import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
 import type { Outage, Part } from '../results/outages.ts'
-import { formatLength, longestOf } from '../results/periods.ts'
+import { formatLength, lengthOf, longestOf } from '../results/periods.ts'
 import { describeParts } from '../results/result.ts'
 import { compile } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
@@ -59,8 +59,9 @@ const MAX_LINKS = 12
 function causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[] {
   const [run, outage] = outageEndedBy(trace, row, scenario, variant)
   if (!outage) return chainOf(trace, row)
-  const linksOf = ({ kind: what, startRow, endRow }: Part): CauseLink[] => {
-    if (what === 'request' || endRow < 0) return []
+  const linksOf = (part: Part): CauseLink[] => {
+    const { kind: what, startRow, endRow } = part
+    if (what === 'request' || endRow < 0 || (what === 'backoff' && lengthOf(part) <= run.usualWait)) return []
     const chain = chainOf(trace, endRow)
     if (what === 'backoff') return chain.slice(0, 1)
     if (what !== 'producer waits') return [...chain, ...chainOf(trace, startRow)]

@@ -135,7 +135,7 @@ function waitStatement(
   const waits = [...start, `the producer waits for ${broker}`]
   if (hasKind(trace, part.endRow, CLOSE))
     return statement([...waits, ' until ', setting(key), ' closes the connection'])
-  return statement([...waits, ' to respond, because ', setting(key), ' has not passed'])
+  return statement([...waits, ' to respond, because ', setting(key), ' has not passed'], 'faults')
 }
 
 function lossStatements({ trace, lossRow, setting, input }: Described): Statement[] {

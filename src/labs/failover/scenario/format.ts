@@ -21,14 +21,18 @@ export function failoverOf({ world: { workload } }: Scenario): Failover {
 export const format: LabFormat = {
   freshNode: defaultBrokerNode,
   readNodes: (input, path, reader) => readNodes(input, path, reader, MAX_BROKERS),
-  readWorkload(input, path, _, reader) {
+  readWorkload(input, path, nodes, reader) {
     const fields = reader.fields(input, path, ['kind', ...failoverFields])
     if (!fields) return undefined
     const numbers = failoverFields.map((key) => [
       key,
       reader.integer(fields.get(key), childPath(path, key), failoverBounds[key], defaultFailover[key]),
     ])
-    return { ...defaultFailover, ...Object.fromEntries(numbers) }
+    const workload: Failover = { ...defaultFailover, ...Object.fromEntries(numbers) }
+    // A file without a workload gets the default object itself.
+    return input !== defaultFailover && fields.has('replicas')
+      ? workload
+      : { ...workload, replicas: Math.min(workload.replicas, nodes.length) }
   },
   putWorkload(workload, put) {
     put('workload', workload.kind)

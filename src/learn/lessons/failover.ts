@@ -1,0 +1,165 @@
+import type { Lesson, Scene } from '../lesson.ts'
+
+const SESSION = 'broker.session.timeout.ms'
+const REQUEST = 'request.timeout.ms'
+
+const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): Scene => ({
+  scenario: { lab: 'failover', until, world: { faults }, variants },
+  moments: {
+    fault: 'FAULT',
+    fenced: 'SESSION, fenced',
+    elected: 'ROLE, broker 2',
+    resumed: 'CALLBACK, ok, after elected',
+    timeout: 'CLOSE',
+  },
+})
+
+const fault = (kind: string, node = 0, on = true): object => ({ kind, node, at: '5 s', on })
+
+const healthy = sceneOf('5 s', [], {})
+const killed = sceneOf('18 s', [fault('kill')], { name: 'a killed leader' })
+const frozen = sceneOf('40 s', [fault('pause')], { name: 'a frozen leader' })
+const follower = sceneOf('18 s', [fault('kill', 2)], {
+  name: 'a killed follower',
+  config: { 'min.insync.replicas': 2 },
+})
+const both = sceneOf(
+  '18 s',
+  [fault('kill'), fault('shut down', 0, false)],
+  { name: 'a killed leader' },
+  {
+    name: 'a controlled shutdown',
+    world: {
+      faults: [
+        [0, false],
+        [1, true],
+      ],
+    },
+  },
+)
+
+export const failover: Lesson = {
+  id: 'failover',
+  title: 'A broker fails: the timers that add up to the outage',
+  settings: [SESSION, REQUEST],
+  steps: [
+    {
+      scene: healthy,
+      at: '4 s',
+      text: 'Broker 1 is the [leader|leads]. Each broker sends a heartbeat to the controller every {v1.broker.heartbeat.interval.ms}.',
+      shows: ['broker 1 leads'],
+    },
+    {
+      scene: killed,
+      at: 'fault + 100 ms',
+      text: 'Broker 1 is [killed|fault]. Its connections are reset at once.',
+      prediction: {
+        prompt: 'When does another broker take over?',
+        showsAt: 'fenced',
+        choices: [
+          {
+            label: 'At once',
+            when: 'fenced - fault < 1 s',
+            why: 'A closed connection means nothing to the controller. It waits until the broker’s session ends.',
+          },
+          {
+            label: 'After 1 missed heartbeat',
+            when: 'fenced - fault < 4 s',
+            why: 'A session outlasts several missed heartbeats, so that a short pause causes no election.',
+          },
+          {
+            label: 'When its session ends',
+            when: 'fenced - fault > 4 s',
+            why: 'The session ends {v1.broker.session.timeout.ms} after the last heartbeat. That is {fenced - fault} after the kill.',
+          },
+        ],
+      },
+    },
+    {
+      scene: killed,
+      at: 'fault + 5 s',
+      text: 'The first timer is [`broker.session.timeout.ms`|setting]. Until it expires, broker 1 stays the leader.',
+      timers: [`broker 1: ${SESSION}`],
+    },
+    {
+      scene: killed,
+      at: 'elected',
+      text: 'The controller fences broker 1 and elects broker 2. That takes {elected - fenced}.',
+      shows: ['broker 2 leads'],
+    },
+    {
+      scene: killed,
+      at: 'resumed',
+      text: 'The producer kept asking for metadata, with a backoff. It finds broker 2, and writes resume after {v1.outage}.',
+      expected: ['v1.failed = 0', 'v1.lost = 0'],
+    },
+    {
+      scene: frozen,
+      at: 'fault + 2 s',
+      text: 'Now the leader [freezes|fault] instead. Its connections stay open.',
+      prediction: {
+        prompt: 'How long do writes stop?',
+        showsAt: 'resumed',
+        choices: [
+          {
+            label: 'About as long as before',
+            when: 'v1.outage < 15 s',
+            why: 'The election is as fast as before, but nothing tells the producer of it.',
+          },
+          {
+            label: 'About 3 times as long',
+            when: 'v1.outage > 15 s',
+            why: 'The producer waits for a response from the frozen broker. Writes stop for {v1.outage}.',
+          },
+        ],
+      },
+    },
+    {
+      scene: frozen,
+      at: 'elected + 5 s',
+      text: 'Broker 2 already leads. But the producer’s requests wait at broker 1, so it sees no reason to ask for metadata.',
+      timers: [REQUEST],
+      shows: ['broker 2 leads'],
+    },
+    {
+      scene: frozen,
+      at: 'timeout',
+      text: 'The second timer is [`request.timeout.ms`|setting]. It closes the connection, {timeout - elected} after the election.',
+      expected: ['v1.outage > v1.request.timeout.ms'],
+    },
+    {
+      scene: follower,
+      at: 'fault + 5 s',
+      text: 'A killed follower stops writes too, for {v1.outage}. With `acks=all`, the leader waits for it until it is fenced.',
+      timers: [`broker 3: ${SESSION}`],
+      expected: ['v1.outage > 5 s'],
+    },
+    {
+      scene: both,
+      at: 'fault + 1 s',
+      text: 'A controlled shutdown needs no timer. The leader moves first, and writes go on.',
+      expected: ['v2.outage < 1 s'],
+    },
+    {
+      scene: frozen,
+      text: 'Your turn. The leader freezes. Shorten the outage.',
+      task: {
+        inputs: [SESSION, REQUEST],
+        checks: [
+          ['Writes stop for at most 8 s', 'outage <= 8 s'],
+          ['No record fails', 'failed = 0'],
+        ],
+        solution: { [SESSION]: '4 s', [REQUEST]: '5 s' },
+      },
+    },
+    {
+      scene: frozen,
+      text: '',
+      summary: [
+        'The session timeout decides when a leader is replaced.',
+        'With a frozen leader, the producer also waits for `request.timeout.ms`.',
+        'Short timeouts react to harmless pauses.',
+      ],
+    },
+  ],
+}

@@ -1,0 +1,216 @@
+// What holds for any scenario. The scenarios are drawn from a seed.
+
+import { describe, expect, test } from 'vitest'
+import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
+import { uniform } from '../../../src/core/random.ts'
+import { fieldOf, kindOf, rowsOfKind, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { engine } from '../../../src/labs/failover/engine.ts'
+import { model } from '../../../src/labs/failover/model.ts'
+import { indexLogs, tailOf } from '../../../src/labs/failover/results/logs.ts'
+import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/labs/failover/trace/events.ts'
+import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
+import { APPENDED, KNOWN_AGAIN } from '../../../src/models/client/trace/producerEvents.ts'
+import { subjectAt } from '../../../src/results/names.ts'
+import { fault, run } from './run.ts'
+
+const seeds = (count) => Array.from({ length: count }, (_, n) => n + 1)
+
+function dice(seed) {
+  let draws = 0
+  const below = (bound) => Math.floor(uniform(seed, 'test', 'failover', draws++) * bound)
+  return { below, pick: (values) => values[below(values.length)] }
+}
+
+const clusters = [
+  { kafka: '2.5' },
+  { kafka: '2.8' },
+  { kafka: '3.5' },
+  { kafka: '3.9', knobs: { mode: 'ZooKeeper' } },
+  { kafka: '3.9' },
+  { kafka: '4.4' },
+]
+const kinds = [
+  'kill',
+  'shut down',
+  'pause',
+  'black hole',
+  'cut replication',
+  'restart',
+  'rolling restart',
+  'cut link',
+  'mute',
+]
+
+function randomSetup(seed) {
+  const { below, pick } = dice(seed)
+  const nodes = 1 + below(5)
+  const acks = pick(['all', 'all', '1', '0'])
+  return {
+    ...pick(clusters),
+    seed,
+    nodes,
+    latency: pick([0, 1, 30]),
+    workload: {
+      partitions: 1 + below(3),
+      replicas: 1 + below(nodes),
+      recordEvery: pick([150, 700]),
+      metadataDelay: pick([0, 100, 900]),
+    },
+    config: {
+      acks,
+      'enable.idempotence': acks === 'all' && pick([true, false]),
+      'min.insync.replicas': 1 + below(3),
+      'unclean.leader.election.enable': pick([true, false]),
+      'request.timeout.ms': pick([2000, 10_000]),
+      'delivery.timeout.ms': pick([12_000, 120_000]),
+      'replica.lag.time.max.ms': pick([4000, 30_000]),
+    },
+    faults: seeds(below(5)).map(() => {
+      const [kind, at] = [pick(kinds), below(30_000)]
+      const hasEnd = !kind.includes('restart') && below(4) > 0
+      return {
+        ...fault(kind, below(nodes), at, hasEnd && at + 1 + below(25_000)),
+        ...(kind === 'rolling restart' && { node: undefined }),
+      }
+    }),
+  }
+}
+
+/** The rows of a kind for a partition. */
+const rowsIn = (trace, partition, ...of) =>
+  of
+    .flatMap((kind) => rowsOfKind(trace, kind))
+    .filter((row) => fieldOf(trace, row, 'partition') === partition)
+    .sort((a, b) => a - b)
+
+describe.each(seeds(80))('random scenario %d', (seed) => {
+  const result = () => run(randomSetup(seed))
+
+  test('no record is acknowledged before its rule allows it', () => {
+    const { trace, input, records } = result()
+    if (!input.producer.config.acknowledged) return expect(records.length).toBeGreaterThan(0)
+    for (const [partition, replicas] of input.assignments.entries()) {
+      const logAt = indexLogs(trace, partition)
+      const appends = rowsIn(trace, partition, APPENDED, KNOWN_AGAIN)
+      const changes = rowsIn(trace, partition, ROLE, PARTITION)
+      for (const { batch, ended } of records.filter((each) => each.isAcknowledged && each.partition === partition)) {
+        const own = appends.filter((row) => row < ended && fieldOf(trace, row, 'batch') === batch)
+        expect(own).not.toEqual([])
+        if (!input.config.waitsForIsr) continue
+        // At some point between the append and the response, a whole ISR of the minimum size has the batch.
+        const holds = (broker, row) => tailOf(logAt(broker, timeOfRow(trace, row)), 1000).includes(batch)
+        const isOf = (row) =>
+          kindOf(trace, row) === PARTITION || subjectAt(trace, row).host === subjectAt(trace, own.at(-1)).host
+        const known = changes.filter((row) => row < ended && isOf(row))
+        const before = known.findLast((row) => row < own[0] && kindOf(trace, row) === ROLE) ?? -1
+        const isrs = [
+          ...(before < 0 ? [replicas] : []),
+          ...known.filter((row) => row >= before).map((row) => fromBits(fieldOf(trace, row, 'isr'))),
+        ]
+        const least = Math.min(input.config.minIsr, replicas.length)
+        expect(isrs.some((isr) => isr.length >= least && isr.every((broker) => holds(broker, ended)))).toBe(true)
+      }
+    }
+  })
+
+  test('the measures equal what is in the logs at the end', () => {
+    const { trace, input, records, values } = result()
+    const batches = input.assignments.flatMap((replicas, partition) => {
+      const leaders = rowsIn(trace, partition, PARTITION).map((row) => fieldOf(trace, row, 'leader'))
+      return tailOf(
+        indexLogs(trace, partition)(leaders.findLast((each) => each !== NO_LEADER) ?? replicas[0], trace.until),
+        1000,
+      )
+    })
+    const copiesOf = ({ batch }) => batches.filter((each) => each === batch).length
+    const isSettled = ({ ended }) =>
+      input.producer.config.acknowledged || timeOfRow(trace, ended) < trace.until - input.latency - 1
+    const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
+    expect(values).toMatchObject({
+      lost: records.filter((each) => each.isAcknowledged && isSettled(each) && copiesOf(each) === 0).length,
+      duplicates: records.reduce((sum, each) => sum + Math.max(copiesOf(each) - 1, 0), 0),
+      failed: failed.length,
+      failedButWritten: failed.filter((each) => copiesOf(each) > 0).length,
+    })
+  })
+
+  test('the parts of an outage add up, and its events can be explained', () => {
+    const { trace, input, scenario, outages, partsOf, readings } = result()
+    expect(trace.ended).toBe('until')
+    for (const outage of outages) {
+      const parts = partsOf(outage)
+      expect([outage.from, ...parts.map(({ to }) => to)]).toEqual([...parts.map(({ from }) => from), outage.to])
+    }
+    const { lanes } = buildLanes(engine.lanes(trace, input).builder)
+    const drawn = lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => [...row].filter((each) => each >= 0)))
+    for (const row of new Set([...drawn, ...seeds(20).map((n) => Math.floor((n * trace.rows) / 21))])) {
+      const texts = [
+        model.events.sentence(trace, row),
+        model.events.causes(trace, row, scenario, 0),
+        model.events.decided(trace, row, scenario, 0),
+      ]
+      expect(texts[0]).toMatch(/^\S.*\.$/)
+      expect(JSON.stringify(texts)).not.toMatch(/undefined|NaN/)
+    }
+    for (const measure of Object.keys(readings))
+      expect(
+        JSON.stringify([model.statements(trace, scenario, measure), model.resultOf(trace, scenario, 0)]),
+      ).not.toMatch(/undefined|NaN/)
+  })
+})
+
+describe('a configuration in which the exhaustive search finds no loss loses nothing here', () => {
+  const bounds = {
+    records: 2,
+    crashes: 2,
+    downAtOnce: 2,
+    restarts: true,
+    slowDrops: 1,
+    preferredMoves: 0,
+    crashMayLoseLog: false,
+    repairBeforeNextCrash: false,
+  }
+  const eras = [
+    ['kafka-2.1', '2.8'],
+    ['kafka-3.7', '3.9'],
+    ['kafka-4.0-elr', '4.4'],
+  ]
+  const cases = eras.flatMap((era) =>
+    [
+      [-1, 1, false],
+      [-1, 2, false],
+      [-1, 3, true],
+      [-1, 1, true],
+      [1, 2, false],
+    ].map((config) => [...era, ...config]),
+  )
+
+  test.each(cases)(
+    '%s as %s, acks=%d, min ISR %d, unclean %s',
+    { timeout: 120_000 },
+    (variant, kafka, acks, minIsr, unclean) => {
+      const config = { acks, 'min.insync.replicas': minIsr, 'unclean.leader.election.enable': unclean }
+      const check = new PartitionCheck({
+        question: { variant, config, order: 'ABC', bounds },
+        properties: ['ackedLoss'],
+        statesMax: 1_000_000,
+        tracksSeen: false,
+        until: 'first break',
+      })
+      while (!check.advance(100_000));
+      const losses = seeds(25).filter((seed) => {
+        const { below } = dice(seed)
+        const during = (kind, node, at = below(45_000)) => fault(kind, node, at, at + 1 + below(40_000))
+        const faults = [during('kill', below(3)), during('kill', below(3)), during('cut replication', 1 + below(2))]
+        const own = { ...config, acks: acks < 0 ? 'all' : acks, 'replica.lag.time.max.ms': 5000 }
+        return (
+          run({ kafka, seed, until: 120_000, latency: 20, workload: { recordEvery: 500 }, config: own, faults }).values
+            .lost > 0
+        )
+      })
+      const isSafe = acks < 0 && (!unclean || minIsr === 3)
+      expect(check.result().verdict).toBe(isSafe ? 'holds' : 'broken')
+      if (isSafe) expect(losses).toEqual([])
+    },
+  )
+})

@@ -1,0 +1,25 @@
+import { runToEnd } from '../../../src/core/engine/simulation.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
+import { engine } from '../../../src/labs/failover/engine.ts'
+import { failoverRun } from '../../../src/labs/failover/results/failoverRun.ts'
+import { compile } from '../../../src/labs/failover/scenario/compile.ts'
+import { SESSION } from '../../../src/labs/failover/trace/events.ts'
+import { fromValue } from '../../../src/scenario/file.ts'
+
+export const fault = (kind, node, at, until) => ({ kind, node, at, ...(until && { until }) })
+
+/** Reads a scenario with 1 variant as a file. */
+export const read = ({ until = 60_000, seed = 1, kafka = '4.4', config = {}, knobs = {}, ...world }) =>
+  fromValue({ lab: 'failover', until, seed, world, variants: [{ kafka, config, knobs }] })
+
+export function run(setup) {
+  const { scenario, problems } = read(setup)
+  if (!scenario) throw new Error(JSON.stringify(problems))
+  const input = compile(scenario, 0)
+  const { trace } = runToEnd(engine.begin(input, scenario.until))
+  const readings = engine.measure(trace, input)
+  const values = Object.fromEntries(Object.entries(readings).map(([id, { value }]) => [id, value]))
+  const sessions = (state) =>
+    rowsOfKind(trace, SESSION).flatMap((row) => (wordAt(trace, row, 'state') === state ? timeOfRow(trace, row) : []))
+  return { ...failoverRun(trace, input), scenario, readings, values, sessions }
+}
