@@ -74,10 +74,17 @@ test('switching labs can be undone', async () => {
 test('all presets are listed by problem, those of the current lab first', async () => {
   await openPresetMenu()
   // Each lab also has an empty scenario.
-  expect(document.querySelectorAll('.presets li')).toHaveLength(presets.length + 5)
+  expect(document.querySelectorAll('.presets li')).toHaveLength(presets.length + 6)
   expect(document.querySelector('.presets h3')).toHaveTextContent('A bootstrap server is unreachable')
   const labs = [...document.querySelectorAll('.presets h3 .aside')].map((lab) => lab.textContent)
-  expect([...new Set(labs)]).toEqual(['Connections', 'Requests', 'KRaft quorum', 'Replication', 'Consumer groups'])
+  expect([...new Set(labs)]).toEqual([
+    'Connections',
+    'Requests',
+    'Broker failover',
+    'KRaft quorum',
+    'Replication',
+    'Consumer groups',
+  ])
 })
 
 test('choosing a preset opens it and updates the link', async () => {

@@ -42,8 +42,8 @@ describe.each(allPresets)('$id', ({ scenario }) => {
     for (const { run, trace, cluster, stateAt } of variants()) {
       const machines = cluster.nodes.flatMap(({ machineAt }) => machineAt ?? [])
       const [diagram] = machines.map((machineAt) => machineAt(0).diagram)
-      const transitions = transitionsOf(trace)
-      expect(transitions.length > 0).toBe(scenario.lab !== 'replication')
+      const transitions = diagram ? transitionsOf(trace) : []
+      expect(transitions.length > 0).toBe(!['replication', 'failover'].includes(scenario.lab))
       // The other states mean that there is no connection, no process or no loaded group.
       for (const [from, to] of transitions.filter((ends) => !ends.some((end) => ['ABSENT', 'Loading'].includes(end))))
         expect(diagram[from], `${from} to ${to}`).toContain(to)

@@ -26,7 +26,8 @@ const realCalls = linesLike<Pick<Recorded, 'id'>>(/^client-calls\./)
 const incidents = linesLike<Pick<Recorded, 'id'> & { readonly kind: string }>(/^incidents\./).filter(({ kind }) =>
   incidentKinds.has(kind),
 )
-const groups = [...linesLike<Pick<Recorded, 'id'>>(/^groups\./), ...linesLike<Pick<Recorded, 'id'>>(/^groups\./)]
+const groups = linesLike<Pick<Recorded, 'id'>>(/^groups\./)
+const failovers = linesLike<Pick<Recorded, 'id'>>(/^failover\./)
 const verdicts = linesOf<Verdict>('config-verdicts.client.jsonl')
 const quorumVerdicts = linesOf<Verdict>('config-verdicts.quorum.jsonl')
 const quorums = linesLike<Pick<Recorded, 'id'> & { readonly source: { readonly what: string } }>(/^quorum\./)
@@ -144,6 +145,11 @@ ${byRelease(incidents, releaseOf).join('\n')}
 /** Runs of real consumer groups, by the consumers' release. */
 export const groupCases: { readonly [release: string]: number } = {
 ${byRelease(groups, (each) => releaseOf(each).split('-')[0]).join('\n')}
+}
+
+/** Runs of real clusters in which a broker fails, by the brokers' release. */
+export const failoverRuns: { readonly [release: string]: number } = {
+${byRelease(failovers, releaseOf).join('\n')}
 }
 
 /** Replication schedules whose every state was recorded from two independent models. */

@@ -1,7 +1,7 @@
 // The named inputs of a scenario.
 
 import { expect, test } from 'vitest'
-import { labs } from '../../src/labs/index.ts'
+import { labOf, labs } from '../../src/labs/index.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { formatInputValue, parseInput } from '../../src/scenario/inputs/input.ts'
 import { inputOf, inputsOf } from '../../src/scenario/inputs/inputs.ts'
@@ -32,6 +32,8 @@ test.each(labs)(
       if (!parsed || 'problem' in parsed) continue
       const changed = input.set(scenario, [0], parsed.value)
       expect(inputOf(changed, input.id).get(changed, 0), input.id).toBe(parsed.value)
+      // The page refuses such a change, for example more replicas than brokers.
+      if (labOf(changed).problems?.(changed).length) continue
       expect(decode(encode(changed)), input.id).toHaveProperty('scenario')
     }
   },

@@ -4,6 +4,7 @@ import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
+import { engine as failover } from '../../src/labs/failover/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
 import { headlessLabs } from '../../src/labs/headless.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
@@ -12,8 +13,10 @@ import { runScenario } from '../../src/runs/runScenario.ts'
 import { presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
-export const engineFor = (input: object) =>
-  'quorum' in input ? quorum : 'partition' in input ? replication : 'consumers' in input ? groups : client
+const engines = { quorum, partition: replication, consumers: groups, assignments: failover }
+
+/** Tells the lab by a key that only its run input has. */
+export const engineFor = (input: object) => Object.entries(engines).find(([key]) => key in input)?.[1] ?? client
 
 export const modelOf = ({ lab }: { readonly lab: string }) => headlessLabs[lab].model
 

@@ -89,7 +89,7 @@ test('the usual range of every input of every preset reads back', () => {
 
 test('the presets ask valid questions', () => {
   const sweeps = allPresets.filter(({ scenario }) => scenario.vary)
-  expect(sweeps).toHaveLength(6)
+  expect(sweeps).toHaveLength(7)
   for (const { scenario } of sweeps) expect(readQuestion(modelOf(scenario), scenario)).not.toHaveProperty('problems')
 })
 

@@ -6,6 +6,7 @@ import {
   callerCases,
   countedSearches,
   excludedIntervals,
+  failoverRuns,
   groupCases,
   incidentCases,
   measuredAttempts,
@@ -26,6 +27,7 @@ const senders = totalCases(senderCases)
 const calls = totalCases(realCallCases)
 const incidents = totalCases(incidentCases)
 const groups = totalCases(groupCases)
+const failovers = totalCases(failoverRuns)
 const brokers = totalCases(brokerCases)
 
 type Counts = { readonly [release: string]: number }
@@ -80,6 +82,11 @@ export function Evidence() {
         member gets partitions. <ByRelease cases={groupCases} />
       </li>
       <li>
+        <strong>{failovers} runs of real clusters</strong> in which a broker fails, in real time. Tests compare the new
+        leader, the ISR, the longest time without an acknowledgment and what happens to records. A few cases differ.{' '}
+        <ByRelease cases={failoverRuns} />
+      </li>
+      <li>
         <strong>{formatNumber(measuredAttempts)} measured connection attempts</strong> on Linux 6.18, with{' '}
         {measuredKernels} combinations of sysctls. The nominal times match exactly. With the timer wheel, each sample
         matches within 15 ms.
@@ -109,6 +116,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'real calls') return `${calls} calls of real consumers and admin clients`
   if (held === 'real incidents') return `${incidents} incidents with a real broker`
   if (held === 'real groups') return `${groups} runs of real consumer groups`
+  if (held === 'real failovers') return `${failovers} runs of real clusters in which a broker fails`
   if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
   if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
   if (held === 'searches of two models')

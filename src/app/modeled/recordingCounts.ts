@@ -74,15 +74,22 @@ export const incidentCases: { readonly [release: string]: number } = {
 
 /** Runs of real consumer groups, by the consumers' release. */
 export const groupCases: { readonly [release: string]: number } = {
-  '0.9.0.1': 12,
-  '0.10.0.1': 14,
-  '0.10.1.1': 14,
-  '2.3.1': 16,
-  '2.4.1': 4,
-  '3.1.2': 2,
-  '3.9.1': 34,
-  '4.1.2': 14,
-  '4.4.0': 80,
+  '0.9.0.1': 6,
+  '0.10.0.1': 7,
+  '0.10.1.1': 7,
+  '2.3.1': 8,
+  '2.4.1': 2,
+  '3.1.2': 1,
+  '3.9.1': 17,
+  '4.1.2': 7,
+  '4.4.0': 40,
+}
+
+/** Runs of real clusters in which a broker fails, by the brokers' release. */
+export const failoverRuns: { readonly [release: string]: number } = {
+  '2.8.2': 23,
+  '3.9.1': 24,
+  '4.4.0': 28,
 }
 
 /** Replication schedules whose every state was recorded from two independent models. */

@@ -30,11 +30,13 @@ const fault = (kind: ClusterFaultKind, node: number, lasts?: number, on = true):
   on,
 })
 
+type Settings = { readonly [key: string]: Value }
+
 /** The topic has min.insync.replicas=2. */
-const variant = (name: string, settings: { readonly [key: string]: Value } = {}, kafka = '4.4'): Variant => ({
+const variant = (name: string, settings: Settings = {}, brokerSettings: Settings = {}): Variant => ({
   name,
-  kafka,
-  config: { cluster: { ...settings, [keys.minIsr]: 2 } },
+  kafka: '4.4',
+  config: { cluster: { ...settings, [keys.minIsr]: 2, ...brokerSettings } },
 })
 
 /** 2 variants that each have one of the first 2 faults. */
@@ -59,7 +61,7 @@ const WRITES_STOP = 'A broker fails, and writes stop'
 const RECORDS_WRONG = 'A failover loses or duplicates records'
 
 const REQUEST = 'request.timeout.ms'
-const usualInputs = [keys.session, keys.zookeeperSession, REQUEST, 'replicas', keys.minIsr]
+const usualInputs = [keys.session, keys.heartbeat, REQUEST, 'replicas', keys.minIsr]
 const fencingLogs = ['Fencing broker', 'session has timed out', 'leader election']
 
 export const failoverPresets: readonly Preset[] = [
@@ -73,7 +75,7 @@ export const failoverPresets: readonly Preset[] = [
     problem: WRITES_STOP,
     keywords: [...fencingLogs, 'hung broker', 'SIGSTOP', 'Disconnecting from node due to request timeout'],
     inputs: usualInputs,
-    until: 42_000,
+    until: 38_000,
     world: worldWith([fault('kill', 0), fault('pause', 0, undefined, false)]),
     variants: oneFaultEach('a killed leader', 'a frozen leader'),
   }),
@@ -93,28 +95,28 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'follower-fails',
-    link: 'follower-fails',
+    link: 'follower',
     title: 'A follower fails, and writes stop too',
     question: 'The leader works, and 2 replicas are enough. Why does the producer wait?',
     background:
       'With acks=all, the leader waits for every replica in the ISR, whatever min.insync.replicas says. A killed follower leaves the ISR when its session ends. One that only stops fetching leaves after replica.lag.time.max.ms, which the leader checks every half of that time.',
     problem: WRITES_STOP,
-    keywords: ['Shrinking ISR', 'under-replicated partitions', 'REQUEST_TIMED_OUT'],
-    inputs: [keys.session, keys.zookeeperSession, keys.lagTime, 'acks', keys.minIsr],
+    keywords: ['under-replicated partitions', 'REQUEST_TIMED_OUT'],
+    inputs: [keys.session, keys.lagTime, 'acks', keys.minIsr],
     until: 60_000,
     world: worldWith([fault('kill', 1), fault('cut replication', 1, 50_000, false)]),
     variants: oneFaultEach('a killed follower', 'a follower that cannot fetch'),
   }),
   failoverPreset({
     id: 'quick-restart',
-    link: 'quick-restart',
+    link: 'bounce',
     title: 'A quick restart does not help',
     question: 'A killed leader is started again at once. Do writes resume sooner?',
     background:
       'The controller refuses the registration of a new process until the session of the old one has ended. The partitions get new leaders at that time in any case.',
     problem: WRITES_STOP,
     keywords: ['DUPLICATE_BROKER_REGISTRATION', 'NodeExistsException', 'Kubernetes', 'systemd'],
-    inputs: [keys.session, keys.zookeeperSession, 'startupTime', REQUEST],
+    inputs: [keys.session, 'startupTime', REQUEST],
     until: 22_000,
     world: worldWith([fault('kill', 0), fault('kill', 0, 200, false)]),
     variants: oneFaultEach('no restart', 'an immediate restart'),
@@ -131,7 +133,10 @@ export const failoverPresets: readonly Preset[] = [
     inputs: ['mode', keys.zookeeperSession, keys.session, keys.heartbeat],
     until: 30_000,
     world: worldWith([fault('kill', 0)]),
-    variants: [variant('ZooKeeper', { acks: 'all', 'enable.idempotence': 'true' }, '2.8'), variant('KRaft')],
+    variants: [
+      { ...variant('ZooKeeper', { acks: 'all', 'enable.idempotence': 'true' }), kafka: '2.8' },
+      variant('KRaft'),
+    ],
   }),
   failoverPreset({
     id: 'broker-gc-pause',
@@ -146,11 +151,11 @@ export const failoverPresets: readonly Preset[] = [
     inputs: [keys.session, keys.heartbeat, REQUEST, 'acks'],
     until: 18_000,
     world: worldWith([fault('pause', 0, 6000)]),
-    variants: [variant('9 s session timeout'), variant('4 s session timeout', { [keys.session]: 4000 })],
+    variants: [variant('9 s session timeout'), variant('4 s session timeout', {}, { [keys.session]: 4000 })],
   }),
   failoverPreset({
     id: 'paused-leader-truncates',
-    link: 'zombie',
+    link: 'truncates',
     title: 'A paused leader acknowledges and then truncates',
     question: 'The leader resumes after it was replaced. What happens to the records that waited for it?',
     background:
@@ -165,14 +170,14 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'failover-duplicates',
-    link: 'failover-duplicates',
-    title: 'Retries duplicate records while a follower is down',
+    link: 'copies',
+    title: 'Without idempotence, a dead follower causes duplicates',
     question: 'Writes time out while the leader waits for a killed follower. What do the retries leave in the log?',
     background:
       'The leader appends a batch before it waits for the ISR, and keeps it after a timeout. Without idempotence, each retry adds a copy. With it, the leader recognizes the sequence number.',
     measure: 'duplicates',
     problem: RECORDS_WRONG,
-    keywords: ['duplicate messages', 'REQUEST_TIMED_OUT', 'at least once'],
+    keywords: ['REQUEST_TIMED_OUT', 'at least once'],
     inputs: ['enable.idempotence', REQUEST, keys.session, 'retries'],
     until: 20_000,
     world: worldWith([fault('kill', 1)]),
@@ -183,13 +188,13 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'broker-rolling-restart',
-    link: 'broker-restarts',
+    link: 'two-of-two',
     title: 'A rolling restart with 2 replicas and min.insync.replicas=2',
     question: 'Every shutdown is controlled. Why do writes stop?',
     background:
       'While 1 of 2 replicas restarts, the ISR is below min.insync.replicas=2, and the leader rejects writes with acks=all. That lasts until the broker has started, registered and caught up. A third replica avoids it.',
     problem: WRITES_STOP,
-    keywords: ['NotEnoughReplicasException', 'NOT_ENOUGH_REPLICAS', 'upgrade', 'maintenance'],
+    keywords: ['upgrade', 'maintenance'],
     inputs: ['replicas', keys.minIsr, 'startupTime', 'catchUpTime', keys.session],
     until: 55_000,
     world: worldWith([fault('rolling restart', 0)], { replicas: 2 }),
@@ -197,7 +202,7 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'sweep-acks-min-isr',
-    link: 'sweep-acks',
+    link: 'sweep-isr',
     title: 'No loss and no blocking: acks against min.insync.replicas',
     question: 'Which settings lose no record and keep accepting writes while 1 of 3 brokers is out?',
     background:

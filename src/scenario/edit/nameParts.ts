@@ -36,6 +36,7 @@ const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['retry.backoff.ms', '# backoff'],
   ['reconnect.backoff.max.ms', 'backoff up to #'],
   ['max.poll.interval.ms', '# poll interval'],
+  ['broker.session.timeout.ms', '# session timeout'],
 ]
 
 const classicPhrases: typeof durationPhrases = [

@@ -36,8 +36,8 @@ test.each(allPresets)(
           of.variants.map((_, variant) => panelInputsOf(of, inputs).get(id)!.get(of, variant))
         const input = panelInputsOf(scenario, inputs).get(id)!
         const value = input.get(scenario, variants[0])
-        const next =
-          input.choices?.(scenario, variants[0]).find(([choice]) => choice !== value)?.[0] ?? Number(value ?? 0) + 1
+        const choices = input.choices?.(scenario, variants[0])
+        const next = choices ? (choices.find(([choice]) => choice !== value)?.[0] ?? value) : Number(value ?? 0) + 1
         expect(valuesIn(input.set(scenario, variants, next)).map(String), id).toEqual(
           valuesIn(scenario).map((each, variant) => String(variants.includes(variant) ? next : each)),
         )

@@ -14,7 +14,9 @@ export const knowsBrokers = (workload: Workload): boolean =>
 
 /** Whether the first connection goes to any broker, and not to a leader or to the one that the workload names. */
 export const choosesFirstBroker = (workload: Workload): boolean =>
-  workload.kind === 'produce' ? !workload.topicKnown || workload.newProducer === true : !('node' in workload)
+  workload.kind === 'produce'
+    ? !workload.topicKnown || workload.newProducer === true
+    : !('node' in workload || 'replicas' in workload)
 
 /** The indexes of the brokers that the client knows at the start. */
 export const initialBrokers = ({ nodes, workload }: World): number[] =>
