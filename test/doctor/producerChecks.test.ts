@@ -6,7 +6,6 @@ import { applyFix, configOf, examine, formatChanges } from '../support/doctor.ts
 const DELIVERY = 'delivery.timeout.ms'
 const REQUEST = 'request.timeout.ms'
 const IDLE = 'connections.max.idle.ms'
-const LAG = 'replica.lag.time.max.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
 const producer = configOf.bind(undefined, 'producer')
@@ -55,10 +54,6 @@ const cases: readonly Case[] = [
   ['M17', 'defaults', configOf('admin', '4.4', {}), 'fine', 'times out after 60'],
   ['M17', 'no limit', configOf('admin', '4.4', { [REQUEST]: 2_147_483_647 }), 'notable', 'still blocks', `-${REQUEST}`],
   ['M17', 'before the API timeout', configOf('admin', '2.4', {}), 'fine', `${REQUEST}=120000`],
-  ['M20', 'above the delivery timeout', configOf('broker', '4.4', { [LAG]: 90_000 }), 'risky', 'TimeoutException', `-${LAG}`],
-  ['M20', 'above the request timeout', configOf('broker', '4.4', { [LAG]: 60_000 }), 'notable', 'after 90', `-${LAG}`],
-  ['M20', 'the default', configOf('broker', '4.4', { [LAG]: 30_000 }), 'fine'],
-  ['M20', 'a lower default', configOf('broker', '2.4', { [LAG]: 30_000 }), 'notable', '45 s', `-${LAG}`],
 ]
 
 test.for(cases)('%s: %s', async ([id, , config, severity, says = '', fix = '']) => {

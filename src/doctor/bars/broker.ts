@@ -67,7 +67,8 @@ export function brokerGroups(config: Configuration): readonly BarGroup[] {
   const isKRaft = hasSetting(config, FETCH) && !(usesZooKeeper(config) && hasSetting(config, ZOOKEEPER))
   return [
     ...(isKRaft && mayHaveRole(config, 'controller') ? quorumGroup(config) : []),
-    ...sessionGroup(config, isKRaft ? SESSION : ZOOKEEPER),
+    // Only the controller's session timeout counts.
+    ...(!isKRaft || mayHaveRole(config, 'controller') ? sessionGroup(config, isKRaft ? SESSION : ZOOKEEPER) : []),
     ...(mayHaveRole(config, 'broker') ? replicationGroup(config) : []),
   ]
 }

@@ -130,26 +130,3 @@ testCheck('crash', [
   ['the consumer protocol', consumer(newProtocol), 'fine', `group.consumer.${SESSION}=45000`],
   ['a consumer that never joins', consumer({ [SESSION]: 5000 })],
 ])
-
-const INTERVAL = `broker.${HEARTBEAT}`
-testCheck('M19', [
-  ['exactly half', broker({ [INTERVAL]: 4500 }), 'fine'],
-  ['just over half', broker({ [INTERVAL]: 4501 }), 'risky', 'stands for the broker', `${INTERVAL}=3000`],
-  ['2.7 lacks the settings', broker({ [INTERVAL]: 4501 }, '2.7')],
-  [
-    'a short session',
-    broker({ [`broker.${SESSION}`]: 3000 }, '3.9'),
-    'risky',
-    'pauses for 1.8 s',
-    `broker.${SESSION}=6000`,
-  ],
-  ['the whole session', broker({ [INTERVAL]: 9000 }), 'broken', 'A healthy broker', `${INTERVAL}=3000`],
-  [
-    'the controllers may differ',
-    broker({ [INTERVAL]: 20_000, 'process.roles': 'broker' }),
-    'risky',
-    'same values',
-    `${INTERVAL}=3000`,
-  ],
-  ['ZooKeeper', broker({ [INTERVAL]: 9000, 'zookeeper.connect': 'host:2181' }, '3.9')],
-])

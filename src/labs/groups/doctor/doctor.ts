@@ -3,7 +3,6 @@
 import type { Check, LabDoctor } from '../../../doctor/check.ts'
 import { unitCheckWith } from '../../../doctor/units.ts'
 import { blockingCallCheck } from './blockingCall.ts'
-import { brokerHeartbeatCheck } from './brokerHeartbeat.ts'
 import { consumerCrashes, crashCheck } from './crash.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { processingCheck } from './processing.ts'
@@ -24,7 +23,6 @@ export const doctor: LabDoctor = {
     processingCheck,
     blockingCallCheck,
     crashCheck,
-    brokerHeartbeatCheck,
   ].map(inGroup),
   smokeTests,
   baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),

@@ -6,7 +6,6 @@ import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'
 import { idleCheck } from './idle.ts'
-import { replicaLagCheck } from './replicaLag.ts'
 import { smokeTests } from './smokeTests.ts'
 
 export const doctor: LabDoctor = {
@@ -20,7 +19,6 @@ export const doctor: LabDoctor = {
     failoverCheck,
     idleCheck,
     adminCallCheck,
-    replicaLagCheck,
   ],
   smokeTests,
   baseline(config) {

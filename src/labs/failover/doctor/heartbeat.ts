@@ -1,0 +1,114 @@
+// Checks whether a KRaft broker that is healthy, or pauses briefly, is fenced. Times are in ms.
+
+import { formatDuration, formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Change, Check, Configuration, Runner, Severity } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { keys } from '../scenario/settingKeys.ts'
+import { nextTick } from '../simulation/context.ts'
+import {
+  type Cluster,
+  clusterSetup,
+  LONGEST_RUN,
+  measureWrites,
+  NOT_SIMULATED,
+  timersIn,
+  WARM_UP,
+  type Writes,
+} from './setup.ts'
+import { describeOtherRole, inForce, modeIn, otherReader, reads, timersInForce } from './timers.ts'
+
+const { heartbeat: INTERVAL, session: TIMEOUT } = keys
+
+const coversTwo = (config: Configuration): boolean => 2 * numberIn(config, INTERVAL) <= numberIn(config, TIMEOUT)
+const coversOne = (config: Configuration): boolean => numberIn(config, INTERVAL) < numberIn(config, TIMEOUT)
+
+export const heartbeatCheck: Check = {
+  id: 'M19',
+  title: 'Broker heartbeats and fencing',
+  rule: 'The active controller fences a broker that sends no heartbeat within the controller’s broker.session.timeout.ms. The session should cover 2 heartbeat intervals. Since 4.2, Kafka logs an error otherwise.',
+  source: 'BrokerHeartbeatManager.hasValidSession; BrokerLifecycleManager',
+  components: ['broker'],
+  async examine(config, run) {
+    if (modeIn(config) !== 'KRaft') return undefined
+    const timers = inForce(config)
+    const relation = coversTwo(timers) ? 'at most half of' : coversOne(timers) ? 'more than half of' : 'not less than'
+    const { result, says = '' } = (await tryFencing(config, run)) ?? {}
+    return {
+      severity: severityOf(config),
+      keys: [INTERVAL, TIMEOUT].filter((key) => reads(config, key)),
+      sentence: [
+        settingIn(timers, INTERVAL),
+        ` is ${relation} `,
+        settingIn(timers, TIMEOUT),
+        `.${says}`,
+        ...describeOtherRole(config),
+      ],
+      ...evidenceOf(result, NOT_SIMULATED, () => 'No broker is fenced.'),
+    }
+  },
+}
+
+function severityOf(config: Configuration): Severity {
+  const timers = inForce(config)
+  if (coversTwo(timers)) return 'fine'
+  const elsewhere = [INTERVAL, TIMEOUT].find((key) => !reads(config, key))
+  if (!elsewhere) return coversOne(timers) ? 'risky' : 'broken'
+  // The file has a pair that fits, and the servers with the other role may have the same.
+  return coversTwo(config) && !otherReader(config, elsewhere) ? 'notable' : 'risky'
+}
+
+/** Runs healthy brokers if their sessions can end, and else a pause. Undefined if the lab cannot simulate the values. */
+async function tryFencing(
+  config: Configuration,
+  run: Runner,
+): Promise<{ readonly result: FixResult<Writes>; readonly says: string } | undefined> {
+  const cluster: Cluster = { config, settings: timersInForce }
+  const timers = timersIn(cluster)
+  if (!timers) return undefined
+  const { heartbeat, heartbeatInterval: interval, sessionTimeout: session, sessionCheckInterval } = timers
+  const attempt = (title: string, lasts: number, ...faults: Fault[]) =>
+    runTrial(config, run, {
+      ...clusterSetup(cluster, title, lasts, faults),
+      measure: measureWrites,
+      isGood: ({ fencings }, each) => fencings === 0 && (each === config || coversTwo(inForce(each))),
+      candidates: candidatesOf(config),
+    })
+
+  const healthy = interval > session ? await attempt('Healthy brokers', WARM_UP + 3 * interval) : undefined
+  if (healthy && healthy.before.fencings > 0) {
+    const [times, until] = [formatCount(healthy.before.fencings, 'time'), Number(healthy.scenario.until)]
+    return { result: healthy, says: ` Without any fault, a broker is fenced ${times} in ${formatDuration(until)}.` }
+  }
+
+  // The longest pause that is safe, or else the shortest that also outlasts the controller's next check.
+  const margin = Math.max(session - interval, 0)
+  const step = session < 5000 ? 10 : 100
+  const pause = coversTwo(inForce(config))
+    ? step * Math.floor(margin / step)
+    : step * Math.ceil((margin + sessionCheckInterval + 3) / step)
+  const at = nextTick(WARM_UP, heartbeat, interval) - 1
+  const lasts = at + pause + 2 * WARM_UP
+  if (lasts > LONGEST_RUN) return undefined
+  const fault = { kind: 'pause', node: 0, at, until: at + pause, on: true }
+  const result = await attempt('The leader pauses just before a heartbeat', lasts, fault)
+  const effect = result?.before.fencings ? 'is fenced' : 'keeps its session'
+  return (
+    result && {
+      result,
+      says: ` A broker that pauses for ${formatPreciseDuration(pause)} just before a heartbeat ${effect}.`,
+    }
+  )
+}
+
+/** A change of the value that the file sets, and that counts on this server. */
+function candidatesOf(config: Configuration): Change[][] {
+  const [interval, session] = [INTERVAL, TIMEOUT].map((key) => numberIn(inForce(config), key))
+  const changesInterval = reads(config, INTERVAL) && (INTERVAL in config.given || !reads(config, TIMEOUT))
+  return [3, 4].map((beats) => [
+    changesInterval ? changeTo(INTERVAL, Math.floor(session / beats)) : changeTo(TIMEOUT, beats * interval),
+  ])
+}

@@ -1,0 +1,78 @@
+// Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
+
+import type { Check, Configuration, Severity } from '../../../doctor/check.ts'
+import { certainBrokers, mayHaveRole } from '../../../doctor/cluster.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial, withChanges, withSecondFault } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { keys } from '../scenario/settingKeys.ts'
+import { nextTick } from '../simulation/context.ts'
+import {
+  type Cluster,
+  clusterSetup,
+  describeFailed,
+  formatOutage,
+  LONGEST_RUN,
+  measureWrites,
+  NOT_SIMULATED,
+  producerOf,
+  timersIn,
+  WARM_UP,
+  type Writes,
+} from './setup.ts'
+
+const { lagTime: LAG } = keys
+const REQUEST = 'request.timeout.ms'
+
+/** The default since Kafka 2.5. */
+const USUAL_LAG = 30_000
+/** The fault starts this long after a check of the leader, so that the follower has caught up once more. */
+const AFTER_CHECK = 1000
+/** Time for a default request timeout after the follower has left the ISR. Kafka 2.7 to 3.0 need it. */
+const RECOVERY = 40_000
+
+export const replicaLagCheck: Check = {
+  id: 'M20',
+  title: 'Stalled follower and producer timeouts',
+  rule: 'The leader checks its followers every half of replica.lag.time.max.ms, so it removes a stalled one after up to 1.5 times that value. Writes with acks=all wait until then. In the run, a follower stops fetching right after a check.',
+  source: 'ReplicaManager.maybeShrinkIsr',
+  components: ['broker'],
+  async examine(config, run) {
+    if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
+    const lag = numberIn(config, LAG)
+    const producer = producerOf(config)
+    const severityOf = ({ outage, failed }: Writes, each: Configuration): Severity => {
+      if (numberIn(each, LAG) <= USUAL_LAG) return 'fine'
+      return failed > 0 ? 'risky' : outage < numberIn(producer, REQUEST) ? 'fine' : 'notable'
+    }
+    const settings: Cluster['settings'] = ({ given }) => ({ ...producer.given, [LAG]: given[LAG] })
+    const fix = [changeTo(LAG, USUAL_LAG)]
+    const [cut, cutWithFix] = [config, withChanges(config, fix)].map((each) => worstCut({ config: each, settings }))
+    const faults = lag > USUAL_LAG ? [cut, { ...cutWithFix, on: false }] : [cut]
+    const setup = clusterSetup({ config, settings }, 'A follower stops fetching', cut.at + 1.5 * lag + RECOVERY, faults)
+    const result = await runTrial(config, run, {
+      ...setup,
+      adapt: (each) => ({ ...setup.adapt?.(each), ...(each !== config && withSecondFault) }),
+      measure: measureWrites,
+      isGood: (writes, each) => severityOf(writes, each) === 'fine' && (each === config || writes.failed === 0),
+      candidates: [fix],
+    })
+    const effect = result
+      ? `for ${formatOutage(result.before)}.${describeFailed(result.before, config)}`
+      : 'until it leaves the ISR.'
+    return {
+      severity: result ? severityOf(result.before, config) : lag > USUAL_LAG ? 'notable' : 'fine',
+      keys: [LAG],
+      sentence: ['With ', settingIn(config, LAG), `, a stalled follower blocks writes with acks=all ${effect}`],
+      ...evidenceOf(result, NOT_SIMULATED, (after) => `Writes stop for ${formatOutage(after)}, and no record fails.`),
+    }
+  },
+}
+
+/** A follower stops fetching right after a check of the leader, unless that comes too late for a run. */
+function worstCut(cluster: Cluster): Fault {
+  const timers = timersIn(cluster)
+  const at = timers ? Math.ceil(nextTick(WARM_UP, timers.lagCheck, timers.lagTime / 2)) + AFTER_CHECK : WARM_UP
+  return { kind: 'cut replication', node: 1, at: at < LONGEST_RUN / 2 ? at : WARM_UP, on: true }
+}

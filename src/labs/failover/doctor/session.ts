@@ -1,0 +1,116 @@
+// Checks how long writes stop when the leader of a partition is killed. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
+import type { Change, Check, Configuration, Severity } from '../../../doctor/check.ts'
+import { certainBrokers } from '../../../doctor/cluster.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
+import { defaultFailover } from '../scenario/types.ts'
+import { nextTick } from '../simulation/context.ts'
+import {
+  type Cluster,
+  clusterSetup,
+  describeFailed,
+  formatOutage,
+  measureWrites,
+  NOT_SIMULATED,
+  producerOf,
+  timersIn,
+  WARM_UP,
+  type Writes,
+} from './setup.ts'
+import { describeOtherRole, inForce, modeIn, reads, timerKeys, timersInForce } from './timers.ts'
+
+/** The default of request.timeout.ms. With default sessions, writes resume well within it. */
+const NOTABLE_ABOVE = 30_000
+/** Time for the election and the producer's backoffs. */
+const RECOVERY = 15_000
+
+export const sessionCheck: Check = {
+  id: 'broker-session',
+  title: 'Broker session and failover',
+  rule: 'A killed broker keeps its leaders until its session ends. With KRaft, only the controller’s broker.session.timeout.ms counts. ZooKeeper limits zookeeper.session.timeout.ms to between 2 and 20 ticks. In the run, the leader is killed right after a heartbeat.',
+  source: 'BrokerHeartbeatManager.hasValidSession; ZooKeeperServer.processConnectRequest',
+  components: ['broker'],
+  async examine(config, run) {
+    const given = timerKeys(config).filter((each) => each in config.given)
+    if (given.length === 0) return undefined
+    const key = sessionKeyOf({ mode: modeIn(config) })
+    const ignored = given.find((each) => !reads(config, each))
+    const isMisleading = ignored !== undefined && numberIn(config, ignored) !== numberIn(inForce(config), ignored)
+    const about = [...new Set([ignored ?? key, ...given])]
+    const noEffect = ignored ? describeIgnored(config, ignored) : []
+    const noFix = `Set ${ignored} on the ${ignored === keys.session ? 'controllers' : 'brokers'}.`
+
+    const producer = producerOf(config)
+    const cluster: Cluster = { config, settings: (each) => ({ ...producer.given, ...timersInForce(each) }) }
+    const timers = timersIn(cluster)
+    const noRun = whyNoRun(config)
+    if (noRun || !timers)
+      return isMisleading
+        ? { severity: 'notable', keys: about, sentence: noEffect, noRun: noRun ?? NOT_SIMULATED, noFix }
+        : undefined
+
+    const { sessionTimeout, heartbeat, heartbeatInterval, sessionCheckInterval } = timers
+    const usual = numberIn({ ...config, given: {} }, key)
+    const isLimited = sessionTimeout !== numberIn(inForce(config), key)
+    const severityOf = ({ outage, failed }: Writes, each: Configuration): Severity => {
+      if (!reads(each, key)) return 'fine'
+      if (failed > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
+      return outage > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
+    }
+    const at = nextTick(WARM_UP, heartbeat, heartbeatInterval) + 1
+    const lasts = at + Math.max(sessionTimeout + sessionCheckInterval, usual) + RECOVERY
+    const result = await runTrial(config, run, {
+      ...clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }]),
+      measure: measureWrites,
+      isGood: (writes, each) => severityOf(writes, each) === 'fine',
+      candidates: isLimited || sessionTimeout > usual ? usualTimers(config, key, usual) : [],
+    })
+    if (!result) return undefined
+    const severity = severityOf(result.before, config)
+    return {
+      severity: severity === 'fine' && isMisleading ? 'notable' : severity,
+      keys: about,
+      sentence: [
+        ...noEffect,
+        ignored ? ' With ' : 'With ',
+        settingIn(inForce(config), key),
+        `, a killed leader stops writes for ${formatOutage(result.before)}.`,
+        describeFailed(result.before, config),
+        isLimited
+          ? ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionTimeout)}.`
+          : '',
+        ...describeOtherRole(config),
+      ],
+      ...evidenceOf(result, NOT_SIMULATED, (after) => `Writes stop for ${formatOutage(after)}.`),
+      ...(isMisleading && !result.fix && { noFix }),
+    }
+  },
+}
+
+const describeIgnored = (config: Configuration, key: string): RichTextParts => [
+  settingIn(config, key),
+  key === keys.session
+    ? ' has no effect on fencing here, because this server has only the broker role. Only the controller’s value counts.'
+    : ' has no effect on fencing here, because this server has only the controller role. Only the broker’s value counts.',
+]
+
+function whyNoRun(config: Configuration): string | undefined {
+  if (certainBrokers(config) === 1) return 'A single broker has no failover.'
+  const timers = inForce(config)
+  return modeIn(config) === 'KRaft' && numberIn(timers, keys.heartbeat) >= numberIn(timers, keys.session)
+    ? 'With these timers, even healthy brokers can be fenced.'
+    : undefined
+}
+
+/** The session must still cover 3 heartbeats. The values are explicit, because releases before 2.5 have other defaults. */
+function usualTimers(config: Configuration, key: string, usual: number): Change[][] {
+  const needed = key === keys.session ? 3 * numberIn(inForce(config), keys.heartbeat) : 0
+  if (needed <= usual) return [[changeTo(key, usual)]]
+  const both = [changeTo(key, usual), changeTo(keys.heartbeat, usual / 3)]
+  return [[changeTo(key, needed)], ...(reads(config, keys.heartbeat) ? [both] : [])]
+}

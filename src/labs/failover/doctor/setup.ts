@@ -1,0 +1,108 @@
+// The cluster on which configurations are tried: 3 brokers, 1 partition and a producer with acks=all. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { ceilToSeconds } from '../../../core/time.ts'
+import { fieldOf, rowsOfKind, type Trace } from '../../../core/trace/trace.ts'
+import { word } from '../../../core/trace/words.ts'
+import type { Configuration, Setup } from '../../../doctor/check.ts'
+import { repair } from '../../../doctor/repair.ts'
+import { GIVEN, scenarioOf } from '../../../doctor/trial.ts'
+import type { Settings } from '../../../kafka/verdicts/types.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { releaseBehavior } from '../behavior/releases.ts'
+import { worldWith } from '../presets.ts'
+import { failoverRun } from '../results/failoverRun.ts'
+import { readingsOf } from '../results/readings.ts'
+import { compile } from '../scenario/compile.ts'
+import { defaultFailover } from '../scenario/types.ts'
+import type { ClusterConfig, Phases } from '../scenario/world.ts'
+import { seededPhases } from '../simulation/context.ts'
+import { SESSION } from '../trace/events.ts'
+import { modeIn } from './timers.ts'
+
+export const NOT_SIMULATED = 'These values are outside the limits of the Broker failover lab.'
+
+/** The producer is connected and writing by then. */
+export const WARM_UP = 3000
+export const LONGEST_RUN = 3_600_000
+
+/** A long run sends records less often. */
+const MAX_RECORDS = 1500
+
+/** The producer of the same file, or else a default one. */
+export function producerOf(config: Configuration): Configuration {
+  const own = config.others.find(({ component }) => component === 'producer')
+  return repair({ ...config, component: 'producer', defaults: [], given: { ...own?.given, acks: 'all' } }).config
+}
+
+/** What the runs of one check have in common. */
+export type Cluster = { readonly config: Configuration; settings(config: Configuration): Settings }
+
+export function clusterSetup(
+  { config, settings }: Cluster,
+  title: string,
+  lasts: number,
+  faults: readonly Fault[] = [],
+): Setup {
+  const until = Math.min(ceilToSeconds(lasts), LONGEST_RUN)
+  const recordEvery = Math.max(defaultFailover.recordEvery, Math.ceil(until / MAX_RECORDS))
+  const mode = modeIn(config)
+  return {
+    lab: 'failover',
+    title,
+    seed: 1,
+    until,
+    world: { ...worldWith(faults, { recordEvery }), latency: config.assumed.latency },
+    settings,
+    adapt: ({ kafka }) => (mode === releaseBehavior(kafka).mode ? {} : { knobs: { mode } }),
+  }
+}
+
+/** With heartbeats more frequent than this in a run, it could reach the event limit. */
+const MAX_HEARTBEATS = 20_000
+
+/**
+ * The periods of the first broker's timers and when they fire, so that a fault can start at the worst moment. Undefined
+ * if the lab cannot simulate the values.
+ */
+export function timersIn(cluster: Cluster): (ClusterConfig & Phases) | undefined {
+  const scenario = scenarioOf(clusterSetup(cluster, '', WARM_UP), { [GIVEN]: cluster.config })
+  if (!scenario) return undefined
+  const input = compile(scenario, 0)
+  const { sessionTimeout, heartbeatInterval } = input.config
+  const longest = Math.min(2 * sessionTimeout + 10 * WARM_UP, LONGEST_RUN)
+  return longest / heartbeatInterval > MAX_HEARTBEATS ? undefined : { ...input.config, ...seededPhases(input, 0) }
+}
+
+export type Writes = {
+  /** The longest time without an acknowledgment. */
+  readonly outage: number
+  /** The run ends before writes resume. */
+  readonly isOngoing: boolean
+  readonly failed: number
+  readonly fencings: number
+}
+
+export function measureWrites(trace: Trace, scenario: Scenario): Writes {
+  const run = failoverRun(trace, compile(scenario, 0))
+  const { outage } = readingsOf(run)
+  return {
+    outage: outage?.value ?? 0,
+    isOngoing: outage?.atLeast === true,
+    failed: run.failed.length,
+    fencings: rowsOfKind(trace, SESSION).filter((row) => fieldOf(trace, row, 'state') === word('fenced')).length,
+  }
+}
+
+/** `10.4 s`, or `at least 10.4 s`. */
+export const formatOutage = ({ outage, isOngoing }: Writes): string =>
+  `${isOngoing ? 'at least ' : ''}${formatDuration(outage)}`
+
+/** A sentence to append. Empty if no record fails. */
+export function describeFailed({ failed }: Writes, { others }: Configuration): string {
+  if (failed === 0) return ''
+  const isOwn = others.some(({ component }) => component === 'producer')
+  return ` ${isOwn ? 'The producer in this file' : 'A producer with default timeouts'} fails to send ${formatCount(failed, 'record')}.`
+}

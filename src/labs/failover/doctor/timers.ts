@@ -1,0 +1,53 @@
+// Which session timeout and heartbeat interval are in force for a server. With separate roles, the controller has the
+// one and the broker the other.
+
+import type { RichTextParts } from '../../../core/text/richText.ts'
+import type { Configuration } from '../../../doctor/check.ts'
+import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../doctor/cluster.ts'
+import { repair } from '../../../doctor/repair.ts'
+import { settingIn } from '../../../doctor/sentences.ts'
+import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
+import type { GivenConfig, Settings } from '../../../kafka/verdicts/types.ts'
+import { compareVersions } from '../../../kafka/versions.ts'
+import type { Mode } from '../behavior/behavior.ts'
+import { keys } from '../scenario/settingKeys.ts'
+
+export function modeIn(config: GivenConfig): Mode {
+  if (!definitionOf('broker', config.kafka, keys.session)) return 'ZooKeeper'
+  const showsZooKeeper = usesZooKeeper(config) || (keys.zookeeperSession in config.given && !showsKRaft(config))
+  return showsZooKeeper && compareVersions(config.kafka, '4.0') < 0 ? 'ZooKeeper' : 'KRaft'
+}
+
+const roleThatReads = (key: string) => (key === keys.session ? 'controller' : 'broker')
+
+/** Whether the server's own value of a setting counts. */
+export const reads = (config: GivenConfig, key: string): boolean => mayHaveRole(config, roleThatReads(key))
+
+/** The server of the same file whose value counts instead. */
+export const otherReader = ({ others }: Configuration, key: string): GivenConfig | undefined =>
+  others.find((other) => other.component === 'broker' && other.given['process.roles'] && reads(other, key))
+
+export const timerKeys = (config: GivenConfig): readonly string[] =>
+  modeIn(config) === 'KRaft' ? [keys.session, keys.heartbeat] : [keys.zookeeperSession]
+
+/** The values that count. A setting of a role that is not in the file has its default. */
+export function timersInForce(config: Configuration): Settings {
+  const entries = timerKeys(config).flatMap((key) => {
+    const other = otherReader(config, key)
+    const value = reads(config, key) ? config.given[key] : other && repair({ ...config, ...other }).config.given[key]
+    return value === undefined ? [] : [[key, value]]
+  })
+  return Object.fromEntries(entries)
+}
+
+export const inForce = (config: Configuration): Configuration => ({ ...config, given: timersInForce(config) })
+
+/** A sentence to append for the value that comes from the other role. Empty if the server has both. */
+export function describeOtherRole(config: Configuration): RichTextParts {
+  const key = timerKeys(config).find((each) => !reads(config, each))
+  if (!key) return []
+  const [role, setting] = [roleThatReads(key), settingIn(inForce(config), key)]
+  return otherReader(config, key)
+    ? [` The ${role} in this file has `, setting, '.']
+    : [` This assumes that the ${role}s have the default, `, setting, '.']
+}
