@@ -22,7 +22,7 @@ import {
   WARM_UP,
   type Writes,
 } from './setup.ts'
-import { describeOtherRole, inForce, modeIn, reads, timerKeys, timersInForce } from './timers.ts'
+import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
 
 /** The default of request.timeout.ms. With default sessions, writes resume well within it. */
 const NOTABLE_ABOVE = 30_000
@@ -109,7 +109,9 @@ function whyNoRun(config: Configuration): string | undefined {
 
 /** The session must still cover 3 heartbeats. The values are explicit, because releases before 2.5 have other defaults. */
 function usualTimers(config: Configuration, key: string, usual: number): Change[][] {
-  const needed = key === keys.session ? 3 * numberIn(inForce(config), keys.heartbeat) : 0
+  // A controller's own interval has no effect, but its brokers may have the same.
+  const intervals = [config, otherReader(config, keys.heartbeat) ?? inForce(config)]
+  const needed = key === keys.session ? 3 * Math.max(...intervals.map((each) => numberIn(each, keys.heartbeat))) : 0
   if (needed <= usual) return [[changeTo(key, usual)]]
   const both = [changeTo(key, usual), changeTo(keys.heartbeat, usual / 3)]
   return [[changeTo(key, needed)], ...(reads(config, keys.heartbeat) ? [both] : [])]

@@ -8,6 +8,7 @@ import { repair } from '../../../doctor/repair.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import type { GivenConfig, Settings } from '../../../kafka/verdicts/types.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../../kafka/versions.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { keys } from '../scenario/settingKeys.ts'
@@ -23,9 +24,14 @@ const roleThatReads = (key: string) => (key === keys.session ? 'controller' : 'b
 /** Whether the server's own value of a setting counts. */
 export const reads = (config: GivenConfig, key: string): boolean => mayHaveRole(config, roleThatReads(key))
 
-/** The server of the same file whose value counts instead. */
-export const otherReader = ({ others }: Configuration, key: string): GivenConfig | undefined =>
-  others.find((other) => other.component === 'broker' && other.given['process.roles'] && reads(other, key))
+/** The server of the same file whose value counts instead. Of several, the one that leaves the least margin. */
+export function otherReader(config: Configuration, key: string): GivenConfig | undefined {
+  const readers = config.others
+    .filter((other) => other.component === 'broker' && other.given['process.roles'] && reads(other, key))
+    .map((other) => repair({ ...config, ...other }).config)
+    .toSorted((a, b) => numberIn(a, key) - numberIn(b, key))
+  return readers.at(key === keys.session ? 0 : -1)
+}
 
 export const timerKeys = (config: GivenConfig): readonly string[] =>
   modeIn(config) === 'KRaft' ? [keys.session, keys.heartbeat] : [keys.zookeeperSession]
@@ -33,8 +39,7 @@ export const timerKeys = (config: GivenConfig): readonly string[] =>
 /** The values that count. A setting of a role that is not in the file has its default. */
 export function timersInForce(config: Configuration): Settings {
   const entries = timerKeys(config).flatMap((key) => {
-    const other = otherReader(config, key)
-    const value = reads(config, key) ? config.given[key] : other && repair({ ...config, ...other }).config.given[key]
+    const value = (reads(config, key) ? config : otherReader(config, key))?.given[key]
     return value === undefined ? [] : [[key, value]]
   })
   return Object.fromEntries(entries)
@@ -48,6 +53,6 @@ export function describeOtherRole(config: Configuration): RichTextParts {
   if (!key) return []
   const [role, setting] = [roleThatReads(key), settingIn(inForce(config), key)]
   return otherReader(config, key)
-    ? [` The ${role} in this file has `, setting, '.']
+    ? [` A ${role} in this file has `, setting, '.']
     : [` This assumes that the ${role}s have the default, `, setting, '.']
 }
