@@ -21,10 +21,15 @@ export const ownersOf = (component: Component, key: string): readonly string[] =
 
 /**
  * Whether a file's setting only gets a warning. A real consumer has settings of both the group and the network client,
- * and a lab simulates only one of them.
+ * and a lab simulates only one of them. The settings that only a whole cluster has are ignored everywhere else.
  */
 export const isIgnoredIn = (component: Component, key: string): boolean =>
-  !components.some((each) => (each === 'group') === (component === 'group') && settingInAnyRelease(key, each))
+  !components.some(
+    (each) =>
+      (each === 'group') === (component === 'group') &&
+      (each !== 'cluster' || component === 'cluster') &&
+      settingInAnyRelease(key, each),
+  )
 
 /**
  * The simulator's word for assignor classes or an instance ID. Other values are returned as they are. A list with

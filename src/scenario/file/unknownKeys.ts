@@ -1,9 +1,10 @@
 // Warns about the keys of a file that are ignored, so that a typo does not pass silently.
 
 import type { Problem } from '../../core/problem.ts'
-import { formatCount } from '../../core/text/grammar.ts'
+import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
-import { settingKeys } from '../../kafka/settings/form.ts'
+import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
+import { labs } from '../../labs/index.ts'
 import { childPath, excerpt, formatChoices, sanitizeText } from '../parse/reader.ts'
 
 const MAX_WARNINGS = 100
@@ -16,7 +17,7 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   const all = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = all.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
     path: childPath(object.path, sanitizeText(excerpt(key, 80))),
-    what: `This ${object.known === settingKeys ? 'setting is not simulated' : 'field is not known'} and is ignored.`,
+    what: `This ${object.known === settingKeys ? `setting is not simulated${object.known.includes(key) ? ' in this lab' : ''}` : 'field is not known'} and is ignored.`,
     hint: hintFor(key, object, objects),
   }))
   if (all.length === warnings.length) return warnings
@@ -25,7 +26,7 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
 }
 
 function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysRead[]): string {
-  if (known.includes(key)) return 'It applies only in another lab.'
+  if (known.includes(key)) return describeLabsWith(key)
   const similar = similarWord(key, known)
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'
@@ -35,6 +36,11 @@ function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysR
   if (home) return `Did you mean "${matchWord(key, home.known)}" ${home.path ? `in ${home.path}` : 'at the top level'}?`
   if (path === 'world.workload') return `Use ${formatChoices(known)}, or set the "kind" that has this field.`
   return known.length > 0 ? `Use ${formatChoices(known)}.` : 'Remove it.'
+}
+
+function describeLabsWith(key: string): string {
+  const titles = labs.flatMap(({ name, title }) => (name in declaredSetting(key).labs ? title : []))
+  return `The ${formatList(titles)} ${titles.length > 1 ? 'labs simulate' : 'lab simulates'} it.`
 }
 
 /** The object that has this one as a field or in a list. */
