@@ -10,9 +10,14 @@ import { checkedLink } from '../export/resultCheck.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import { snapshotOf } from '../export/snapshotOf.ts'
 import { toSvg } from '../image/svg.ts'
+import { convertedTo } from '../labs/conversions.ts'
 import { headlessLabs } from '../labs/headless.ts'
+import { labOf } from '../labs/index.ts'
+import { comparedOf } from '../results/measures.ts'
+import { referralOf } from '../results/reason.ts'
 import type { Run } from '../results/run.ts'
 import { transcriptLines } from '../results/transcript.ts'
+import { encode } from '../scenario/link/link.ts'
 import { limits } from '../scenario/scenario.ts'
 import { choiceOf, type OptionValues } from './arguments.ts'
 import { htmlFileOf } from './builtPage.ts'
@@ -46,13 +51,26 @@ const ofSnapshot = (write: (snapshot: Snapshot, settings: Settings) => string, o
   write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
 
+const toText = (run: Run, { events, base }: Settings): Iterable<string> =>
+  transcriptLines(run, { events, referral: describeReferral(run, base) })
+
+/** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
+function describeReferral(run: Run, base: string | undefined): string | undefined {
+  const lab = referralOf(run, comparedOf(run))
+  const scenario = lab && convertedTo(lab, run.scenario)
+  if (!scenario) return undefined
+  const link = encode(scenario)
+  if (link.length > limits.linkLength) return undefined
+  return `To see this scenario in the ${labOf(scenario).title} lab, open ${urlOf(link, base)}`
+}
+
 async function toHtml(run: Run, { base }: Settings): Promise<Iterable<string>> {
   const snapshot = takeSnapshot(run, base)
   return [await htmlFileOf(run.scenario, toSvg({ ...snapshot, url: teamAddress(base) && snapshot.url }), base)]
 }
 
 export const runFormats: ReadonlyMap<string, Format> = new Map([
-  ['text', ofTraces(transcriptLines)],
+  ['text', { ...ofTraces(toText), options: ['events', 'base'] }],
   ['json', ofTraces(toJson)],
   ['csv', ofTraces(toCsv)],
   ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],

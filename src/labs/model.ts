@@ -30,6 +30,8 @@ export type LabModel = {
   statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
   /** Sentences about the compared variants that name no cause, such as a setting that has no effect. */
   remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
+  /** The name of a lab that simulates what a remark says that this one leaves out. `conversions.ts` leads there. */
+  referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
   /** How to verify advice for a scenario with 1 variant. Absent in a lab without time and random numbers. */
   verification?(scenario: Scenario): Verification
   /** The event to show first. It belongs to one of the variants. */

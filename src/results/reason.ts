@@ -26,6 +26,10 @@ export function reasonOf(run: Run, compared: Compared): RichTextParts {
   return joinRichText([...(analysis ? [analysis.reason] : untested), ...(model.remarks?.(run, variants) ?? [])], ' ')
 }
 
+/** The lab that simulates what the remarks say is left out. Usually undefined. */
+export const referralOf = (run: Run, compared: Compared): string | undefined =>
+  run.model.referral?.(run, nameCompared(run.scenario, withWorstVariant(run, compared)).variants)
+
 /** A clause such as `broker 1 drops all packets, and so does broker 2`. Empty without faults. */
 export function describeFaults(
   { world, lab }: Scenario,

@@ -35,11 +35,18 @@ export const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u
 /** The transcript of all variants, ending with a newline. */
 export const transcript = (run: Run): string => [...transcriptLines(run, { events: true })].join('')
 
-/** The lines of a transcript, each with its newline. Without `events`, each fault and variant has one line. */
-export function* transcriptLines(run: Run, { events }: { readonly events?: boolean }): Iterable<string> {
+type TranscriptOptions = {
+  /** Without them, each fault and variant has one line. */
+  readonly events?: boolean
+  /** A line to follow the reason. */
+  readonly referral?: string | undefined
+}
+
+/** The lines of a transcript, each with its newline. */
+export function* transcriptLines(run: Run, { events, referral }: TranscriptOptions): Iterable<string> {
   const { scenario, traces } = run
   if (events || scenario.title) yield* terminated([shownTitle(scenario), ''])
-  yield* terminated(headerLines(run))
+  yield* terminated(headerLines(run, referral))
   if (!events) yield* terminated(faultLines(run))
   for (const [index, trace] of traces.entries()) {
     const variant = describeVariant(scenario, index)
@@ -54,7 +61,7 @@ function* terminated(lines: readonly string[]): Iterable<string> {
   for (const line of lines) yield `${normalizeSpaces(line)}\n`
 }
 
-function headerLines(run: Run): string[] {
+function headerLines(run: Run, referral: string | undefined): string[] {
   const { scenario } = run
   const compared = comparedOf(run)
   const chance = run.analysis?.details?.chance
@@ -63,6 +70,7 @@ function headerLines(run: Run): string[] {
   return [
     headlineText(headline),
     toPlainText(reasonOf(run, compared)),
+    ...(referral ? [referral] : []),
     ...(chance ? [chance] : []),
     ...(note ? [note] : []),
     '',

@@ -4,6 +4,7 @@ import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.ts
 import { showSeed, useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
+import { Referral } from './Referral.tsx'
 
 /** The lines below the headline. They need many runs, so they follow it, in space that is reserved for them. */
 export function Reason({ isEditable }: { readonly isEditable: boolean }) {
@@ -39,6 +40,7 @@ export function Reason({ isEditable }: { readonly isEditable: boolean }) {
           </button>
         </>
       )}
+      {run && isEditable && (analysis || !isTesting) && <Referral run={run} />}
     </p>
   )
 }

@@ -14,6 +14,7 @@ import { model as client } from '../model.ts'
 import { clientInputOf } from './compile.ts'
 import { firstEvent } from './headline/firstEvent.ts'
 import { remarks, statements } from './headline/statements.ts'
+import { leaderRemarks } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
 
 export const model: LabModel = {
@@ -22,7 +23,8 @@ export const model: LabModel = {
   settingMarks,
   resultOf,
   statements,
-  remarks,
+  remarks: (run, variants) => [...remarks(run, variants), ...leaderRemarks(run, variants)],
+  referral: (run, variants) => (leaderRemarks(run, variants).length > 0 ? 'failover' : undefined),
   firstEvent,
   events: {
     ...client.events,

@@ -45,7 +45,7 @@ describe('a different outcome comes before a different time', () => {
 
   test('in the headline', () =>
     expect(headlineLine(scenario)).toBe(
-      'The producer fails 1 record (TimeoutException) with 2.0, and fails no records with 3.9 | Broker 1 pauses from 10 s to 190 s. With 2.0, request.timeout.ms=20000 expires the queued batch.',
+      'The producer fails 1 record (TimeoutException) with 2.0, and fails no records with 3.9 | Broker 1 pauses from 10 s to 190 s. With 2.0, request.timeout.ms=20000 expires the queued batch. No other broker takes over in this lab, unless a fault makes it the leader.',
     ))
 
   test('in the difference', () => expect(describeDifference(runOf(scenario), 0, 1)).toBe('1 record fewer'))

@@ -1,0 +1,61 @@
+// Finds a leader that stays down for so long that a real cluster would replace it. This lab has no controller.
+
+import { START } from '../../../../core/time.ts'
+import type { Fault } from '../../../../scenario/faults.ts'
+import type { Node } from '../../../../scenario/scenario.ts'
+import { worldOf } from '../../../../scenario/variantWorld.ts'
+import type { LabModel, RunTraces } from '../../../model.ts'
+import { compile } from '../compile.ts'
+
+/** The default of broker.session.timeout.ms. */
+const SESSION_MS = 9000
+
+const blockAll = ['stop', 'black hole', 'pause', 'unreachable', 'refuse', 'mute', 'cut link']
+/** They spare open connections, of which there are none at the start. */
+const blockNew = ['backlog full', 'stall']
+
+const disables = ({ on, kind, at, address }: Fault, { addresses }: Node): boolean =>
+  on &&
+  (address === undefined || address * addresses === 1) &&
+  (blockAll.includes(kind) || (at === START && blockNew.includes(kind)))
+
+export const leaderRemarks: Required<LabModel>['remarks'] = (run, variants) =>
+  variants.some(({ index }) => leaderStaysDown(run, index))
+    ? [['No other broker takes over in this lab, unless a fault makes it the leader.']]
+    : []
+
+/** Whether a partition that gets records keeps an unusable leader for longer than a broker session. */
+function leaderStaysDown({ scenario, traces }: RunTraces, variant: number): boolean {
+  const { nodes, faults } = worldOf(scenario, variant)
+  const end = traces[variant].until
+  const outages = nodes.flatMap((broker, node) =>
+    joined(
+      faults.filter((fault) => fault.node === node && disables(fault, broker)),
+      end,
+    ).flatMap(({ from, to }) => (to - from > SESSION_MS ? { id: node + 1, from, to } : [])),
+  )
+  const producer = outages.length > 0 ? compile(scenario, variant).producer : undefined
+  if (!producer) return false
+  const partitions = new Set(producer.calls.flatMap((call) => (call.what === 'send' ? call.partition : [])))
+  return outages.some(({ id, from, to }) => {
+    const fencedAt = from + SESSION_MS
+    // A real cluster has no other leader either if all brokers are down.
+    if (outages.filter((each) => each.from <= fencedAt && to <= each.to).length === nodes.length) return false
+    const terms = producer.leaders.filter(({ at }, n, all) => at < to && (all[n + 1]?.at ?? to) > from)
+    return [...partitions].some((partition) => {
+      const leaders = terms.flatMap(({ leaders }) => leaders[partition] ?? [])
+      return leaders.length > 0 && leaders.every((leader) => leader === id)
+    })
+  })
+}
+
+/** The intervals that faults cover without a gap, up to `end`. */
+function joined(faults: readonly Fault[], end: number): { from: number; to: number }[] {
+  const intervals: { from: number; to: number }[] = []
+  for (const { at, until = end } of faults.toSorted((a, b) => a.at - b.at)) {
+    const [last, to] = [intervals.at(-1), Math.min(until, end)]
+    if (last && at <= last.to) last.to = Math.max(last.to, to)
+    else intervals.push({ from: at, to })
+  }
+  return intervals
+}

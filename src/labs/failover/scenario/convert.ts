@@ -1,0 +1,67 @@
+// Converts the scenario of a producer without a cluster into a failover.
+
+import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
+import { removeFault } from '../../../scenario/edit/edit.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { isFaultEnabledIn } from '../../../scenario/faultTexts.ts'
+import { parse } from '../../../scenario/parse/parse.ts'
+import { limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
+import { failoverFaults, isClusterFault } from '../faults.ts'
+import { defaultFailover, type Failover, failoverBounds } from './types.ts'
+
+const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
+
+/** Undefined if this lab cannot have the scenario's brokers, releases or enabled faults. */
+export function toFailover(from: Scenario): Scenario | undefined {
+  const { workload: produce, nodes, faults } = from.world
+  if (produce.kind !== 'produce') return undefined
+  const lacking = [...faults.keys()].filter((index) => !isExpressible(faults[index], from.world))
+  if (lacking.some((index) => from.variants.some((variant) => isFaultEnabledIn(variant, index, faults[index]))))
+    return undefined
+  const { v, title, seed, until, world, variants } = lacking.reduceRight(
+    (rest, index) => removeFault(rest, index),
+    from,
+  )
+  const workload = workloadOf(produce, nodes.length)
+  // This lab's producer sends until the run ends.
+  const isTooLong = until !== 'auto' && (until * workload.partitions) / workload.recordEvery > limits.records
+  const parsed = parse({
+    v,
+    lab: 'failover',
+    title,
+    seed,
+    until: isTooLong ? 'auto' : until,
+    world: { ...world, workload, faults: world.faults.map((fault) => ({ ...fault, kind: kindOf(fault) })) },
+    variants: variants.map(variantOf),
+  })
+  return 'scenario' in parsed ? parsed.scenario : undefined
+}
+
+/** A fault of the cluster hits all addresses of a broker. */
+function isExpressible(fault: Fault, { nodes }: World): boolean {
+  const kind = kindOf(fault)
+  const { address, node } = fault
+  const isWhole = address === undefined || (address === 1 && nodes[node]?.addresses === 1)
+  return Object.hasOwn(failoverFaults, kind) && (isWhole || !isClusterFault(kind))
+}
+
+const variantOf = ({ config, parked, ...variant }: Variant): Variant => ({
+  ...variant,
+  config: { cluster: config.producer ?? {} },
+  ...(parked?.producer && { parked: { cluster: parked.producer } }),
+})
+
+/** The longest series of records gives the interval. Without a partition, its records take turns. */
+function workloadOf({ partitions, recordSize = 0, calls }: ProduceWorkload, brokers: number): Failover {
+  const [series] = calls
+    .flatMap((call) => (call.what === 'send' && call.every && (call.count ?? 1) > 1 ? call : []))
+    .toSorted((a, b) => (b.count ?? 1) - (a.count ?? 1))
+  const every = (series?.every ?? 0) * (series?.partition === undefined ? partitions : 1)
+  return {
+    ...defaultFailover,
+    partitions: Math.min(partitions, failoverBounds.partitions.max),
+    replicas: Math.min(defaultFailover.replicas, brokers),
+    recordEvery: Math.min(every || defaultFailover.recordEvery, failoverBounds.recordEvery.max),
+    recordSize,
+  }
+}
