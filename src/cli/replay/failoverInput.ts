@@ -55,7 +55,7 @@ export type CaseSetup = {
   }
 }
 
-export const indexesOf = (brokers: string): number[] => [...brokers].map((name) => BROKERS.indexOf(name))
+const indexesOf = (brokers: string): number[] => [...brokers].map((name) => BROKERS.indexOf(name))
 
 /** A run starts with the producer's last metadata update. This is the time of the first fault in it. */
 export const faultTimeOf = ({ given }: CaseSetup): number => Math.max(-given.metadataAt, 0)

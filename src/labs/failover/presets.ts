@@ -53,8 +53,8 @@ const oneFaultEach = (first: string, second: string): Variant[] => [
   },
 ]
 
-const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
-  preset({ ...about, lab: 'failover', seed: 1 })
+const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'> & { seed?: number }): Preset =>
+  preset({ seed: 1, ...about, lab: 'failover' })
 
 // The headings of the preset menu.
 const WRITES_STOP = 'A broker fails, and writes stop'
@@ -149,6 +149,7 @@ export const failoverPresets: readonly Preset[] = [
     problem: WRITES_STOP,
     keywords: [...fencingLogs, 'garbage collection', 'GC pause'],
     inputs: [keys.session, keys.heartbeat, REQUEST, 'acks'],
+    seed: 2,
     until: 18_000,
     world: worldWith([fault('pause', 0, 6000)]),
     variants: [variant('9 s session timeout'), variant('4 s session timeout', {}, { [keys.session]: 4000 })],

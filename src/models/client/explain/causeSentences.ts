@@ -22,7 +22,7 @@ import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
-import { faultText } from './faultSentences.ts'
+import { faultText, hasFaultText } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { metadataBackoffText, textByRule } from './sentences.ts'
 
@@ -59,6 +59,7 @@ export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row
     case kind.SYN:
       return describeSyn(trace, row)
     case kind.FAULT: {
+      if (!hasFaultText(trace, row)) return describeEvent(sentence, trace, row)
       const [what, ...effect] = faultText(trace, row)
       return explained(`Fault: ${what}`, ...effect)
     }

@@ -28,6 +28,9 @@ const faultStartTexts: { readonly [what in Word]?: FaultText } = {
   'answer error': ['responds to every PRODUCE request with an error'],
 }
 
+/** False for a kind that a lab adds and describes itself. */
+export const hasFaultText = (trace: Trace, row: number): boolean => wordAt(trace, row, 'what') in faultStartTexts
+
 /** A sentence that starts with the broker's name as it is written, and what the fault means for the client. */
 export function faultText(trace: Trace, row: number): FaultText {
   const what = wordAt(trace, row, 'what')
