@@ -32,7 +32,7 @@ test.each([
   ['memory', 'BufferExh'],
   ['kip101', 'KIP-101'],
   ['elr', 'kip 966'],
-  ['pause', 'gc pause'],
+  ['broker-gc', 'gc pause'],
   ['twice', 'duplicate records'],
   ['retries', 'why do my records time out?'],
   ['two-dead', 'org.apache.kafka.common.errors.TimeoutException: Topic orders not present in metadata after 5000 ms.'],

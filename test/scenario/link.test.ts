@@ -66,6 +66,15 @@ const clientEdits = (scenario: Scenario): Scenario[] => [
   edit.setWorld(scenario, { kernel: { giveUpAfter: null } }),
 ]
 
+const failoverEdits = (scenario: Scenario): Scenario[] => [
+  edit.setSetting(scenario, 0, 'replica.lag.time.max.ms', 2_000_000_000),
+  edit.setNodeCount(scenario, 5),
+  edit.addVariant(scenario, '2.5'),
+  edit.setKafkaRelease(scenario, 0, '3.7'),
+  edit.setTitle(scenario, 'x'.repeat(limits.titleLength)),
+  edit.removeFault(scenario, 0),
+]
+
 const partitionEdits = (scenario: Scenario): Scenario[] => [
   edit.setSetting(scenario, 0, 'replica.lag.time.max.ms', 2_000_000_000),
   setReplication(scenario, { order: 'CBA', schedule: 'p; fl B; s C; c A[h=0,k=1]; d A; r A; pl C; f B; m B; p' }),
@@ -102,6 +111,7 @@ const groupEdits = (scenario: Scenario): Scenario[] => [
 
 const editsOf = (scenario: Scenario): Scenario[] => {
   if (scenario.lab === 'groups') return groupEdits(scenario)
+  if (scenario.lab === 'failover') return failoverEdits(scenario)
   if (scenario.lab === 'replication') return partitionEdits(scenario)
   return scenario.lab === 'quorum' ? quorumEdits(scenario) : clientEdits(scenario)
 }
@@ -149,7 +159,7 @@ describe('link format', () => {
   test('a preset link has at most 16 characters, and under 300 with an edit', () => {
     for (const { scenario } of presets) {
       expect(encode(scenario).length).toBeLessThanOrEqual(16)
-      for (const edited of editsOf(scenario)) expect(encode(edited).length).toBeLessThan(300)
+      for (const edited of editsOf(scenario)) expect(encode(edited).length, encode(edited)).toBeLessThan(300)
     }
   })
 

@@ -172,7 +172,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'failover-duplicates',
     link: 'copies',
-    title: 'Without idempotence, a dead follower causes duplicates',
+    title: 'Without idempotence, a killed follower causes duplicates',
     question: 'Writes time out while the leader waits for a killed follower. What do the retries leave in the log?',
     background:
       'The leader appends a batch before it waits for the ISR, and keeps it after a timeout. Without idempotence, each retry adds a copy. With it, the leader recognizes the sequence number.',
@@ -204,7 +204,7 @@ export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'sweep-acks-min-isr',
     link: 'sweep-isr',
-    title: 'No loss and no blocking: acks against min.insync.replicas',
+    title: 'No loss and no blocking while a broker is out',
     question: 'Which settings lose no record and keep accepting writes while 1 of 3 brokers is out?',
     background:
       'KAFKA-1555 asks for both. Here the leader pauses until it has been replaced, and later fails for good. Every configuration stops during the pause, so the second requirement allows 20 s. The Replication lab shows why min.insync.replicas=1 can lose records if more goes wrong.',
