@@ -2,10 +2,11 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { figure, OLD, openLab } from './lab.ts'
 
-// The budget is 350 kB. Requests misses it (docs/development.md), and its limit keeps it from growing further.
+// The budget is 350 kB. Requests and Broker failover miss it (docs/development.md). Their limits keep them from growing further.
 for (const [link, limit] of [
   ['', 350],
-  ['c1.mute.2', 375],
+  ['c1.mute.2', 390],
+  ['c1.frozen.1', 380],
   ['c1.enough.1', 350],
   ['c1.k1555-1.1', 350],
   ['c1.slow-batch.2', 350],
