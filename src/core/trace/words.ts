@@ -201,6 +201,13 @@ const list = [
   'follower failed',
   'too few replicas',
   'high watermark stuck',
+  // The faults of common incidents.
+  'close without leaving',
+  'wrong address',
+  'drop idle',
+  'no topic',
+  'tls mismatch',
+  'no coordinator',
 ] as const
 
 /** A string that a trace can contain. */
