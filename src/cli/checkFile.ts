@@ -1,9 +1,9 @@
 // Reads and checks one configuration file for the command line.
 
-import { createReadStream } from 'node:fs'
 import { basename, relative, sep } from 'node:path'
+import { readLog } from '../diagnose/readLog.ts'
+import { fullReport, quickReport } from '../doctor/buildReport.ts'
 import type { Runner } from '../doctor/check.ts'
-import { fullReport, quickReport } from '../doctor/diagnose.ts'
 import type { CheckedFile } from '../doctor/formats/format.ts'
 import type { ReadOptions } from '../doctor/input/context.ts'
 import { readInput } from '../doctor/input/read.ts'
@@ -15,7 +15,7 @@ import { runScenario, runTrialsHere } from '../runs/runScenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
 import { InputError } from './command.ts'
-import { readText, STDIN } from './readText.ts'
+import { inputOf, readText } from './readText.ts'
 
 type Job = {
   readonly readOptions: ReadOptions
@@ -25,7 +25,7 @@ type Job = {
   readonly isAlone: boolean
 }
 
-function runnerOf(terminal: Terminal): Runner {
+export function runnerOf(terminal: Terminal): Runner {
   const run = async (scenario: Scenario): Promise<Run> => {
     terminal.progress(`Simulating: ${scenario.title}`)
     return runScenario(scenario, { extend: false })
@@ -35,8 +35,10 @@ function runnerOf(terminal: Terminal): Runner {
 
 /** Throws an InputError if nothing in the file can be checked. */
 async function reportOf(file: string, { readOptions, checkOptions, terminal, isAlone }: Job): Promise<Report> {
-  const [stream, source] = file === '-' ? [terminal.stdin(), STDIN] : [createReadStream(file), `The file '${file}'`]
+  const [stream, source] = inputOf(file, terminal)
   const text = await readText(stream, source, 'Kafka settings', { keepBom: true })
+  if (readLog(text).occurrences.length > 0)
+    terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)
   const options = { ...readOptions, name: file === '-' ? undefined : basename(file) }
   const input = readInput(text, options)
   const notes = input.notes.map(({ line, says }) => `Line ${line}: ${says}`)

@@ -4,6 +4,7 @@ import { formatList } from '../core/text/grammar.ts'
 import { version } from '../export/version.ts'
 import { formatColumns } from './arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
+import { diagnose } from './commands/diagnose.ts'
 import { doctor } from './commands/doctor.ts'
 import { inputs } from './commands/inputs.ts'
 import { link } from './commands/link.ts'
@@ -26,6 +27,7 @@ const commands: readonly Command[] = [
   sweep,
   verify,
   doctor,
+  diagnose,
   scenario,
   link,
   site,
@@ -54,6 +56,7 @@ Examples:
   timeout-lab sweep scenario.json --vary controller.quorum.fetch.timeout.ms=600..3000 --require 'elections=0'
   timeout-lab open scenario.json
   timeout-lab doctor producer.properties --kafka 3.9 --to 4.4
+  timeout-lab diagnose app.log
 
 Exit codes: 0 fine, 1 findings, 2 wrong usage or unreadable input.`
 

@@ -1,9 +1,10 @@
 // Reads a file or stdin as text.
 
+import { createReadStream } from 'node:fs'
 import { textOfStart } from '../export/reopen.ts'
-import { textOfFile } from '../scenario/file.ts'
+import { textOfFile, utf16Of } from '../scenario/file.ts'
 import { limits } from '../scenario/scenario.ts'
-import { InputError, systemCodeOf } from './command.ts'
+import { InputError, systemCodeOf, type Terminal } from './command.ts'
 
 /** Enough for a list of many thousand scenarios. */
 const MAX_INPUT_MB = 64
@@ -40,10 +41,34 @@ export async function readText(
       throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
     }
   } catch (error) {
-    const code = systemCodeOf(error)
-    throw new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
+    throw unreadable(error, source)
   }
   const text = textOfFile(Buffer.concat(chunks), options)
   if (text.trim() === '') throw new InputError(`${source} is empty. It must contain ${expected}.`)
   return text
+}
+
+/** The bytes of a file, or of stdin for `-`, and their name in messages. */
+export const inputOf = (file: string, terminal: Terminal): [stream: AsyncIterable<Uint8Array>, source: string] =>
+  file === '-' ? [terminal.stdin(), STDIN] : [createReadStream(file), `The file '${file}'`]
+
+/** The text in parts, from UTF-8 or UTF-16. Throws an InputError if it is unreadable or compressed. */
+export async function* streamText(stream: AsyncIterable<Uint8Array>, source: string): AsyncIterable<string> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  try {
+    for await (const chunk of stream) {
+      if (!decoder && chunk[0] === 0x1f && chunk[1] === 0x8b)
+        throw new InputError(`${source} is compressed. Use: gzip -dc FILE | timeout-lab diagnose -`)
+      decoder ??= new TextDecoder(utf16Of(chunk) ?? 'utf-8')
+      yield decoder.decode(chunk, { stream: true })
+    }
+  } catch (error) {
+    throw unreadable(error, source)
+  }
+}
+
+/** Rethrows an error that is not the operating system's. */
+function unreadable(error: unknown, source: string): InputError {
+  const code = systemCodeOf(error)
+  return new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
 }

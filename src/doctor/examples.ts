@@ -104,4 +104,13 @@ delivery.timeout.ms=2m
 max.block.ms=60,000
 `,
   },
+  {
+    id: 'log',
+    title: 'Log with a TimeoutException',
+    text: `09:14:02.118 INFO Kafka version: 3.9.1
+09:14:02.431 WARN [Producer clientId=orders] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available.
+09:16:02.402 ERROR Send failed
+org.apache.kafka.common.errors.TimeoutException: Expiring 3 record(s) for orders-0:120001 ms has passed since batch creation
+`,
+  },
 ]

@@ -1,5 +1,6 @@
 // The pool's jobs for the configuration check. They read the text, which can take seconds, outside the page's thread.
 
+import type { Log } from '../diagnose/readLog.ts'
 import type { ReadOptions } from '../doctor/input/context.ts'
 import type { Edit } from '../doctor/input/diff.ts'
 import type { Rewritten } from '../doctor/input/rewrite.ts'
@@ -13,6 +14,10 @@ function* inOneStep<Result>(work: () => Result): Generator<undefined, Result> {
 }
 
 export const doctorJobs = {
+  async readLog(text: string): Promise<Generator<undefined, Log>> {
+    const { readLog } = await import('../diagnose/readLog.ts')
+    return inOneStep(() => readLog(text))
+  },
   async readConfiguration({ text, options }: File): Promise<Generator<undefined, Input>> {
     const { readInput } = await import('../doctor/input/read.ts')
     return inOneStep(() => readInput(text, options))

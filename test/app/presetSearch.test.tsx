@@ -7,7 +7,7 @@ import { currentScenario, openLab, pages } from '../support/page.ts'
 
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
 const firstLink = (query: string, lab?: string): string | undefined => {
-  const [first] = search(query, lab)
+  const first = search(query, lab).find(({ heading }) => heading !== 'Your error')
   return allPresets.find(({ title }) => title === first?.title)?.link
 }
 
@@ -109,3 +109,6 @@ test.each([
       .join(),
   ).toMatch(title),
 )
+
+test('an error of Kafka leads to its diagnosis first', () =>
+  expect(search('TimeoutException: Topic orders not present in metadata after 5000 ms.')[0].heading).toBe('Your error'))

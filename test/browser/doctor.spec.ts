@@ -112,3 +112,16 @@ test('the header has one row, and an upgrade check fits a phone in the dark them
   expect(await check(page).evaluate((dialog) => dialog.scrollWidth)).toBe(360)
   await expectAccessible(page, '.doctor')
 })
+
+test('an error in the search leads to its diagnosis, and a cause to a run with its number', async ({ page }) => {
+  await openLab(page, '')
+  await page.getByRole('button', { name: /bootstrap servers/ }).first().click()
+  await page.getByRole('searchbox').fill(`TimeoutException: Topic ${SECRET} not present in metadata after 7300 ms.`)
+  await page.keyboard.press('Enter')
+  await expect(answer(page)).toHaveText(/^Check first: bootstrap.servers is wrong/)
+  await expect(check(page)).toContainText('max.block.ms (7.3 s)')
+  await expectAccessible(page)
+  await button(page, 'Show the run').first().click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/7(\.3.s|300.ms)/)
+  expect(page.url()).not.toContain(SECRET)
+})

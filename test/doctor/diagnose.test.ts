@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
-import { fullReport, quickReport } from '../../src/doctor/diagnose.ts'
+import { fullReport, quickReport } from '../../src/doctor/buildReport.ts'
 import { examples } from '../../src/doctor/examples.ts'
 import { readInput } from '../../src/doctor/input/read.ts'
 import type { Options } from '../../src/doctor/report.ts'

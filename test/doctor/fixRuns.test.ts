@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
-import { fullReport } from '../../src/doctor/diagnose.ts'
+import { fullReport } from '../../src/doctor/buildReport.ts'
 import { readInput } from '../../src/doctor/input/read.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
 import { formatChanges, runDirectly } from '../support/doctor.ts'

@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
-import { quickReport } from '../../src/doctor/diagnose.ts'
+import { quickReport } from '../../src/doctor/buildReport.ts'
 import { readInput } from '../../src/doctor/input/read.ts'
 
 const check = (text: string) => quickReport(readInput(text), {})

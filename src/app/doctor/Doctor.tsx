@@ -4,6 +4,7 @@ import { Menu } from '../controls/Menu.tsx'
 import { checkFiles, checkText, useDoctor } from '../state/doctor.ts'
 import { goToElement, usePanels } from '../state/panels.ts'
 import { CheckOptions } from './CheckOptions.tsx'
+import { DiagnosisView } from './DiagnosisView.tsx'
 import { ReportView } from './ReportView.tsx'
 import { TextBox } from './TextBox.tsx'
 import './doctor.css'
@@ -13,6 +14,7 @@ const RESULT_ID = 'doctor-result'
 /** The configuration check: the text beside its report. A file can be dropped anywhere on it. */
 export default function Doctor() {
   const report = useDoctor((state) => state.report)
+  const diagnosis = useDoctor((state) => state.diagnosis)
   const busy = useDoctor((state) => state.busy)
   const error = useDoctor((state) => state.error)
   const fileToCheck = usePanels((state) => state.fileToCheck)
@@ -47,10 +49,14 @@ export default function Doctor() {
         <CheckOptions />
       </div>
       <div id={RESULT_ID} className="doctor-result" aria-busy={busy}>
-        {report ? <ReportView report={report} /> : <Introduction />}
+        {diagnosis && <DiagnosisView diagnosis={diagnosis} report={report} />}
+        {!diagnosis && (report ? <ReportView report={report} /> : <Introduction />)}
       </div>
       <p className="unseen" role="status">
-        {!busy && report && (report.sections.map(({ headline }) => headline).join('. ') || 'Nothing was checked.')}
+        {!busy &&
+          report &&
+          (diagnosis?.headline ??
+            (report.sections.map(({ headline }) => headline).join('. ') || 'Nothing was checked.'))}
       </p>
     </div>
   )
@@ -104,7 +110,8 @@ function Introduction() {
         <h3>See what your settings do when something fails</h3>
         <p>
           Paste the configuration of a producer, consumer, admin client, broker or topic. You get the values that Kafka
-          uses, the settings that conflict, and the smallest fix.
+          uses, the settings that conflict, and the smallest fix. Or paste an error or a log, to see which timer expired
+          and why.
         </p>
       </div>
       <section className="card part">

@@ -123,7 +123,7 @@ function ChangeList({ changes }: { readonly changes: readonly UpgradeChange[] })
 }
 
 /** Leaves the check for a lab. When the user returns, the check continues at this button. */
-function RunButton({ scenario, className }: { readonly scenario: Scenario; readonly className?: string }) {
+export function RunButton({ scenario, className }: { readonly scenario: Scenario; readonly className?: string }) {
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (useDoctor.getState().openedRun === scenario)

@@ -13,7 +13,8 @@ const PLACEHOLDER = `Paste here, or drop a file:
 .properties
 Environment variables
 YAML, JSON, HOCON or Terraform
-Source code or a log`
+Source code
+An error, a stack trace or a log`
 
 export function TextBox() {
   const text = useDoctor((state) => state.text)
@@ -21,7 +22,7 @@ export function TextBox() {
     return <p>This text has {formatNumber(text.length)} characters. It is too long to edit here.</p>
   return (
     <>
-      <label htmlFor={ID}>Configuration</label>
+      <label htmlFor={ID}>Configuration or log</label>
       <textarea
         id={ID}
         ref={focusIfEmpty}

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { labNames } from '../../labs/index.ts'
 import { loadPage } from '../../labs/loadPage.ts'
 import type { Pages } from './search.ts'
-import { searchGroups } from './search.ts'
+import { errorEntries, openCheck, searchGroups } from './search.ts'
 import './presetMenu.css'
 import { type KeyboardEvent, useState } from 'react'
 import { focusUnlessTouch } from '../controls/focus.ts'
@@ -28,6 +28,14 @@ export default function PresetMenu({ onDone }: Props) {
         value={query}
         onChange={(event) => setQuery(event.target.value)}
         onKeyDown={handleKey}
+        onPaste={(event) => {
+          // The field would join the lines of a log.
+          const text = event.clipboardData.getData('text/plain')
+          if (!text.trim().includes('\n') || errorEntries(text).length === 0) return
+          event.preventDefault()
+          onDone()
+          openCheck(text)
+        }}
       />
       <div className="preset-groups" key={query}>
         {groups.map(({ heading, lab, entries }) => (

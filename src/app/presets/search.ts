@@ -1,5 +1,6 @@
 // Finds presets and parts of the page by words, settings and pasted error messages.
 
+import { readLog } from '../../diagnose/readLog.ts'
 import { examples } from '../../doctor/examples.ts'
 import { settingKeysIn } from '../../kafka/settings/form.ts'
 import { labs } from '../../labs/index.ts'
@@ -33,7 +34,10 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
   const groups = new Map<string, SearchGroup>()
   for (const entry of query.trim() === ''
     ? presets
-    : rank([...sectionEntries(ordered, pages, query), ...presets, ...exampleEntries], query)) {
+    : [
+        ...errorEntries(query),
+        ...rank([...sectionEntries(ordered, pages, query), ...presets, ...exampleEntries], query),
+      ]) {
     const { heading, lab } = entry
     const group = groups.get(lab + heading) ?? { heading, lab, entries: [] }
     // A section that several labs have opens in the first one that matches.
@@ -89,16 +93,36 @@ const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): E
     })),
   )
 
-const exampleEntries: readonly Entry[] = examples.map(({ title, text }) => ({
-  heading: 'Examples of the configuration check',
+/** Opens the configuration check with a text. */
+export function openCheck(text: string): void {
+  openDialog('doctor')
+  void import('../state/doctor.ts').then(({ checkText }) => checkText(text), reportLoadError)
+}
+
+const checkEntry = (heading: string, title: string, description: string, text: string): Entry => ({
+  heading,
   lab: '',
   title,
-  description: '',
+  description,
   keywords: [],
   inputs: [],
   mentions: [],
-  open() {
-    openDialog('doctor')
-    void import('../state/doctor.ts').then(({ checkText }) => checkText(text), reportLoadError)
-  },
-}))
+  open: () => openCheck(text),
+})
+
+const exampleEntries = examples.map(({ title, text }) =>
+  checkEntry('Examples of the configuration check', title, '', text),
+)
+
+/** 1 entry if the query has a message of Kafka. */
+export const errorEntries = (query: string): Entry[] =>
+  readLog(query)
+    .occurrences.slice(0, 1)
+    .map(({ message }) =>
+      checkEntry(
+        'Your error',
+        message.title,
+        'Which timer expired, the usual causes, and their runs with your numbers.',
+        query,
+      ),
+    )

@@ -2,9 +2,10 @@
 
 import { create } from 'zustand'
 import { errorMessage } from '../../core/errorMessage.ts'
+import { type Diagnosis, diagnosisOf, withRuns } from '../../diagnose/diagnosis.ts'
+import { fullReport, quickReport } from '../../doctor/buildReport.ts'
 import type { Runner } from '../../doctor/check.ts'
 import type { Recheck } from '../../doctor/combinedFix.ts'
-import { fullReport, quickReport } from '../../doctor/diagnose.ts'
 import type { ReadOptions } from '../../doctor/input/context.ts'
 import type { Input } from '../../doctor/input/types.ts'
 import type { Options, Report } from '../../doctor/report.ts'
@@ -25,6 +26,8 @@ type Question = Options & ReadOptions & { readonly text: string }
 type DoctorState = Question & {
   readonly input?: Input | undefined
   readonly report?: Report | undefined
+  /** Present if the text has error messages of Kafka. */
+  readonly diagnosis?: Diagnosis | undefined
   /** The report is outdated, or lacks its runs. */
   readonly busy: boolean
   readonly error?: string | undefined
@@ -72,7 +75,8 @@ export async function checkFiles([file, another]: readonly File[]): Promise<void
   const refuse = (error: string): void => useDoctor.setState({ error })
   if (!file) return
   if (another) return refuse('Several files were dropped. Drop 1 file.')
-  if (file.size > MAX_FILE_MB * 1e6) return refuse(`${file.name} is too large. The limit is ${MAX_FILE_MB} MB.`)
+  if (file.size > MAX_FILE_MB * 1e6)
+    return refuse(`${file.name} is too large. The limit is ${MAX_FILE_MB} MB. For a log, use timeout-lab diagnose.`)
   const bytes = await file
     .arrayBuffer()
     .catch(() => refuse(`${file.name} cannot be read. Check that it is not a folder.`))
@@ -109,8 +113,17 @@ async function check(signal: AbortSignal): Promise<void> {
     }
   }
   const run: Runner = Object.assign(runInPool, { trials: (trials: readonly Trial[]) => pool.runTrials(trials, signal) })
-  if (text.trim() === '') return finish()
+  const show = (diagnosis: Diagnosis | undefined): void => {
+    if (!signal.aborted) useDoctor.setState({ diagnosis })
+  }
   try {
+    if (!currentInput) {
+      const log = text.trim() === '' ? undefined : await pool.start('readLog', text, { signal }).result
+      const diagnosis = log?.occurrences.length ? diagnosisOf(log) : undefined
+      show(diagnosis)
+      if (diagnosis) show(await withRuns(diagnosis, run))
+    }
+    if (text.trim() === '') return finish()
     const input = currentInput ?? (await pool.start('readConfiguration', file, { signal }).result)
     currentInput = input
     const options = { to, librdkafka, assumed }

@@ -33,7 +33,8 @@ function writeBlock(block: Block, pageUrl: string): string {
   }
 }
 
+export const blocksToMarkdown = (blocks: readonly Block[], pageUrl: string): string =>
+  blocks.map((block) => `${writeBlock(block, pageUrl)}\n`).join('\n')
+
 export const toMarkdown = (files: readonly CheckedFile[], options: FormatOptions): string =>
-  outlineOf(files, options)
-    .map((block) => `${writeBlock(block, options.pageUrl)}\n`)
-    .join('\n')
+  blocksToMarkdown(outlineOf(files, options), options.pageUrl)

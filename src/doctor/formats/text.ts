@@ -28,7 +28,7 @@ function linesOf(block: Block, pageUrl: string): string[] {
     case 'list':
       return block.items.flatMap(({ text, depth = 0, scenario }) => [
         '  '.repeat(depth + 1) + toPlainText(text),
-        ...(scenario ? [`    ${runLink(scenario, pageUrl)}`] : []),
+        ...(scenario ? ['  '.repeat(depth + 2) + runLink(scenario, pageUrl)] : []),
       ])
     case 'table':
       return alignColumns(block.rows.map((row) => row.map(toPlainText)))
@@ -36,9 +36,12 @@ function linesOf(block: Block, pageUrl: string): string[] {
 }
 
 /** Control characters from the file become spaces. */
-export const toText = (files: readonly CheckedFile[], options: FormatOptions): string =>
-  outlineOf(files, options)
-    .flatMap((block) => linesOf(block, options.pageUrl))
+export const blocksToText = (blocks: readonly Block[], pageUrl: string): string =>
+  blocks
+    .flatMap((block) => linesOf(block, pageUrl))
     .map((line) => `${line.replace(/\p{Cc}/gu, ' ').trimEnd()}\n`)
     .join('')
     .trimStart()
+
+export const toText = (files: readonly CheckedFile[], options: FormatOptions): string =>
+  blocksToText(outlineOf(files, options), options.pageUrl)

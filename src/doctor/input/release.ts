@@ -21,6 +21,9 @@ function releaseInText(text: string): Fact<string> | undefined {
   return undefined
 }
 
+/** The release that a line of a log or of a build file names. */
+export const namedReleaseIn = (text: string): string | undefined => releaseInText(text)?.value
+
 /** The image of a broker counts before that of a tool. */
 function deployedRelease(text: string, pairs: readonly Pair[]): Fact<string> | undefined {
   const deployments = pairs.flatMap(({ deployment }) => deployment ?? [])

@@ -1,0 +1,128 @@
+// What a log says: for each message its timer, its causes in the order of the evidence, and their runs.
+
+import { formatPreciseDuration } from '../core/text/duration.ts'
+import { formatCount } from '../core/text/grammar.ts'
+import { formatNumber } from '../core/text/number.ts'
+import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts'
+import { type Cause, type CauseId, causes } from './causes.ts'
+import { exactly, type Values } from './message.ts'
+import type { Log, Occurrence } from './readLog.ts'
+import { type Attempt, type Runner, reproduce } from './reproduce.ts'
+
+export type ListedCause = {
+  readonly id: CauseId
+  readonly text: string
+  readonly confirm: RichTextParts
+  /** Whether a longer timeout helps, as a sentence. Absent if no timer expired. */
+  readonly longer?: string
+  /** Absent until the runs are made. */
+  readonly attempt?: Attempt
+}
+
+export type Match = Occurrence & {
+  /** Which timer expired, and its value. */
+  readonly timer: RichTextParts
+  readonly causes: readonly ListedCause[]
+}
+
+export type Diagnosis = {
+  readonly kafka: string | undefined
+  readonly headline: string
+  /** The evidence, and what was taken from the log. */
+  readonly summary: string
+  readonly matches: readonly Match[]
+}
+
+export const NO_MATCH = 'No known message of Kafka’s Java clients or servers was found'
+
+/** The diagnosis without its runs. */
+export function diagnosisOf({ kafka, occurrences }: Log): Diagnosis {
+  const major = occurrences.filter(({ message }) => !message.isMinor)
+  const explained = (id: CauseId): Occurrence[] => major.filter(({ message }) => message.causes.includes(id))
+  // The client has used this address to bootstrap, so it can reach it.
+  const isRuledOut = (id: CauseId): boolean =>
+    id === 'advertised' &&
+    major.some(({ message, namesBootstrapServer }) => namesBootstrapServer && message.id === 'connection-broker')
+  /** A cause counts more for each message that it explains, and by its place in their lists. */
+  const score = (id: CauseId): number =>
+    isRuledOut(id) ? 0 : explained(id).reduce((sum, { message }) => sum + 1 + 1 / (2 + message.causes.indexOf(id)), 0)
+
+  const matches = [...major, ...occurrences.filter((each) => !major.includes(each))].map((occurrence): Match => {
+    const { message } = occurrence
+    const values = withLoggedValues(occurrence)
+    const ranked = message.causes.toSorted((a, b) => score(b) - score(a))
+    const listed = ranked.map((id) => listedCause(id, message.settings.length > 0))
+    return { ...occurrence, values, timer: describeTimer(message.settings, values), causes: listed }
+  })
+  if (matches.length === 0) return { kafka, headline: NO_MATCH, summary: '', matches }
+
+  const [best] = matches.flatMap((match) => match.causes).toSorted((a, b) => score(b.id) - score(a.id))
+  const count = explained(best.id).length
+  const evidence =
+    major.length > 1
+      ? `It fits ${count} of the ${formatCount(major.length, 'kind')} of errors in the text.`
+      : 'The causes are in their usual order.'
+  const hasSettings = matches.some(({ settings }) => Object.keys(settings).length > 0)
+  const release = kafka ? `Kafka ${kafka}` : 'a release that has the message'
+  const used = `The runs use ${release}, ${hasSettings ? 'and the settings in the log' : 'the numbers in the text, and otherwise the defaults'}.`
+  const headline = `Check first: ${best.text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase())}`
+  return { kafka, headline, summary: `${evidence} A log alone proves no cause. ${used}`, matches }
+}
+
+/** Tries to reproduce each cause of each message. */
+export async function withRuns(diagnosis: Diagnosis, run: Runner): Promise<Diagnosis> {
+  const matches: Match[] = []
+  for (const match of diagnosis.matches) {
+    const implied = Object.entries(match.values).map(([key, { likely }]) => [key, likely])
+    const known = { kafka: diagnosis.kafka, config: { ...match.settings, ...Object.fromEntries(implied) } }
+    const listed: ListedCause[] = []
+    for (const cause of match.causes)
+      listed.push({ ...cause, attempt: await reproduce(match, causes[cause.id], known, run) })
+    matches.push({ ...match, causes: listed })
+  }
+  return { ...diagnosis, matches }
+}
+
+function listedCause(id: CauseId, hasTimer: boolean): ListedCause {
+  const { text, confirm, longer = 'A longer timeout does not help.' }: Cause = causes[id]
+  const parts = confirm.split('`').map((part, n) => (n % 2 === 1 ? code(part) : part))
+  return { id, text, confirm: parts, ...(hasTimer && { longer }) }
+}
+
+/** A logged setting replaces an estimate that it does not contradict. */
+function withLoggedValues({ message, values, settings }: Occurrence): Values {
+  const logged = message.settings.flatMap((key) => {
+    const [value, implied] = [Number(settings[key]), values[key]]
+    const fits = implied ? implied.min < implied.max && value <= implied.max : Number.isFinite(value)
+    return fits ? [[key, exactly(value)]] : []
+  })
+  return { ...values, ...Object.fromEntries(logged) }
+}
+
+function describeTimer(settings: readonly string[], values: Values): RichTextParts {
+  if (settings.length === 0) return ['No timer has expired, so a longer timeout does not prevent this message.']
+  const [first, ...others] = settings.map((key): RichTextParts => {
+    const value = values[key]
+    if (!value) return [code(key)]
+    const { min, max, likely } = value
+    const range = min === max ? '' : `, or between ${formatNumber(min)} and ${formatNumber(max)} ms`
+    return [code(key), ` (${min === max ? '' : 'most likely '}${formatPreciseDuration(likely)}${range})`]
+  })
+  const unknown = settings.some((key) => key in values) ? [] : [' The text does not have its value.']
+  const notes = settings.flatMap((key) => (values[key]?.note ? ` ${values[key].note}` : []))
+  return ['The timer is ', ...joinRichText([first, ...others], ', or else '), '.', ...notes, ...unknown]
+}
+
+/** `3 times, from 12:00:01 to 12:00:09, first in line 7`. */
+export function describeCount({ count, first, last, line }: Occurrence): string {
+  const times = first && (first === last ? `at ${first}` : `from ${first} to ${last}`)
+  const parts = [count > 1 ? formatCount(count, 'time') : 'Once', times, `${count > 1 ? 'first in ' : ''}line ${line}`]
+  return parts.filter(Boolean).join(', ')
+}
+
+/** What a run has shown, or why there is none. */
+export function describeAttempt(attempt: Attempt): string {
+  if (attempt === 'not simulated') return 'Not simulated.'
+  if (attempt === 'differs') return 'Simulated with these settings, this cause does not give this message.'
+  return `Simulated, at ${formatPreciseDuration(attempt.at)}: ${attempt.sentence}`
+}

@@ -1,0 +1,80 @@
+// What the table of Kafka's log messages says about each. Times are in ms.
+
+import type { CauseId } from './causes.ts'
+import type { SituationId } from './situations.ts'
+
+/** The kind of process that logs a message. */
+export type Process = 'producer' | 'consumer' | 'admin' | 'server'
+
+/** What a message or a log implies about a setting. */
+export type ValueRange = {
+  readonly min: number
+  readonly max: number
+  /** The value for the runs. */
+  readonly likely: number
+  /** Why the value is not certain, as a sentence. */
+  readonly note?: string
+}
+
+export type Values = { readonly [key: string]: ValueRange }
+
+/** What tells apart the messages that have the same pattern. */
+export type Context = {
+  /** The numbers that the pattern captures. */
+  readonly numbers: readonly number[]
+  /** The line around the match. */
+  readonly text: string
+  /** Whether the log has named this release or a later one. */
+  isSince(version: string): boolean
+  /** The line directly follows one about a request timeout. */
+  readonly followsTimeout: boolean
+}
+
+/** An event of a run, by the name of its kind, the id of its rule, and a word that one of its fields has. */
+export type Symptom = { readonly kind?: string; readonly rule?: string; readonly word?: string }
+
+export type Message = {
+  readonly id: string
+  /** A fixed part of the message. Lines without any clue are skipped quickly. */
+  readonly clue: string
+  /** It is tried on the text around the clue, and captures the numbers. Without it, the clue is enough. */
+  readonly pattern?: RegExp
+  applies?(context: Context): boolean
+  /** The message, without names and numbers. */
+  readonly title: string
+  /** The class of Kafka that has the text. */
+  readonly source: string
+  /** Absent if any client logs it. The line then says which. */
+  readonly process?: Process
+  /** The settings whose timer can have expired, the most likely one first. */
+  readonly settings: readonly string[]
+  values?(...numbers: number[]): Values
+  /** What happened, in sentences. */
+  readonly meaning: string
+  /** The most common one first (model-labelled). */
+  readonly causes: readonly CauseId[]
+  /** It also occurs without a problem, so it is listed last and does not rank the causes of other messages. */
+  readonly isMinor?: true
+  /** How to simulate it. A run reproduces it if it has one of the events. `kafka` is used if the log names no release. */
+  readonly run?: { readonly situation: SituationId; readonly endsIn: readonly Symptom[]; readonly kafka?: string }
+}
+
+/** The part of a message that can be passed between threads. */
+export type MessageFacts = Omit<Message, 'applies' | 'values'>
+
+export const exactly = (value: number, note?: string): ValueRange => ({
+  min: value,
+  max: value,
+  likely: value,
+  ...(note && { note }),
+})
+
+/** A client usually notices an expired timer within this time. */
+const USUAL_DELAY = 1000
+
+/** The timeout behind an elapsed time. People choose round numbers. */
+export function elapsed(ms: number): ValueRange {
+  const step = [1000, 500, 100].find((each) => each <= ms && ms % each < ms / 10) ?? 1
+  const note = 'The message has the elapsed time, which is usually less than 1 s above the timeout.'
+  return { min: Math.max(ms - USUAL_DELAY, 0), max: ms, likely: ms - (ms % step), note }
+}
