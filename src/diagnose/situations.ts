@@ -18,7 +18,7 @@ export type Stage = {
 
 const RUNNING_AT = 5000
 /** A broker takes this long for a request, so that a fault can start while one is in flight. */
-export const SERVICE = 20
+export const SERVICE = 10
 /** A long run sends records less often. */
 const MAX_RECORDS = 300
 

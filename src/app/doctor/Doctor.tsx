@@ -46,7 +46,7 @@ export default function Doctor() {
             Nothing leaves your browser. Passwords, JAAS settings and host names are left out of reports and links.
           </p>
         </div>
-        <CheckOptions />
+        {(!diagnosis || Boolean(report?.sections.length)) && <CheckOptions />}
       </div>
       <div id={RESULT_ID} className="doctor-result" aria-busy={busy}>
         {diagnosis && <DiagnosisView diagnosis={diagnosis} report={report} />}

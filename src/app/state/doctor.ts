@@ -119,7 +119,7 @@ async function check(signal: AbortSignal): Promise<void> {
   try {
     if (!currentInput) {
       const log = text.trim() === '' ? undefined : await pool.start('readLog', text, { signal }).result
-      const diagnosis = log?.occurrences.length ? diagnosisOf(log) : undefined
+      const diagnosis = log?.occurrences.length ? diagnosisOf({ ...log, kafka: kafka ?? log.kafka }) : undefined
       show(diagnosis)
       if (diagnosis) show(await withRuns(diagnosis, run))
     }
