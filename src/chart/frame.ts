@@ -9,7 +9,7 @@ import { textWidth, wrap } from '../image/text.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Axis } from '../sweep/axis.ts'
 import { formatPosition } from '../sweep/axis.ts'
-import type { Span } from '../sweep/line.ts'
+import type { Span } from '../sweep/findRanges.ts'
 
 /** A tested point. A click near its box opens its worst run, unless it was rejected. */
 export type ChartPoint = { readonly box: Rect; describe(): string; worstRun(): Scenario | undefined }
