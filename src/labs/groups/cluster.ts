@@ -44,6 +44,7 @@ const consumerDiagram: Diagram = {
 const offersOf = (node: number): Offer[] => [
   { label: 'Crash', kind: 'crash', node },
   { label: 'Close', kind: 'close', node },
+  { label: 'Close without leaving', kind: 'close without leaving', node },
   { label: 'Pause', kind: 'pause', node },
   { label: 'Hang in a batch', kind: 'slow batch', node },
   ...linkOffers({ node }),

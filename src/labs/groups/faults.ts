@@ -14,6 +14,11 @@ const kinds = {
     help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
     wording: restartWording('closes'),
   },
+  'close without leaving': {
+    label: 'closes without leaving',
+    help: 'The consumer finishes its batch and commits, but does not leave the group, as in Kafka Streams. It keeps its partitions until its session expires. It restarts when the fault ends.',
+    wording: restartWording('closes without leaving'),
+  },
   start: {
     label: 'starts',
     help: 'The consumer does not run before this time. Then it joins the group.',
@@ -55,5 +60,8 @@ const kinds = {
 } satisfies FaultKinds
 
 export type GroupFaultKind = keyof typeof kinds
+
+/** Whether the process is down for the duration of the fault. */
+export const endsProcess = (kind: string): boolean => ['crash', 'close', 'close without leaving'].includes(kind)
 
 export const groupFaults: { readonly [kind in GroupFaultKind]: FaultKindRecord } = kinds

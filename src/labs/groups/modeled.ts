@@ -40,6 +40,7 @@ export const groupLimitations: readonly string[] = [
   'A cooperative consumer of 3.2.0 with auto-commit may never finish its commit before a join (KAFKA-14024). Here it behaves as in 3.2.1.',
   'A group reads 1 topic, and its consumers and its broker have the same release. The old consumers were recorded with a 3.9.1 broker.',
   'With the consumer protocol, a static member that restarts after a crash waits until its old session expires. A real one fails with UNRELEASED_INSTANCE_ID until then.',
+  'A close without leaving has the same effect in every release and protocol. A real classic consumer can do it from 0.10.2.2. With the consumer protocol, 4.0 always leaves. From 4.1 it accepts REMAIN_IN_GROUP, but by the source of 4.1 to 4.3 it may still leave. No recording covers this fault.',
   'Share groups, regular-expression subscriptions, group.max.size, rack-aware assignment, Kafka Streams and Kafka Connect are not modeled.',
   'A group’s run of more than 30 minutes skips the time in which nothing changes. The Skipped time lane shows where. Later heartbeats and commits can shift, as with another random seed.',
 ]

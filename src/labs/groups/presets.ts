@@ -166,6 +166,28 @@ export const groupPresets: readonly Preset[] = [
     ],
   }),
   groupPreset({
+    id: 'close-without-leaving',
+    link: 'no-leave',
+    title: 'A consumer closes without leaving the group',
+    question: 'A consumer shuts down cleanly, but sends no LeaveGroup. How long do its partitions wait?',
+    background:
+      'By default, Kafka Streams closes its consumers without leaving the group. The coordinator keeps such a member until its session times out, as after a crash. A restarted consumer is a new member, so its rebalance waits for the old one too. With a group.instance.id, it takes over its old partitions at once.',
+    measure: 'unread',
+    problem: DEPLOYMENT,
+    keywords: ['Kafka Streams', 'internal.leave.group.on.close', 'CloseOptions', 'REMAIN_IN_GROUP', 'LeaveGroup'],
+    inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.instanceId],
+    seed: 1,
+    until: 75_000,
+    world: worldWithGroup(3, { partitions: 6 }, [
+      fault('close without leaving', 1, 10_000, 10_000),
+      fault('close', 1, 10_000, 10_000),
+    ]),
+    variants: [
+      { ...variant('no LeaveGroup', '4.4'), world: { faults: [[1, false]] } },
+      { ...variant('a normal close', '4.4'), world: { faults: [[0, false]] } },
+    ],
+  }),
+  groupPreset({
     id: 'consumer-gc-pause',
     link: 'gc-pause',
     title: 'Garbage collection pauses a consumer',

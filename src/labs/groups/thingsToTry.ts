@@ -50,6 +50,14 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v2.removals > 0', 'v2.rebalances > 1'],
     },
   ],
+  'close-without-leaving': [
+    {
+      action: 'Use static members in the first variant',
+      apply: set(keys.instanceId, 'per-consumer', [1]),
+      outcome: 'The consumer gets its partitions back when it restarts, after {v1.unread}. The others never stop.',
+      expected: ['v1.unread ~ 10 s', 'v1.rebalances = 0', 'v1.stopped = 0'],
+    },
+  ],
   'consumer-gc-pause': [
     {
       action: 'Raise the short session timeout to 19 s',

@@ -50,7 +50,16 @@ test.each<[string, Settings]>([
   ['3.9', { 'partition.assignment.strategy': 'CooperativeStickyAssignor', 'enable.auto.commit': false }],
   ['4.4', { ...shortPolls, ...consumerProtocol }],
 ])('every event of Kafka %s has a sentence and an origin', (kafka, settings) => {
-  for (const kind of ['crash', 'close', 'pause', 'slow batch', 'cut link', 'slow link', 'move coordinator'] as const) {
+  for (const kind of [
+    'crash',
+    'close',
+    'close without leaving',
+    'pause',
+    'slow batch',
+    'cut link',
+    'slow link',
+    'move coordinator',
+  ] as const) {
     const { trace, scenario } = explain(kafka, settings, fault(kind), newConsumer)
     for (const sentence of new Set(rowsOf(trace).map((row) => events.sentence(trace, row)))) {
       expect(sentence).toMatch(/^(?!.*(undefined|NaN|Infinity|\bever))[A-Z].*\.$/)

@@ -133,6 +133,11 @@ function response(trace: Trace, row: number): EventText {
   ]
 }
 
+const closed: EventDescriber = (trace, row) =>
+  hasRule(trace, row, rule.REMAIN_IN_GROUP)
+    ? ['is closed, but stays a member', 'The coordinator waits for its session to time out.']
+    : ['is closed']
+
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
   [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 'activity') as kind.Activity]])],
@@ -149,7 +154,7 @@ export const consumerDescribers: readonly (readonly [number, EventDescriber])[] 
   [kind.POLL_TIMEOUT, withName(pollTimeout)],
   [kind.COMMIT_FAILED, commitFailed],
   [kind.REPEATED, withName(repeated)],
-  [kind.CLOSED, withName(() => ['is closed'])],
+  [kind.CLOSED, withName(closed)],
   [kind.REQUEST, withName(request)],
   [kind.RESPONSE, withName(response)],
 ]

@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { fieldOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { GroupFaultKind } from '../faults.ts'
+import { endsProcess, type GroupFaultKind } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 
 export const describeFault: EventDescriber = (trace, row) => {
@@ -13,6 +13,7 @@ export const describeFault: EventDescriber = (trace, row) => {
   const texts: Record<GroupFaultKind, EventText> = {
     crash: [`${name} crashes.`, 'It does not commit or leave the group.'],
     close: [`${name} starts a clean shutdown.`],
+    'close without leaving': [`${name} starts a clean shutdown without leaving the group.`],
     start: [`${name} starts.`],
     pause: [`${name} pauses${lasting}.`, 'Its heartbeats stop too.'],
     'slow batch': [`The next batch of ${name} will ${lasting ? `take ${formatDuration(length)}` : 'never finish'}.`],
@@ -31,5 +32,5 @@ export const describeFaultEnd: EventDescriber = (trace, row) => {
   const name = nameAt(trace, row)
   const what = wordAt(trace, row, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
-  return [`The ${what === 'crash' || what === 'close' ? 'downtime' : what} of ${name} ends.`]
+  return [`The ${endsProcess(what) ? 'downtime' : what} of ${name} ends.`]
 }

@@ -107,6 +107,8 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`), others: ['faults'] }
 }
 
+const silentFaults = ['crash', 'close without leaving', 'pause', 'cut link']
+
 /** Names the timeout that is still running when the run ends, if the gap waits for one. */
 function openGapReason(run: VariantRun, { consumer, from, startRow }: Gap): Reason {
   const { trace, world } = run
@@ -115,7 +117,7 @@ function openGapReason(run: VariantRun, { consumer, from, startRow }: Gap): Reas
     (fault) => fault.consumer === consumer && fault.at < trace.until && fault.until > from,
   )
   if ([...run.removals, ...run.pollTimeouts].every((row) => row < startRow)) {
-    if (faults.some(({ kind, until }) => ['crash', 'pause', 'cut link'].includes(kind) && until >= trace.until))
+    if (faults.some(({ kind, until }) => silentFaults.includes(kind) && until >= trace.until))
       return { text: `The run ends before the session of ${who} times out`, settings: [keys.sessionTimeout] }
     if (describeBatchAt(run, startRow, trace.until) && faults.every(({ kind }) => kind !== 'crash'))
       return {
@@ -160,6 +162,11 @@ function waitReason(run: VariantRun, row: number): Reason {
       `${who} ${batch ?? 'does not poll in time'} and ${isStatic ? 'stops its heartbeats' : 'leaves the group'}`,
       pollKeys,
     )
+  if (is(rule.SESSION_TIMEOUT) && hasRule(trace, causeOf(trace, row), rule.REMAIN_IN_GROUP))
+    return {
+      ...reason(`${who} closes without leaving, so the group waits for its session to time out`),
+      others: ['faults'],
+    }
   if (is(rule.SESSION_TIMEOUT))
     return batch && !run.world.behavior.heartbeatThread
       ? reason(`${who} sends no heartbeats during a batch`)
@@ -295,6 +302,11 @@ function rowsWithRule(trace: Trace, number: number): readonly number[] {
 /** What happens to a measure, as a sentence that names no setting as its cause. */
 export const describeReason = (measure: GroupMeasure, run: VariantRun): string => `${reasonOf(measure, run).text}.`
 
+const faultInText = {
+  'slow batch': 'for one batch',
+  'close without leaving': 'closes without leaving',
+}
+
 /** The reason for the measure, then those for a timeout and a stop, each once per input that takes part. */
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const run = variantRun(trace, scenario, 0)
@@ -310,7 +322,9 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       return found ? statement([`${clause} (`, code(`${found.key}=${found.value}`), ')']) : []
     })
     const all = [...named, { about: others, text: [clause] }, { about: [], text: [clause] }]
-    const namesFault = text.includes('for one batch') && run.world.faults.every(({ kind }) => kind === 'slow batch')
+    const namesFault = Object.entries(faultInText).some(
+      ([named, words]) => text.includes(words) && run.world.faults.every(({ kind }) => kind === named),
+    )
     return namesFault ? all.map((each) => ({ ...each, namesFault })) : all
   })
 }

@@ -65,8 +65,8 @@ export type Consumer = {
   /** Starts a process, and ends one that is still closing. With `membership`, it is already in the stable group. */
   start(cause: number, membership?: Membership): void
   crash(cause: number): void
-  /** Takes effect after the current batch or pause. */
-  close(cause: number): void
+  /** Takes effect after the current batch or pause. A dynamic member that `remains` does not leave the group. */
+  close(cause: number, options: { readonly remains: boolean }): void
   /** These 2 flags outlast a restart. A pause does not extend a batch that ends after it. */
   setPaused(paused: boolean, cause: number): void
   setCutOff(cutOff: boolean, cause: number): void

@@ -5,7 +5,7 @@ import { NEVER } from '../../../core/time.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
 import { word } from '../../../core/trace/words.ts'
-import type { GroupFaultKind } from '../faults.ts'
+import { endsProcess, type GroupFaultKind } from '../faults.ts'
 import type { GroupFault } from '../scenario/world.ts'
 import { COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'
 import type { Clock } from './clock.ts'
@@ -97,7 +97,7 @@ export class Faults {
 
   private stop(consumer: Consumer, fault: GroupFault, row: number): void {
     this.group.coordinator.disconnect?.(fault.consumer)
-    if (fault.kind === 'close') return consumer.close(row)
+    if (fault.kind.startsWith('close')) return consumer.close(row, { remains: fault.kind !== 'close' })
     this.group.connections[fault.consumer]?.requests.dropHeld()
     consumer.crash(row)
   }
@@ -115,7 +115,7 @@ export class Faults {
     const faults = [...this.active.keys()].filter((f) => f.consumer === consumer || f.kind === 'move coordinator')
     const has = (kind: GroupFaultKind): boolean => faults.some((fault) => fault.kind === kind)
     return {
-      isDown: !this.hasStarted(consumer) || has('crash') || has('close'),
+      isDown: !this.hasStarted(consumer) || faults.some(({ kind }) => endsProcess(kind)),
       isPaused: has('pause'),
       isCutOff: has('cut link'),
       isLoading: has('move coordinator'),

@@ -109,6 +109,11 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     description:
       'With auto-commit, close() commits the offsets. A dynamic member then leaves the group. A static member keeps its partitions until its session times out.',
   },
+  'remain-in-group': {
+    source: 'AbstractCoordinator.close; CloseOptions',
+    description:
+      'close() sends no LeaveGroup with internal.leave.group.on.close=false (0.10.2.2 to 4.1) or with REMAIN_IN_GROUP (from 4.1). Kafka Streams closes its consumers this way by default.',
+  },
   'since-auto-commit': {
     source: 'ConsumerCoordinator',
     description:

@@ -22,7 +22,17 @@ const time = fc.oneof(
 const faultIn = (consumers: number): fc.Arbitrary<FaultRow> =>
   fc
     .tuple(
-      fc.constantFrom('crash', 'close', 'start', 'pause', 'slow batch', 'cut link', 'slow link', 'move coordinator'),
+      fc.constantFrom(
+        'crash',
+        'close',
+        'close without leaving',
+        'start',
+        'pause',
+        'slow batch',
+        'cut link',
+        'slow link',
+        'move coordinator',
+      ),
       between(0, consumers - 1),
       time,
       fc.option(time),

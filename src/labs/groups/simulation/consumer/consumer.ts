@@ -50,8 +50,8 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       reportActivity(self, INJECTED_FAULT, cause)
       wake()
     },
-    close(cause) {
-      if (self) self.close = { row: cause, at: context.now }
+    close(cause, { remains }) {
+      if (self) self.close = { row: cause, at: context.now, remains }
       wake()
     },
     setPaused(paused, cause) {

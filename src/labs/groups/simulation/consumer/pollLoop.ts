@@ -4,7 +4,7 @@
 
 import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
 import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'
-import { BATCH_SIZE, CLOSING, PROCESSING, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'
+import { BATCH_SIZE, CLOSING, PROCESSING, REMAIN_IN_GROUP, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
 import {
   autoCommitIfDue,
@@ -36,7 +36,7 @@ import {
 } from './heartbeats.ts'
 import { leave, releaseAll } from './membership.ts'
 import { reportActivity, write, writeStep } from './output.ts'
-import { isBusy, isClassic, NOTABLE_MS, type Process, type Task } from './process.ts'
+import { type Closing, isBusy, isClassic, NOTABLE_MS, type Process } from './process.ts'
 import { hasRecords, markProcessed, nextRecordAt, takeRecords } from './records.ts'
 
 /** Does all that is due in a running process that is not paused. Returns the next instant with work, or Infinity. */
@@ -155,12 +155,14 @@ function finishBatch(self: Process): void {
   if (self.commitsSync) commitSync(self)
 }
 
-function close(self: Process, task: Task): void {
+function close(self: Process, task: Closing): void {
+  // A static member closes as usual (ConsumerMembershipManager.isLeavingGroup).
+  const remains = task.remains && !self.isStatic
   autoCommitNow(self)
   const next = self.context.world.behavior.lostCallback ? releaseAll(self, CLOSING, task) : task
-  leave(self, CLOSING, next)
+  if (!remains) leave(self, CLOSING, next)
   self.running = false
-  const { row } = writeStep(self, CLOSED, CLOSING, next)
+  const { row } = writeStep(self, CLOSED, remains ? REMAIN_IN_GROUP : CLOSING, next)
   self.context.troubleRows[self.host.index] = row
   reportActivity(self, CLOSING, row)
 }

@@ -29,6 +29,8 @@ export type Host = {
 /** Work for the first poll at or after `at`, and the row that asks for it. */
 export type Task = { readonly row: number; readonly at: number }
 
+export type Closing = Task & { readonly remains: boolean }
+
 export type Reconciliation = Task & {
   /** What it waits for: the response to its commit, or the poll that revokes or assigns. */
   readonly step: 'commit' | 'revoke' | 'assign'
@@ -71,7 +73,7 @@ export type Process = {
   assignment: (Task & { readonly partitions: readonly number[] }) | undefined
   /** The assignment that a member of the consumer protocol is taking over. */
   reconciliation: Reconciliation | undefined
-  close: Task | undefined
+  close: Closing | undefined
 
   heartbeatAt: number
   /** How late the heartbeat thread sends it, unless a poll wakes the thread. */
