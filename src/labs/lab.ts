@@ -22,7 +22,7 @@ export type Lab = {
   readonly world: 'all' | 'nodes' | 'none'
   /** Its term for a host. */
   readonly host: 'broker' | 'node' | 'consumer'
-  /** The most hosts, if that is fewer than `limits.nodes`. */
+  /** The most hosts, if that differs from `limits.nodes`. */
   readonly maxNodes?: number
   /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
   readonly releases: readonly Release[]

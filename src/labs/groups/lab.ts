@@ -11,7 +11,7 @@ import { groupInputs } from './scenario/inputs.ts'
 import { decodeGroup, encodeGroup } from './scenario/link.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { readConsumers, readGroup } from './scenario/read.ts'
-import { defaultConsumerNode, type Group } from './scenario/types.ts'
+import { defaultConsumerNode, type Group, MAX_CONSUMERS } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'groups',
@@ -19,6 +19,7 @@ export const lab: Lab = {
   workloads: { group: 'group' },
   world: 'nodes',
   host: 'consumer',
+  maxNodes: MAX_CONSUMERS,
   releases: groupReleases,
   switches,
   behaviorOf,

@@ -9,6 +9,7 @@ import { componentOf, labOf } from '../../labs/index.ts'
 import type { LabFormat } from '../../labs/lab.ts'
 import { withApplicableFields } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
+import { nodeLimitOf } from '../parse/fields.ts'
 import type { Change } from '../scenario.ts'
 import {
   endOf,
@@ -242,7 +243,7 @@ export function setNode(scenario: Scenario, index: number, change: Change<Node>)
  */
 export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
-  const wanted = Math.max(1, Math.min(limits.nodes, Math.trunc(count) || 1))
+  const wanted = Math.max(1, Math.min(nodeLimitOf(labOf(scenario)), Math.trunc(count) || 1))
   if (wanted >= nodes.length)
     return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).format) })
   let edited = scenario

@@ -33,7 +33,7 @@ import type { Component, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf, labOfInput } from '../../labs/index.ts'
 import type { Lab } from '../../labs/lab.ts'
 import type { Fault } from '../faults.ts'
-import { isLongText } from '../parse/fields.ts'
+import { isLongText, nodeLimitOf } from '../parse/fields.ts'
 import {
   limits,
   noClientDefaults,
@@ -354,7 +354,8 @@ function viewIn(take: TakeParam): Input | undefined {
 
 function worldIn(lab: string, take: TakeParam): Input {
   const [kind = '', named] = take('workload')?.split(',') ?? []
-  const { format, world: used } = labOfInput(lab, kind)
+  const own = labOfInput(lab, kind)
+  const { format, world: used } = own
   const workload = format.takeWorkload(kind, named, take)
   if (used === 'none') return { workload }
   const node = (n: number) => {
@@ -369,7 +370,7 @@ function worldIn(lab: string, take: TakeParam): Input {
     })
   }
   return {
-    nodes: listFromCount(take('nodes'), limits.nodes, node),
+    nodes: listFromCount(take('nodes'), nodeLimitOf(own), node),
     kernel: kernelIn('kernel', take),
     latency: numberOrText(take('latency')),
     service: numberOrText(take('service')),

@@ -20,7 +20,7 @@ import {
   unreachableBy,
 } from '../faults.ts'
 import { limits } from '../scenario.ts'
-import { fieldBounds } from './fields.ts'
+import { faultNodeBoundsOf, fieldBounds } from './fields.ts'
 import { enumReader, integerReader, optionalField, readIfValid } from './optional.ts'
 import { childPath, type Fields, formatChoices, type Reader } from './reader.ts'
 
@@ -54,7 +54,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
     const kind = reader.oneOf<string>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
     if (kind) reportInapplicableFields(fields, path, kind, lab, reader)
     const hasNode = !(kind && faultWordingOf({ lab }, kind)?.target)
-    const node = hasNode ? reader.integer(fields.get('node'), field('node'), fieldBounds.faultNode, 0) : 0
+    const node = hasNode ? reader.integer(fields.get('node'), field('node'), faultNodeBoundsOf(labOf({ lab })), 0) : 0
     return withApplicableFields(
       { lab },
       {

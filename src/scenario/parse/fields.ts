@@ -28,6 +28,13 @@ export type Bounds = {
 const length = (name: string, min: number, max: number): Bounds => ({ name, min, max, unit: 'ms' })
 const count = (name: string, min: number, max: number): Bounds => ({ name, min, max, unit: '' })
 
+type HasNodes = { readonly maxNodes?: number }
+
+/** How many nodes a link can list and a fault can name. A lab with fewer nodes keeps the faults of the others. */
+export const nodeLimitOf = ({ maxNodes = 0 }: HasNodes): number => Math.max(maxNodes, limits.nodes)
+
+export const faultNodeBoundsOf = (lab: HasNodes): Bounds => ({ ...fieldBounds.faultNode, max: nodeLimitOf(lab) - 1 })
+
 /** The bounds of the numeric fields that are not Kafka settings. */
 export const fieldBounds = {
   seed: count('The random seed', 0, limits.seed),

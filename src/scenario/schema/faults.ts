@@ -19,7 +19,7 @@ import {
   stillServedRequests,
   unreachableBy,
 } from '../faults.ts'
-import { fieldBounds } from '../parse/fields.ts'
+import { faultNodeBoundsOf, fieldBounds } from '../parse/fields.ts'
 import { limits } from '../scenario.ts'
 import { choice, describedChoice, flag, having, integer, list, object, type Schema, when } from './parts.ts'
 
@@ -56,7 +56,7 @@ export function faultsSchema(lab: Lab): Schema {
   )
   const fields = {
     kind: describedChoice('What happens.', labels),
-    node: integer(fieldBounds.faultNode, `The index of the ${host}. The first is 0.`),
+    node: integer(faultNodeBoundsOf(lab), `The index of the ${host}. The first is 0.`),
     at: { ...integer(fieldBounds.faultAt), default: 0 },
     until: integer(fieldBounds.faultUntil, 'The end of the fault. Default: it is permanent.'),
     on: { ...flag('Whether the fault is enabled. A variant can override this.'), default: true },

@@ -1,11 +1,12 @@
 // The lanes that show who reads each partition.
 
-import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
 import { restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
 import type { GroupWorld } from '../scenario/world.ts'
+import { union, without } from '../simulation/partitions.ts'
 import { summaryOf } from './summary.ts'
 
 /** The lanes of a partial group. */
@@ -15,8 +16,8 @@ const MAX_LANES = 50
 /** A longer list of consumers is replaced by its count. */
 const MAX_LISTED = 3
 
-/** `readers` has one bit for each consumer that reads the partition from `at` on. */
-type Change = { readonly at: number; readonly row: number; readonly readers: number }
+/** `readers` are the consumers that read the partition from `at` on, in ascending order. */
+type Change = { readonly at: number; readonly row: number; readonly readers: readonly number[] }
 type History = { readonly changes: Change[]; readonly gaps: Gap[] }
 
 export class PartitionLanes {
@@ -37,9 +38,12 @@ export class PartitionLanes {
     // A partition that the consumer keeps is toggled twice.
     for (const partition of [...(this.reading[consumer] ?? []), ...partitions]) {
       const { changes } = this.histories[partition] as History
-      const readers = (changes.at(-1)?.readers ?? 0) ^ (1 << consumer)
+      const before = changes.at(-1)?.readers ?? []
+      const readers = before.includes(consumer) ? without(before, [consumer]) : union(before, [consumer])
       if (changes.at(-1)?.at === at) changes.pop()
-      if (readers !== (changes.at(-1)?.readers ?? 0)) changes.push({ at, row, readers })
+      const latest = changes.at(-1)?.readers ?? []
+      if (readers.length !== latest.length || readers.some((each, n) => each !== latest[n]))
+        changes.push({ at, row, readers })
     }
     this.reading[consumer] = partitions
   }
@@ -65,9 +69,8 @@ function laneOf(trace: Trace, partition: number, { changes, gaps }: History): La
   const { until } = trace
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
-  const readerLabels = new NumberedLabel(labels, formatReaders)
   for (const [i, { at, row, readers }] of changes.entries())
-    if (readers !== 0) spans.push(at, changes[i + 1]?.at ?? until, 'healthy', readerLabels.of(readers), row)
+    if (readers.length > 0) spans.push(at, changes[i + 1]?.at ?? until, 'healthy', formatReaders(readers), row)
   for (const { from, to, startRow } of gaps) spans.push(from, to, 'failed', 'nobody reads', startRow)
   return {
     id: `partition ${partition}`,
@@ -79,8 +82,8 @@ function laneOf(trace: Trace, partition: number, { changes, gaps }: History): La
 }
 
 /** `consumer 2`, `consumers 1 and 3`, `19 consumers`. */
-function formatReaders(readers: number): string {
-  const numbers = [...readers.toString(2)].reverse().flatMap((bit, i) => (bit === '1' ? [`${i + 1}`] : []))
+function formatReaders(readers: readonly number[]): string {
+  const numbers = readers.map((consumer) => `${consumer + 1}`)
   if (numbers.length > MAX_LISTED) return formatCount(numbers.length, 'consumer')
   return `${numbers.length === 1 ? 'consumer' : 'consumers'} ${formatList(numbers)}`
 }

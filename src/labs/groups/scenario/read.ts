@@ -3,14 +3,14 @@
 import type { Bounds } from '../../../scenario/parse/fields.ts'
 import { enumReader, integerReader, optionalField } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
-import { limits, type Node } from '../../../scenario/scenario.ts'
+import type { Node } from '../../../scenario/scenario.ts'
 import { changeGroup } from './edit.ts'
-import { defaultConsumerNode, defaultGroup, type Group } from './types.ts'
+import { defaultConsumerNode, defaultGroup, type Group, MAX_CONSUMERS } from './types.ts'
 
 const HOUR = 3_600_000
 
 export const groupBounds = {
-  partitions: { name: 'The number of partitions', min: 1, max: 200, unit: '' },
+  partitions: { name: 'The number of partitions', min: 1, max: 1000, unit: '' },
   recordEvery: { name: 'The time between records', min: 1, max: HOUR, unit: 'ms' },
   timePerRecord: { name: 'The time per record', min: 0, max: HOUR, unit: 'ms' },
   backlog: { name: 'The backlog', min: 0, max: 100_000_000, unit: '' },
@@ -21,7 +21,7 @@ export const groupFields = ['partitions', 'recordEvery', 'timePerRecord'] as con
 
 /** Consumers differ only by their position. Other values are reported and replaced. */
 export const readConsumers = (input: unknown, path: string, reader: Reader): readonly Node[] =>
-  reader.list(input, path, 1, limits.nodes, 'consumers').map((node, i) => {
+  reader.list(input, path, 1, MAX_CONSUMERS, 'consumers').map((node, i) => {
     const fresh = defaultConsumerNode(i + 1)
     const where = childPath(path, i)
     const fields = reader.fields(node, where, Object.keys(fresh))

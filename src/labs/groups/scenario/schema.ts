@@ -1,12 +1,11 @@
 // The consumer group lab's part of the JSON Schema of scenario files.
 
-import { limits } from '../../../scenario/scenario.ts'
 import { fixedNodeFields, flag, integer, type LabSchema, nodeList, object } from '../../../scenario/schema/parts.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
 import { groupBounds } from './read.ts'
-import { defaultConsumerNode } from './types.ts'
+import { defaultConsumerNode, MAX_CONSUMERS } from './types.ts'
 
-const names = Array.from({ length: limits.nodes }, (_, i) => defaultConsumerNode(i + 1).name)
+const names = Array.from({ length: MAX_CONSUMERS }, (_, i) => defaultConsumerNode(i + 1).name)
 
 const fields = {
   partitions: integer(groupBounds.partitions),
@@ -17,7 +16,7 @@ const fields = {
 }
 
 export const schema: LabSchema = {
-  nodes: nodeList('The consumers, or their number.', object('A consumer.', fixedNodeFields(names)), 1, limits.nodes),
+  nodes: nodeList('The consumers, or their number.', object('A consumer.', fixedNodeFields(names)), 1, MAX_CONSUMERS),
   workloads: { group: { description: 'A consumer group that reads one topic.', fields } },
   switches: switchTexts,
 }

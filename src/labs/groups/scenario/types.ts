@@ -13,7 +13,7 @@ declare module '../../../scenario/scenario.ts' {
 /** A group that reads one topic. The nodes of the world are its consumers. */
 export type Group = {
   readonly kind: 'group'
-  /** 1 to 200. */
+  /** 1 to 1000. */
   readonly partitions: number
   /** The time between 2 records of a partition: 1 to 3,600,000 ms. */
   readonly recordEvery: number
@@ -24,6 +24,8 @@ export type Group = {
   /** Absent if the application subscribes with a ConsumerRebalanceListener. */
   readonly rebalanceListener?: false
 }
+
+export const MAX_CONSUMERS = 200
 
 export const defaultGroup: Group = { kind: 'group', partitions: 4, recordEvery: 100, timePerRecord: 1 }
 
