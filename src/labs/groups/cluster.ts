@@ -27,6 +27,8 @@ import * as kind from './trace/events.ts'
 
 const COORDINATOR = 'coordinator'
 const MOVE = 'move coordinator'
+/** The picture of a large group has room for this many. Those with a timeout come first. */
+const MAX_MAIN_CONSUMERS = 4
 
 /** Kafka: ClassicGroupState, and ConsumerGroup.maybeUpdateGroupState, whose short state Assigning is not simulated. */
 const classicDiagram: Diagram = {
@@ -54,7 +56,7 @@ export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
   const world = groupWorldOf(scenario, variant)
   const lastRow = indexLastRows(trace, [kind.STATE, kind.ACTIVITY, kind.READING])
-  const involved = involvedConsumers(trace, world)
+  const involved = involvedConsumers(trace, world).slice(0, MAX_MAIN_CONSUMERS)
   const consumers = world.consumers.map((_, index) => consumerOf(source, index, lastRow))
   return {
     nodes: [

@@ -18,11 +18,14 @@ import { LEFT_GROUP } from '../trace/rules.ts'
 import { lagLane, repeatLane } from './amounts.ts'
 import { ConsumerLane } from './consumer.ts'
 import { CoordinatorLane } from './coordinator.ts'
+import { othersLane } from './others.ts'
 import { PartitionLanes } from './partitions.ts'
 import { skipLane } from './skips.ts'
 
 /** If more consumers than this are involved, only the first and that of the longest gap are shown. */
 const MAX_MAIN_CONSUMERS = 3
+/** Bounds the height of the canvas. A larger group also has one lane for all consumers but the main ones. */
+const MAX_CONSUMER_LANES = 20
 /** The lanes of a longer run would block the page, so the worker always builds all of them. */
 const MAX_PARTIAL_ROWS = 10_000
 /** The padding on each side of the initial view, as a fraction of its length. */
@@ -86,8 +89,10 @@ class GroupLanePass implements RowPass {
     const named = [involved[0] ?? 0, ...(involved.includes(consumer) ? [consumer] : [])]
     this.mainConsumers = involved.length > MAX_MAIN_CONSUMERS || involved.length === 0 ? named : involved
     this.partitions = new PartitionLanes(trace, world)
+    const ranked = [...new Set([...this.mainConsumers, ...involved, ...world.consumers.keys()])]
+    const built = isPartial ? this.mainConsumers : ranked.slice(0, MAX_CONSUMER_LANES)
     this.consumers = world.consumers.map((_, index) =>
-      isPartial && !this.mainConsumers.includes(index) ? undefined : new ConsumerLane(trace, world, index),
+      built.includes(index) ? new ConsumerLane(trace, world, index) : undefined,
     )
     this.coordinator = new CoordinatorLane(trace)
   }
@@ -108,6 +113,7 @@ class GroupLanePass implements RowPass {
     // One partition stands for the longest gap, and one for each consumer that is shown.
     const ofConsumers = mainConsumers.map((consumer) => gaps.find((gap) => gap.consumer === consumer))
     const partitions = [longestGap, ...ofConsumers].flatMap((gap) => gap?.partitions[0] ?? [])
+    const count = world.consumers.length
     return {
       // The lengths of gaps are the result, and folds would shrink the longest ones.
       toScale: true,
@@ -115,6 +121,7 @@ class GroupLanePass implements RowPass {
       lanes: [
         ...this.partitions.finish(gaps, partitions, isPartial),
         ...this.consumers.flatMap((lane, index) => lane?.finish(mainConsumers.includes(index)) ?? []),
+        ...(count > MAX_CONSUMER_LANES ? [othersLane(trace, count, mainConsumers)] : []),
         this.coordinator.finish(),
         countLane(trace, 'rebalance', rebalances),
         repeatLane(trace, gaps),
