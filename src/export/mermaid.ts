@@ -14,6 +14,9 @@ import { summaryOf } from './summary.ts'
 
 const MAX_MESSAGES = 60
 const MAX_NOTES = 30
+/** A diagram with more participants keeps only `FEW_PARTICIPANTS` of each section. */
+const MAX_PARTICIPANTS = 21
+const FEW_PARTICIPANTS = 5
 /** Characters in a line of a note at one participant. Mermaid's own wrapping would split the keys of settings. */
 const NOTE_WIDTH = 40
 /** Characters that fit in a note across participants, for each gap between them. Such a note does not grow. */
@@ -28,7 +31,9 @@ type Section = Sequence & { readonly variant: number }
 export function toMermaid(snapshot: Snapshot): string {
   const { title, variants } = summaryOf(snapshot)
   const all = snapshot.compared.flatMap((variant) => (variant === undefined ? [] : sectionOf(snapshot, variant)))
-  const shown = withinLimits(snapshot, all)
+  const chosen = withinLimits(snapshot, all)
+  const isCrowded = participantsOf(snapshot, chosen).length > MAX_PARTICIPANTS
+  const shown = isCrowded ? withinLimits(snapshot, withFewParticipants(all, chosen)) : chosen
   const participants = participantsOf(snapshot, shown)
   const banner = (text: string): string =>
     `Note over p${participants[0]},p${participants.at(-1)}: ${wrap(text, GAP_WIDTH * (participants.length - 1))}`
@@ -78,14 +83,24 @@ function withinLimits({ traces, selected, cursor }: Snapshot, sections: readonly
   }))
 }
 
+/** Keeps the first participants of the `chosen` notes, which start with one of each kind, and then of the messages. */
+function withFewParticipants(all: readonly Section[], chosen: readonly Section[]): Section[] {
+  const kept = chosen.flatMap((section) => [...new Set(subjectsIn(section))].slice(0, FEW_PARTICIPANTS))
+  return all.map((section) => ({
+    ...section,
+    messages: section.messages.filter(({ from, to }) => kept.includes(from) && kept.includes(to)),
+    notes: section.notes.filter(({ over }) => kept.includes(over)),
+  }))
+}
+
+const subjectsIn = ({ messages, notes }: Section): number[] => [
+  ...notes.map(({ over }) => over),
+  ...messages.flatMap(({ from, to }) => [from, to]),
+]
+
 /** Those that take part. Idle ones are added until there are 2, because notes need a place. */
 function participantsOf({ traces }: Snapshot, sections: readonly Section[]): number[] {
-  const used = new Set(
-    sections.flatMap(({ messages, notes }) => [
-      ...messages.flatMap(({ from, to }) => [from, to]),
-      ...notes.map(({ over }) => over),
-    ]),
-  )
+  const used = new Set(sections.flatMap(subjectsIn))
   used.delete(RUN_SUBJECT)
   for (const [id, { kind }] of traces[0].subjects.entries())
     if (used.size < 2 && ['client', 'producer', 'broker', 'node'].includes(kind)) used.add(id)
