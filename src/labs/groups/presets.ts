@@ -167,7 +167,7 @@ export const groupPresets: readonly Preset[] = [
   }),
   groupPreset({
     id: 'close-without-leaving',
-    link: 'no-leave',
+    link: 'not-leaving',
     title: 'A consumer closes without leaving the group',
     question: 'A consumer shuts down cleanly, but sends no LeaveGroup. How long do its partitions wait?',
     background:
@@ -176,7 +176,7 @@ export const groupPresets: readonly Preset[] = [
     problem: DEPLOYMENT,
     keywords: ['Kafka Streams', 'internal.leave.group.on.close', 'CloseOptions', 'REMAIN_IN_GROUP', 'LeaveGroup'],
     inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.instanceId],
-    seed: 1,
+    seed: 2,
     until: 75_000,
     world: worldWithGroup(3, { partitions: 6 }, [
       fault('close without leaving', 1, 10_000, 10_000),

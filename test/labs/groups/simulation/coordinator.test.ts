@@ -27,6 +27,7 @@ const EXPIRED = '55 REMOVED session-timeout'
 const inEveryProtocol: [string, Setup, string[]][] = [
   ['a crashed member is removed after the session timeout', { faults: [['crash', 1, 10_000]] }, [EXPIRED]],
   ['a closed member leaves at once', { faults: [['close', 1, 10_000]] }, ['10 REMOVED left-group']],
+  ['a member that closes without leaving expires', { faults: [['close without leaving', 1, 10_000]] }, [EXPIRED]],
   ['a short cut removes nobody', { faults: [['cut link', 1, 10_000, 50_000]] }, []],
   [
     'overlapping cuts act as one',

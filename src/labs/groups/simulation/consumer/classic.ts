@@ -64,7 +64,7 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
   const { row, at } = writeResponse(self, response, error === 'INVALID_SESSION_TIMEOUT' ? SESSION_LIMITS : LATENCY)
   if (error === 'NONE' || error === 'MEMBER_ID_REQUIRED') self.member = response.member
   if (endsMembership(error)) dropMembership(self, error, row)
-  else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at }
+  else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at, remains: false }
   else if (error === 'NOT_COORDINATOR') retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
   else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
   else if (response.request.api === 'JoinGroup') {
