@@ -16,7 +16,7 @@ import type { Input } from '../scenario/inputs/input.ts'
 import { parseInput } from '../scenario/inputs/input.ts'
 import { inputsOf } from '../scenario/inputs/inputs.ts'
 import { settingInput } from '../scenario/inputs/settings.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import { limits, type Scenario } from '../scenario/scenario.ts'
 
 export type Change = Pick<TestedChange, 'label' | 'isShared' | 'apply'> & {
   /** The id of the input. A setting has the key that is in force in the variant. */
@@ -44,6 +44,9 @@ export function factorsOf(scenario: Scenario): Input[] {
   return all.filter((input, n) => input.id === keys[n] || !all.some(({ id }) => id === keys[n]))
 }
 
+/** In a much larger group, a fault hits an idle consumer, which says nothing about the cause. */
+const mostNodesToTry = (now: number): number => (now > limits.nodes ? 2 * now : limits.nodes)
+
 /** The changes to those of the values that the variant can have, and does not have yet. */
 export function changesTo(model: LabModel, scenario: Scenario, input: Input, values: readonly Value[]): Change[] {
   const now = input.get(scenario, 0) ?? ''
@@ -51,6 +54,7 @@ export function changesTo(model: LabModel, scenario: Scenario, input: Input, val
     const parsed = typed === now ? undefined : parseInput(input, scenario, 0, String(typed), '')
     if (!parsed || 'problem' in parsed || parsed.value === undefined) return []
     const { value } = parsed
+    if (input.id === 'nodes' && Number(value) > mostNodesToTry(Number(now))) return []
     const after = isSetting(input) ? input.set(scenario, [0], value) : undefined
     if (after && configRejectionsOf(after).length > 0) return []
     const label =
