@@ -154,3 +154,15 @@ describe('consumer lanes', () => {
     expect(marksOf(group, 'consumer 2', 'bracket').map(({ from, to }) => to - from)).toEqual([runs])
   })
 })
+
+test('a large group has lanes for the consumers that matter, and one for the others', () => {
+  const world = worldOf([fault('crash', 10_000, undefined, 180)], { consumers: 200, partitions: 1000, until: 70_000 })
+  const { lanes } = draw(world).group
+  const consumers = lanes.filter(({ id }) => id.startsWith('consumer'))
+  expect(consumers).toHaveLength(20)
+  expect(consumers.filter(({ role }) => role !== 'detail')).toMatchObject([{ name: 'Consumer 181' }])
+  expect(lanes.find(({ name }) => name === '199 others')?.labels).toEqual(
+    expect.arrayContaining(['all polling', 'some waiting']),
+  )
+  expect(lanes.find(({ id, role }) => id.startsWith('partition') && role === 'minor')?.labels).toContain('consumer 181')
+})

@@ -33,8 +33,8 @@ test('a click applies the advice, and the focus moves to the new verdict', async
 })
 
 test('a number out of range is reported with the limit of this lab', () => {
-  type('Partitions', '201')
-  expect(screen.getByRole('alert')).toHaveTextContent('The number of partitions must be at most 200.')
+  type('Partitions', '1001')
+  expect(screen.getByRole('alert')).toHaveTextContent('The number of partitions must be at most 1000.')
 })
 
 test.each(lab.presets)('$id: the page builds the detail lanes when they are shown', ({ scenario }) => {

@@ -57,8 +57,8 @@ describe('settings', () => {
     [withConfig({ 'heartbeat.interval.ms': 0 }), 'at least 1'],
     [withConfig({ consumer: { [SESSION]: '5m' } }), `config.consumer.${SESSION}`],
     [withConfig({ consumer: { 'heartbeat.interval.ms': '1h' } }), 'config.consumer.heartbeat.interval.ms'],
-    [{ world: { nodes: 21 } }, 'The number of consumers must be at most 20.'],
-    [{ world: { workload: { partitions: 201 } } }, 'at most 200'],
+    [{ world: { nodes: 201 } }, 'The number of consumers must be at most 200.'],
+    [{ world: { workload: { partitions: 1001 } } }, 'at most 1000'],
     [{ world: { faults: [{ kind: 'crash' }] } }, 'world.faults.0.node'],
   ])('%j is rejected', (file, message) => {
     expect(() => read(file)).toThrow(message)

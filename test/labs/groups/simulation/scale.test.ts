@@ -1,4 +1,4 @@
-// The largest group runs for a day within a bounded amount of work.
+// Large groups run for a day within a bounded amount of work.
 
 import { expect, test } from 'vitest'
 import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
@@ -8,11 +8,11 @@ import { ADDED, BATCH, REMOVED, SKIPPED } from '../../../../src/labs/groups/trac
 import { groupWorld, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const HOUR = 3_600_000
-const largest: Setup = { consumers: 20, partitions: 200, until: 24 * HOUR }
+const large: Setup = { consumers: 20, partitions: 200, until: 24 * HOUR }
 
 test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: %s', (protocol) => {
   const simulation = simulateGroup(
-    groupWorld({ ...largest, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }),
+    groupWorld({ ...large, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }),
   )
   expect(simulation.advance(20_000)).toBe(true)
   const { trace } = simulation.finish()
@@ -24,8 +24,17 @@ test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: 
   expect(addedAt).toBeCloseTo(13 * HOUR, -1)
 })
 
+test.each(protocols)('so does a day of 200 consumers and 1000 partitions: %s', (protocol) => {
+  const faults = [['crash', 180, 12 * HOUR, 13 * HOUR]] as const
+  const simulation = simulateGroup(
+    groupWorld({ ...large, consumers: 200, partitions: 1000, config: { protocol }, faults }),
+  )
+  expect(simulation.advance(200_000)).toBe(true)
+  expect(simulation.finish().trace).toMatchObject({ ended: 'until', until: 24 * HOUR })
+})
+
 test('a high latency takes few steps too', () => {
-  const world = groupWorld({ ...largest, latency: 500, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] })
+  const world = groupWorld({ ...large, latency: 500, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] })
   expect(simulateGroup(world).advance(20_000)).toBe(true)
 })
 
@@ -56,7 +65,7 @@ test.each<[string, string, Setup]>([
   ['endless rebalances', 'rows', { config: { maxPollInterval: 1 }, timePerRecord: 100 }],
   ['polls that write no rows', 'steps', { config: { maxPollRecords: 1 }, recordEvery: 1 }],
 ])('%s end at the limit of %s, with an event that says so', (_, limit, setup) => {
-  const trace = traceOf({ ...largest, ...setup, rowLimit: 1000 })
+  const trace = traceOf({ ...large, ...setup, rowLimit: 1000 })
   expect(trace.ended).toBe(limit)
   expect(kindOf(trace, trace.rows - 1)).toBe(LIMIT)
 })

@@ -1,0 +1,69 @@
+// Incidents of consumer groups, as an operator would write them.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { command } from '../../support/command.ts'
+
+const fileAt = (path: string): object => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
+
+async function outputOf(line: string, file: object): Promise<string> {
+  const { code, stdout, stderr } = await command(line, JSON.stringify(file))
+  expect(code, stderr).toBe(0)
+  return stdout
+}
+
+const reportOf = async (file: object) => JSON.parse(await outputOf('run - --format json', file))
+
+const largest = {
+  lab: 'groups',
+  until: '70 s',
+  world: { nodes: 200, workload: { partitions: 1000 }, faults: [{ kind: 'crash', node: 199, at: '10 s' }] },
+  variants: [{ kafka: '4.4' }],
+}
+
+test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeout', async () => {
+  const { headline, reason, variants } = await reportOf(fileAt('field/fifty-consumers.json'))
+  expect(headline).toMatch(/^Nobody reads 2 partitions for/)
+  expect(reason).toMatch(/Consumer 31 crashes.*session.timeout.ms=45000/)
+  expect(variants[0].measures.unread.value).toBeGreaterThanOrEqual(42_000)
+  expect(variants[0].measures.unread.value).toBeLessThanOrEqual(48_000)
+})
+
+test('the reason for a long stop names the batch that the rebalance waits for', async () => {
+  const file = { ...fileAt('../../analysis/cases/rebalance-waits.json'), measure: 'stopped' }
+  const { headline, reason } = await reportOf(file)
+  expect(headline).toMatch(/^Other consumers stop for 200 s with Dynamic/)
+  expect(reason).toMatch(/With Dynamic, .*wait for consumer 1 to finish its batch/)
+})
+
+test('a restart without leaving costs a session timeout, but repeats no records', async () => {
+  const faults = [{ kind: 'close without leaving', node: 1, at: '10 s', until: '20 s' }]
+  const { reason, variants } = await reportOf({ lab: 'groups', world: { faults }, variants: [{ kafka: '3.9' }] })
+  expect(reason).toMatch(/closes without leaving, so the group waits .*session.timeout.ms=45000/)
+  expect(variants[0].measures).toMatchObject({ duplicates: { value: 0 }, removals: { value: 1 } })
+})
+
+test('a link holds the largest group', async () => {
+  const link = (await outputOf('link -', largest)).trim()
+  expect(link.length).toBeLessThan(300)
+  expect(JSON.parse((await command(['scenario', link])).stdout)).toEqual(
+    JSON.parse(await outputOf('scenario -', largest)),
+  )
+})
+
+test('the sequence diagram of the largest group has few participants', async () => {
+  const participants = (await outputOf('run - --quick --format mermaid', largest)).match(/participant .*/g)
+  expect(participants).toHaveLength(5)
+  expect(participants?.at(-1)).toContain('consumer 200')
+})
+
+test('the headline says if a large group stops early', async () => {
+  const world = { ...largest.world, workload: { partitions: 1000, recordEvery: 10 } }
+  const file = { ...largest, world, variants: [{ kafka: '4.4', config: { 'max.poll.records': 1 } }] }
+  expect((await command('run - --quick', JSON.stringify(file))).stdout).toMatch(/^The run stops at/m)
+})
+
+test.each(['client', 'quorum', 'failover'])('a fault of the %s lab names one of 20 nodes', async (lab) => {
+  const file = { lab, world: { faults: [{ kind: 'cut link', node: 20 }] } }
+  expect((await command('run -', JSON.stringify(file))).stderr).toContain('must be at most 19')
+})
