@@ -176,3 +176,16 @@ export const isAtLeastVersion = (release: Release, exact: string): boolean =>
 /** Whether the release's settings come from a version later than `exact`. */
 export const isAfterVersion = (release: Release, exact: string): boolean =>
   compareVersions(release.settingsRelease, exact) > 0
+
+/** A sentence for each release: its entry in `changes`, or else the last release that has one. `what` is simulated. */
+export const notesOf = (
+  releases: readonly Release[],
+  changes: { readonly [id: string]: string | undefined },
+  what: string,
+): { readonly [id: string]: string } =>
+  Object.fromEntries(
+    releases.map(({ id }, index) => {
+      const lastChange = releases.slice(0, index).findLast((release) => changes[release.id])
+      return [id, changes[id] ?? `The simulated ${what} behaves as in ${lastChange?.name}.`]
+    }),
+  )

@@ -1,6 +1,6 @@
 // What changed for a failover in each release.
 
-import { clusterReleases } from '../../kafka/releases.ts'
+import { clusterReleases, notesOf } from '../../kafka/releases.ts'
 import type { LabModel } from '../model.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
@@ -22,9 +22,4 @@ const changes: { readonly [id: string]: string | undefined } = {
 }
 
 /** The changes since the previous release in the list. */
-export const releaseNotes: LabModel['releaseNotes'] = Object.fromEntries(
-  clusterReleases.map(({ id }, index) => {
-    const lastChange = clusterReleases.slice(0, index).findLast((release) => changes[release.id])
-    return [id, changes[id] ?? `The simulated cluster behaves as in ${lastChange?.name}.`]
-  }),
-)
+export const releaseNotes: LabModel['releaseNotes'] = notesOf(clusterReleases, changes, 'cluster')

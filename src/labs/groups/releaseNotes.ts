@@ -1,6 +1,6 @@
 // What changed for consumer groups in each release.
 
-import type { ClientReleaseId } from '../../kafka/releases.ts'
+import { type ClientReleaseId, notesOf } from '../../kafka/releases.ts'
 import type { LabModel } from '../model.ts'
 import { groupReleases } from './behavior/releases.ts'
 
@@ -32,9 +32,4 @@ const changes: { readonly [id: string]: string | undefined } = {
 } satisfies { readonly [id in ClientReleaseId]?: string }
 
 /** The changes since the previous release in the list. */
-export const releaseNotes: LabModel['releaseNotes'] = Object.fromEntries(
-  groupReleases.map(({ id }, index) => {
-    const lastChange = groupReleases.slice(0, index).findLast((release) => changes[release.id])
-    return [id, changes[id] ?? `The simulated group behaves as in ${lastChange?.name}.`]
-  }),
-)
+export const releaseNotes: LabModel['releaseNotes'] = notesOf(groupReleases, changes, 'group')
