@@ -4,17 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
-import {
-  chooseFromMenu,
-  chooseFromShare,
-  dropFile,
-  expectAccessible,
-  headline,
-  openLab,
-  openSection,
-  pictured,
-  tested,
-} from './lab.ts'
+import { chooseFromShare, dropFile, expectAccessible, headline, openLab, openSection, pictured, tested } from './lab.ts'
 
 const command = (...args) =>
   execFileSync(process.execPath, ['scripts/cli.mjs', ...args], { encoding: 'utf8', maxBuffer: 3_000_000 })
@@ -126,7 +116,7 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
   await file.page.getByRole('button', { name: 'Learn', exact: true }).click()
   await file.page.getByRole('link', { name: /Connecting/ }).click()
   await expect(file.page.locator('.lesson-text')).not.toBeEmpty()
-  await chooseFromMenu(file.page, 'Check my configuration')
+  await file.page.getByRole('button', { name: 'Check my configuration' }).click()
   await file.page.getByRole('dialog').locator('textarea').fill('acks=all\ndelivery.timeout.ms=1000')
   await expect(file.page.getByRole('dialog')).toContainText('ConfigException')
   expect(file.problems).toEqual([])

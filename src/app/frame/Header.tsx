@@ -32,6 +32,9 @@ export function Header() {
   )
 }
 
+/** The menu has what a narrow header has no room for. */
+const isHidden = (selector: string): boolean => !document.querySelector(`.header ${selector}`)?.clientWidth
+
 function MainMenu({ close, isLab }: { readonly close: () => void; readonly isLab: boolean }) {
   const own = useAppState((state) => state.draft.page.sections)
   const theme = useAppState((state) => state.theme)
@@ -49,9 +52,9 @@ function MainMenu({ close, isLab }: { readonly close: () => void; readonly isLab
   )
   return (
     <>
-      {item('Check my configuration', () => openDialog('doctor'))}
+      {isHidden('.open-check') && item('Check my configuration', () => openDialog('doctor'))}
       {item('Search scenarios and sections', () => openDialog('presets'))}
-      {isLab && item('Lessons', () => navigateToCourse('learn'))}
+      {isLab && isHidden('.tabs') && item('Lessons', () => navigateToCourse('learn'))}
       {isLab && <hr />}
       {(isLab ? destinationsOf(own) : []).map(({ title, open }) => item(title, open))}
       <hr />

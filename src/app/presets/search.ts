@@ -7,7 +7,7 @@ import { labs } from '../../labs/index.ts'
 import type { Lab } from '../../labs/lab.ts'
 import type { LabPage } from '../../labs/page.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
-import { destinationsOf } from '../sections/list.ts'
+import { clusterDestination, destinationsOf } from '../sections/list.ts'
 import { navigateToScenario, reportLoadError } from '../state/addressBar.ts'
 import { openDialog } from '../state/panels.ts'
 import { goToLab, openNewScenario } from '../state/switchLab.ts'
@@ -80,7 +80,7 @@ function presetEntries({ name, title: lab, blank }: Lab): Entry[] {
 
 const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): Entry[] =>
   ordered.flatMap((lab) =>
-    destinationsOf(pages[lab.name]?.sections ?? []).map(({ title, keywords, open }) => ({
+    [clusterDestination, ...destinationsOf(pages[lab.name]?.sections ?? [])].map(({ title, keywords, open }) => ({
       heading: 'Sections',
       lab: '',
       title,

@@ -36,11 +36,6 @@ type Destination = Pick<Section, 'title' | 'keywords'> & { readonly open: () => 
 
 /** Everything in a lab that is closed at first. */
 export const destinationsOf = (own: readonly Section[]): readonly Destination[] => [
-  {
-    title: 'Cluster',
-    keywords: 'running timers deadline node states state machine messages',
-    open: showCluster,
-  },
   ...sectionsOf(own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
     title: 'What is modeled',
@@ -54,6 +49,13 @@ export const destinationsOf = (own: readonly Section[]): readonly Destination[] 
   },
   { title: 'Help and keys', keywords: 'keyboard shortcuts touch colors legend', open: () => openDialog('help') },
 ]
+
+/** Only the search needs it, because its tab is always in view. */
+export const clusterDestination: Destination = {
+  title: 'Cluster',
+  keywords: 'running timers deadline node states state machine messages',
+  open: showCluster,
+}
 
 function showCluster(): void {
   setAppState({ tab: 'cluster' })
