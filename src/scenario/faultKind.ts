@@ -19,8 +19,8 @@ export type FaultKindRecord = {
   details?(fault: Fault): string | undefined
   /** It has no end time. */
   readonly isMomentary?: true
-  /** It has an effect only on this kind of workload. */
-  readonly needsWorkload?: string
+  /** It has an effect only on these kinds of workload. */
+  readonly workloads?: readonly string[]
   readonly wording?: FaultWording
 }
 

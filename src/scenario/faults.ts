@@ -42,7 +42,7 @@ export type Fault = {
   readonly address?: number
   /** For `cut link` and `slow link`: the direction. Default: both. */
   readonly way?: (typeof linkDirections)[number]
-  /** For `unreachable`: how it is reported. Default: ICMP host. */
+  /** For `unreachable`: how it is reported. Default: ICMP host. A `wrong address` without it refuses connections. */
   readonly by?: (typeof unreachableBy)[number]
   /** For `slow link`: the extra one-way latency in ms. Default: DEFAULT_EXTRA_LATENCY. */
   readonly slower?: number
@@ -70,14 +70,19 @@ export type Fault = {
   readonly error?: (typeof produceErrors)[number]
   /**
    * For `forget connections`: if true, the next segment gets an RST (a crash). By default it is dropped (a firewall
-   * that lost the flow's state).
+   * that lost the flow's state). For `wrong address`: if false, SYNs are dropped instead of refused.
    */
   readonly resets?: boolean
+  /** For `drop idle`: how long a connection can be idle, in ms. Default: DEFAULT_IDLE_LIMIT. */
+  readonly idleFor?: number
   readonly on: boolean
 }
 
 /** The default extra one-way latency of a slow link, in ms. */
 export const DEFAULT_EXTRA_LATENCY = 100
+
+/** The default idle time after which a load balancer drops a connection, in ms. */
+export const DEFAULT_IDLE_LIMIT = 240_000
 
 /** The fields that only some kinds have, in the order in which they are written. */
 export const faultFields = [
@@ -93,6 +98,7 @@ export const faultFields = [
   'answers',
   'partition',
   'error',
+  'idleFor',
 ] as const
 
 export type FaultFieldName = (typeof faultFields)[number]

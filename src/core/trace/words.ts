@@ -208,6 +208,25 @@ const list = [
   'no topic',
   'tls mismatch',
   'no coordinator',
+  // A consumer's calls and their requests.
+  'subscribe()',
+  'assign()',
+  'seek()',
+  'poll()',
+  'position()',
+  'committed()',
+  'commitSync()',
+  'endOffsets()',
+  'FIND_COORDINATOR',
+  'JOIN_GROUP',
+  'OFFSET_FETCH',
+  'OFFSET_COMMIT',
+  'LIST_OFFSETS',
+  'FETCH',
+  'empty result',
+  'COORDINATOR_NOT_AVAILABLE',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+  'UnknownTopicOrPartitionException',
 ] as const
 
 /** A string that a trace can contain. */

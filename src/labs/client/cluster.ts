@@ -19,6 +19,7 @@ import { indexLastRows } from '../../core/trace/lastRows.ts'
 import { causeOf, fieldOf, kindOf, rowsOfKind, timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import { isReadyState } from '../../core/trace/words.ts'
 import { armedTimersInVariant } from '../../models/client/explain/timers.ts'
+import { faultTargetOf } from '../../models/client/faults.ts'
 import * as kind from '../../models/client/trace/events.ts'
 import { APPENDED } from '../../models/client/trace/producerEvents.ts'
 import { subjectAt } from '../../results/names.ts'
@@ -43,6 +44,14 @@ const legacyDiagram: Diagram = {
   CONNECTING: ['CONNECTED', 'DISCONNECTED'],
   CONNECTED: ['DISCONNECTED'],
   DISCONNECTED: ['CONNECTING'],
+}
+
+/** For faults whose label is too long for a node. */
+const shortStates: { readonly [kind: string]: string } = {
+  'wrong address': 'wrong advertised address',
+  'drop idle': 'drops idle connections',
+  'tls mismatch': 'TLS mismatch',
+  'no coordinator': 'no coordinator',
 }
 
 const offersOf = (node: number): Offer[] => [
@@ -109,7 +118,11 @@ function brokerOf(
   lastRow: LastRow,
 ): { node: ClusterNode; link: ClusterLink } {
   const { scenario, variant, trace, group } = source
-  const faults = new FaultTarget(source, ({ node }) => node === host, offersOf(host))
+  const faults = new FaultTarget(
+    source,
+    ({ node, kind }) => node === host || faultTargetOf(kind) !== undefined,
+    offersOf(host),
+  )
   const linkFaults = new FaultTarget(
     source,
     (fault) => fault.node === host && isLinkFault(fault),
@@ -142,7 +155,7 @@ function brokerOf(
     const fault = faults.at(at).find((each) => !isLinkFault(each))
     if (fault)
       return {
-        state: faultLabel(fault.kind),
+        state: shortStates[fault.kind] ?? faultLabel(fault.kind),
         tone: 'fault',
         row,
         facts: fault.address ? [`address ${fault.address}`] : [],

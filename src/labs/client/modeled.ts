@@ -97,7 +97,7 @@ export const modeledProducer: readonly ModeledFact[] = [
   {
     title: 'Producer calls',
     models:
-      'The application calls send(), partitionsFor(), flush() and close() at given times, each on its own thread. Results, their timing and exception classes follow the release. Before a record joins a batch, max.block.ms covers the wait for metadata and then for memory.',
+      'The application calls send(), partitionsFor(), flush() and close() at given times, each on its own thread or all on one. Results, their timing and exception classes follow the release. Before a record joins a batch, max.block.ms covers the wait for metadata and then for memory.',
     leavesOut: 'max.request.size, interceptors, serializers and partitioners.',
     held: 'recordings of the Sender',
   },
@@ -159,9 +159,16 @@ export const modeledCalls: readonly ModeledFact[] = [
     title: 'Consumer call',
     models:
       'A new consumer calls partitionsFor(). It sends a request to any node, and retries until it gets a response or the call times out.',
-    leavesOut:
-      'Groups, coordinators, fetches and offsets (poll(), position(), commitSync()). A topic that does not exist.',
+    leavesOut: 'Other topics.',
     held: 'real calls',
+  },
+  {
+    title: 'List of consumer calls',
+    models:
+      'One thread calls poll(), position(), committed(), commitSync(), endOffsets() and partitionsFor() on a consumer with a group.id. Its only partition always has records. The first broker leads it, and the last is the coordinator. A call finds the coordinator or the leader, sends its request and retries until its timeout. poll() then returns no records, and the others throw. Before 2.0, only endOffsets() and partitionsFor() have a limit for this. The recordings cover 2.8, 3.9 and 4.4.',
+    leavesOut:
+      'Heartbeats, rebalances and automatic commits. Joining the group takes 1 request. Prefetching, long polls and the validation of positions. The separate connection to the coordinator. The background thread of group.protocol=consumer. All releases use the retry loops of 4.3.',
+    held: 'real incidents',
   },
   {
     title: 'Admin client call',

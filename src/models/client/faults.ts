@@ -1,9 +1,16 @@
 // The faults of a client's broker.
 
-import type { FaultField, FaultKindRecord } from '../../scenario/faultKind.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import type { FaultField, FaultKindRecord, FaultWording } from '../../scenario/faultKind.ts'
 import { asChoices, extraLatency, formatExtraLatency, messageNumber } from '../../scenario/faultKind.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { linkDirections, messageLabel, produceErrors, stillServedRequests } from '../../scenario/faults.ts'
+import {
+  DEFAULT_IDLE_LIMIT,
+  linkDirections,
+  messageLabel,
+  produceErrors,
+  stillServedRequests,
+} from '../../scenario/faults.ts'
 import type { TcpMessage } from './scenario/types.ts'
 import { losableMessages } from './scenario/types.ts'
 
@@ -12,17 +19,13 @@ const way: FaultField = {
   label: 'Direction',
   choices: [[undefined, 'both'], ...asChoices(linkDirections)],
 }
-const by: FaultField = {
-  name: 'by',
-  label: 'Reported by',
-  usual: 'ICMP host',
-  choices: [
-    ['ARP', 'ARP timeout'],
-    ['ICMP net', 'ICMP: network unreachable'],
-    ['ICMP host', 'ICMP: host unreachable'],
-    ['ICMP port', 'ICMP: port unreachable'],
-  ],
-}
+const reports = [
+  ['ARP', 'ARP timeout'],
+  ['ICMP net', 'ICMP: network unreachable'],
+  ['ICMP host', 'ICMP: host unreachable'],
+  ['ICMP port', 'ICMP: port unreachable'],
+] as const
+const by: FaultField = { name: 'by', label: 'Reported by', usual: 'ICMP host', choices: reports }
 const message: FaultField = {
   name: 'message',
   label: 'Message',
@@ -57,6 +60,18 @@ const error: FaultField = {
 
 const direction = ({ way }: Fault): string | undefined => way && (way === 'to broker' ? 'inbound' : 'outbound')
 
+const reportOf = ({ by }: Fault): string | undefined => by && (by === 'ARP' ? 'no ARP response' : `${by} error`)
+
+const withTopic = ['produce', 'consumer']
+
+/** For something that the whole cluster lacks until the fault ends. */
+const lacking = (target: string, state: string, end: string): FaultWording => ({
+  target,
+  end,
+  phrase: ({ at, until }, format) =>
+    `${state}${at > 0 ? ` from ${format(at)}` : ''}${until === undefined ? '' : ` until ${format(until)}`}`,
+})
+
 const unaffected = 'Not affected.'
 const retransmitted = 'Lost. Retransmitted until it arrives or the kernel times out.'
 
@@ -80,7 +95,7 @@ const kinds = {
     label: 'is unreachable',
     help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
     fields: [by],
-    details: ({ by }) => by && (by === 'ARP' ? 'no ARP response' : `${by} error`),
+    details: reportOf,
     effects: [
       'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
       'Receives nothing. ICMP errors undo the doubling of its retransmission timeout.',
@@ -202,7 +217,7 @@ const kinds = {
   'take over': {
     label: 'becomes the leader',
     help: 'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
-    needsWorkload: 'produce',
+    workloads: withTopic,
     fields: [partition],
     details: ({ partition }) => (partition === undefined ? undefined : `partition ${partition}`),
     effects: [
@@ -216,22 +231,83 @@ const kinds = {
   'no leader': {
     label: 'loses leadership',
     help: 'The partitions of this broker have no leader. Their records wait in the producer.',
-    needsWorkload: 'produce',
+    workloads: withTopic,
     effects: [unaffected, unaffected, 'PRODUCE gets NOT_LEADER_OR_FOLLOWER. Metadata lists no leader.', unaffected],
   },
   'answer error': {
     label: 'returns an error',
     help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
-    needsWorkload: 'produce',
+    workloads: ['produce'],
     fields: [error],
     details: ({ error = 'NOT_ENOUGH_REPLICAS' }) => error,
     effects: [unaffected, unaffected, 'PRODUCE gets the chosen error. Its records are not appended.', unaffected],
+  },
+  'wrong address': {
+    label: 'has a wrong address in advertised.listeners',
+    help: 'Its bootstrap address works. Connections to the address in the metadata fail.',
+    fields: [
+      { name: 'by', label: 'Unreachable', choices: [[undefined, 'no'], ...reports] },
+      {
+        name: 'resets',
+        label: 'SYN',
+        choices: [
+          [undefined, 'refused'],
+          [false, 'dropped'],
+        ],
+        appliesTo: ({ by }) => !by,
+      },
+    ],
+    details: (fault) => reportOf(fault) ?? (fault.resets === false ? 'SYNs are dropped' : undefined),
+    effects: ['Fails, unless it goes to the bootstrap address.', unaffected, unaffected, unaffected],
+    leavesOut: 'A host name that does not resolve. An address that leads to another broker.',
+  },
+  'drop idle': {
+    label: 'is behind a load balancer that drops idle connections',
+    help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
+    fields: [{ name: 'idleFor', label: 'Idle limit', bounds: 'idleFor', usual: DEFAULT_IDLE_LIMIT }],
+    details: ({ idleFor = DEFAULT_IDLE_LIMIT }) => `after ${formatDuration(idleFor)}`,
+    effects: [
+      unaffected,
+      'Dropped when it reaches the limit. A keepalive probe counts as traffic.',
+      'Lost on a dropped connection.',
+      'Same as a request.',
+    ],
+  },
+  'tls mismatch': {
+    label: 'does not match the security.protocol of the client',
+    help: 'Only one side uses TLS. TCP connects, and the broker closes the connection at the first request.',
+    effects: [
+      'Accepted.',
+      'Closed at its first request, if it opens during the fault.',
+      'Lost with the connection.',
+      unaffected,
+    ],
+    leavesOut: 'The OutOfMemoryError of a plaintext client with a small heap.',
+  },
+  'no topic': {
+    label: 'topic does not exist',
+    help: 'Metadata responses report UNKNOWN_TOPIC_OR_PARTITION until the topic is created.',
+    workloads: withTopic,
+    wording: lacking('topic', 'does not exist', 'Created at'),
+    effects: [unaffected, unaffected, 'Gets UNKNOWN_TOPIC_OR_PARTITION if it names the topic.', unaffected],
+    leavesOut: 'Automatic creation. A deleted topic keeps its log.',
+  },
+  'no coordinator': {
+    label: 'coordinator is not available',
+    help: 'The group has no coordinator, for example because __consumer_offsets cannot be created.',
+    workloads: ['consumer'],
+    wording: lacking('coordinator', 'is not available', 'Available at'),
+    effects: [unaffected, unaffected, 'Gets COORDINATOR_NOT_AVAILABLE if it names the group.', unaffected],
   },
 } satisfies { readonly [kind: string]: BrokerFaultKind }
 
 export type ClientFaultKind = keyof typeof kinds
 
 export const brokerFaults: { readonly [kind in ClientFaultKind]: BrokerFaultKind } = kinds
+
+/** What a kind of fault affects instead of a broker, if anything. */
+export const faultTargetOf = (kind: string): string | undefined =>
+  brokerFaults[kind as ClientFaultKind]?.wording?.target
 
 /** A fault of a client's broker. */
 export type ClientFault = Omit<Fault, 'kind' | 'message'> & {

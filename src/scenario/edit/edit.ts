@@ -306,6 +306,7 @@ function normalizeFault(scenario: Scenario, fault: Fault): Fault {
     ...(fault.until !== undefined && { until: whole(fault.until, at + 1, limits.untilMs) }),
     ...(fault.address !== undefined && { address: whole(fault.address, 1, limits.addresses) }),
     ...(fault.slower !== undefined && { slower: whole(fault.slower, 1, limits.slowerMs) }),
+    ...(fault.idleFor !== undefined && { idleFor: whole(fault.idleFor, 1, limits.untilMs) }),
     ...(fault.nth !== undefined && { nth: whole(fault.nth, 1, limits.nth) }),
     // A node has no link to itself, and there is no notification for a lost response.
     ...(peer !== undefined && peer !== fault.node && { peer }),

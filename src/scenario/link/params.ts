@@ -18,7 +18,7 @@
 //   lab=requests  workload=produce  partitions=3  recordsPerBatch=2  topicKnown=no  metadataLag=500
 //   calls=3  c1=send,0  c1.partition=2  c1.count=10  c1.every=100  c2=flush,5000  c3=close,6000  c3.timeout=100
 //   v1.knob.producer.retryBackoff=constant
-//   f1.answers=API-versions  f2.partition=0  f3.error=REQUEST_TIMED_OUT
+//   f1.answers=API-versions  f2.partition=0  f3.error=REQUEST_TIMED_OUT  f4.idleFor=60000  oneThread=yes
 //   lab=quorum  workload=quorum  start=elected  links=1-2-300,2-1-50  proposedBound=yes  n4.observer=yes
 //   lab=replication  workload=replication  order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A
 //   f1=lose-message,1,500  f1.peer=2  f1.message=Fetch+answer  f1.toldAfter=20  f2.resumes=inbox
@@ -99,6 +99,7 @@ function putFault(fault: Fault, key: string, put: PutParam): void {
   put(`${key}.answers`, answers && dashed(answers))
   put(`${key}.partition`, partition)
   put(`${key}.error`, error)
+  put(`${key}.idleFor`, fault.idleFor)
 }
 
 const faultOverrideText = ([fault, on]: readonly [number, boolean]): string => `${fault + 1}-${onOff(on)}`
@@ -272,6 +273,7 @@ function faultIn(key: string, take: TakeParam): unknown {
     answers: servedRequestsIn(take(`${key}.answers`)),
     partition: numberOrText(take(`${key}.partition`)),
     error: take(`${key}.error`),
+    idleFor: numberOrText(take(`${key}.idleFor`)),
     on: !rest.includes('off'),
   })
 }

@@ -76,7 +76,8 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
         ...optionalField(fields, path, 'resets', (value, where) => reader.flag(value, where, false)),
         ...optionalField(fields, path, 'answers', enumReader(reader, stillServedRequests)),
         ...optionalField(fields, path, 'partition', integerReader(reader, fieldBounds.faultPartition)),
-        ...optionalField(fields, path, 'error', enumReader(reader, produceErrors)),
+        ...optionalField(fields, path, 'error', (value, where) => readError(value, where, reader)),
+        ...optionalField(fields, path, 'idleFor', integerReader(reader, fieldBounds.idleFor)),
         on: reader.flag(fields.get('on'), field('on'), true),
       },
     )
@@ -90,6 +91,13 @@ function readUntil(input: unknown, path: string, at: number, reader: Reader): nu
     reader.add(path, 'The fault must end after it starts.', hint)
   }
   return until
+}
+
+function readError(input: unknown, path: string, reader: Reader): Fault['error'] {
+  if (input !== 'UNKNOWN_TOPIC_OR_PARTITION') return reader.oneOf(input, path, produceErrors)
+  const hint = 'Use the fault { "kind": "no topic" } in the Requests lab.'
+  reader.add(path, 'A missing topic is a fault of its own, because it also affects metadata.', hint)
+  return undefined
 }
 
 /** Reads the node at the other end of a link. It must differ from `node`. */

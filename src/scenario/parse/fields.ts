@@ -60,6 +60,7 @@ export const fieldBounds = {
   faultNode: count('The node of a fault', 0, limits.nodes - 1),
   faultAddress: count('The address', 1, limits.addresses),
   slower: length('The extra latency', 1, limits.slowerMs),
+  idleFor: length('The idle time after which a connection is dropped', 1, limits.untilMs),
   nth: count('The message number', 1, limits.nth),
   peer: count('The other node of a fault', 0, limits.nodes - 1),
   toldAfter: length('The time until the sender detects the loss', 0, limits.untilMs),
@@ -74,6 +75,9 @@ export const fieldBounds = {
   callPartition: count('The partition of a record', 0, limits.partitions - 1),
   callCount: count('The number of records', 1, limits.records),
   callEvery: length('The time between records', 0, limits.untilMs),
+  callTimeout: length('The timeout of a call', 0, limits.untilMs),
+  callRepeats: count('The number of calls', 1, limits.records),
+  callInterval: length('The time between calls', 0, limits.untilMs),
   closeTimeout: length('The timeout of close()', 0, limits.untilMs),
 } as const satisfies { readonly [field: string]: Bounds }
 

@@ -12,6 +12,7 @@ import {
 import type { FaultFieldName } from '../faults.ts'
 import {
   DEFAULT_EXTRA_LATENCY,
+  DEFAULT_IDLE_LIMIT,
   faultFields,
   linkDirections,
   produceErrors,
@@ -26,7 +27,10 @@ import { choice, describedChoice, flag, having, integer, list, object, type Sche
 const specificFields = ({ name, host }: Lab): { readonly [field in FaultFieldName]: Schema } => ({
   peer: integer(fieldBounds.peer, 'The index of the node at the other end. Default: all other nodes.'),
   way: choice(`The direction, relative to the ${host}. Default: both.`, linkDirections),
-  by: choice('How the client finds that the host is unreachable. Default: ICMP host.', unreachableBy),
+  by: choice(
+    'How the client finds that the host is unreachable. Default: ICMP host. A wrong address refuses connections by default.',
+    unreachableBy,
+  ),
   slower: { ...integer(fieldBounds.slower, 'The extra one-way latency.'), default: DEFAULT_EXTRA_LATENCY },
   message: choice('The type of the lost message. An "answer" is a response.', losableMessagesIn({ lab: name })),
   nth: integer(fieldBounds.nth, 'Which message of this type is lost, counted from "at". Default: the first.'),
@@ -35,10 +39,11 @@ const specificFields = ({ name, host }: Lab): { readonly [field in FaultFieldNam
     'The time until the sender detects a lost request. Default: it gets no error.',
   ),
   resumes: choice('What the node handles first after the pause. Default: timers.', resumeOrders),
-  resets: flag('Whether the next segment gets an RST. By default, it is dropped.'),
+  resets: flag('Whether the next segment gets an RST. By default, it is dropped, but a wrong address sends an RST.'),
   answers: choice('The requests that still get a response. Default: none.', stillServedRequests),
   partition: integer(fieldBounds.faultPartition, 'The partition that the broker leads. Default: all.'),
   error: choice('The error in responses to PRODUCE. Default: NOT_ENOUGH_REPLICAS.', produceErrors),
+  idleFor: { ...integer(fieldBounds.idleFor), default: DEFAULT_IDLE_LIMIT },
 })
 
 const onlyFor = (field: string, kinds: readonly string[]): Schema =>

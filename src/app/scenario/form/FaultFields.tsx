@@ -39,8 +39,7 @@ export default function FaultFields({
   const { host, faults } = labOf(scenario)
   const { wording, help, fields = [], isMomentary } = faults[kind]
   const kinds = Object.entries(faults).filter(
-    ([each, { needsWorkload = scenario.world.workload.kind }]) =>
-      each === kind || needsWorkload === scenario.world.workload.kind,
+    ([each, { workloads }]) => each === kind || (workloads?.includes(scenario.world.workload.kind) ?? true),
   )
   const inputs = inputsOfFault(scenario, index)
   const row = (name: string, label: string, adapt = (input: Input): Input => input): ReactNode => {
@@ -74,7 +73,7 @@ export default function FaultFields({
           <FieldChoice key={field.name} {...{ field, fault, nodes }} onChange={change} />
         ),
       )}
-      {host === 'broker' && <AddressRow fault={fault} index={index} nodes={nodes} />}
+      {host === 'broker' && !wording?.target && <AddressRow fault={fault} index={index} nodes={nodes} />}
       {row('start', isMomentary || wording ? 'At' : 'From', (input) => keepingEnd(input, index))}
       {row('end', wording?.end ?? 'Until')}
       <VariantsRow fault={fault} index={index} variants={variants} />

@@ -49,27 +49,25 @@ export class CallerLane {
   /** The call that blocks the caller, and the span in which the client lacks metadata after send() has failed. */
   private call: Word | undefined
   private metadataSpan = -1
+  private hasSeveralMethods = false
   /** The node that the caller is waiting for, and the span of that wait. */
   private wanted = -1
   private wantedSpan = -1
 
   onBlocked(at: number, row: number, what: Word, deadline: number, setting: string): void {
+    this.hasSeveralMethods ||= this.call !== undefined && this.call !== what
     this.call = what
     this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', waitLabelOf(what), row)
-    this.blockedBracket = this.brackets.startTimer(
-      at,
-      deadline,
-      'setting',
-      `${setting} ${formatDuration(deadline - at)}`,
-      row,
-    )
+    this.blockedBracket = !Number.isFinite(deadline)
+      ? -1
+      : this.brackets.startTimer(at, deadline, 'setting', `${setting} ${formatDuration(deadline - at)}`, row)
   }
 
   onUnblocked(at: number, row: number, what: Word, outcome: Word): void {
-    const failed = outcome === 'TimeoutException'
+    const failed = outcome !== 'response' && outcome !== 'metadata'
     if (this.blockedSpan >= 0) {
       this.spans.setEnd(this.blockedSpan, at)
-      this.brackets.shortenTo(this.blockedBracket, at)
+      if (this.blockedBracket >= 0) this.brackets.shortenTo(this.blockedBracket, at)
       if (failed && what === 'send()')
         this.metadataSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', 'no metadata yet', row)
     }
@@ -90,7 +88,7 @@ export class CallerLane {
   /** Handles an ATTEMPT row. `nth` is the attempt number and `name` is the target node. */
   onAttemptStart(at: number, row: number, what: Word, nth: number, name: string): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
-    attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth} · ${name}`
+    attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth} · ${/^[A-Z]/.test(what) ? `${what} to ` : ''}${name}`
     attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'pending', attempts.text, row)
   }
 
@@ -163,7 +161,7 @@ export class CallerLane {
     )
     return {
       id: 'caller',
-      name: call ?? 'Application',
+      name: (!this.hasSeveralMethods && call) || 'Application',
       about: '',
       role: 'summary',
       ...(tracks.length === 0 && { placeholder: 'no calls' }),

@@ -3,9 +3,11 @@
 
 import type { Lane, LaneGroup } from '../../../core/lanes/lane.ts'
 import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
+import { capitalize } from '../../../core/text/grammar.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../core/trace/words.ts'
+import { faultTargetOf } from '../../../models/client/faults.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
 import * as callKind from '../../../models/client/trace/callEvents.ts'
 import * as kind from '../../../models/client/trace/events.ts'
@@ -60,6 +62,8 @@ class ClientLanePass implements RowPass {
   /** Indexed by subject. Undefined for subjects that are neither a broker nor a connection. */
   private readonly lanes: (BrokerLane | undefined)[] = []
   private readonly connections: (ConnectionTrack | undefined)[] = []
+  /** The topic and the coordinator have a lane if they have a fault. */
+  private readonly targets = new Map<string, BrokerLane>()
   private readonly nodeNames = new Map<number, string>()
 
   constructor(
@@ -101,7 +105,7 @@ class ClientLanePass implements RowPass {
           row,
           this.word(row, 'what'),
           this.field(row, 'deadline'),
-          rules[why]?.setting ?? 'bound',
+          rules[why]?.setting ?? 'timeout',
         )
         break
       case kind.UNBLOCKED:
@@ -127,6 +131,7 @@ class ClientLanePass implements RowPass {
           this.caller.onCompleted(at, row, this.field(row, 'request'), this.word(row, 'outcome'))
         break
       case kind.FAULT:
+        this.onClusterFault(at, row, this.word(row, 'what'))
         this.lanes[subject]?.onFault(at, row, this.word(row, 'what'), this.field(row, 'until'))
         break
       default: {
@@ -134,6 +139,14 @@ class ClientLanePass implements RowPass {
         if (connection) this.connectionRow(connection, row, at, what, why, subject)
       }
     }
+  }
+
+  private onClusterFault(at: number, row: number, what: Word): void {
+    const target = faultTargetOf(what)
+    if (!target) return
+    const lane = this.targets.get(target) ?? new BrokerLane(-1, target, 0, false)
+    this.targets.set(target, lane)
+    lane.onFault(at, row, what, this.field(row, 'until'))
   }
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
@@ -253,7 +266,11 @@ class ClientLanePass implements RowPass {
     const further = brokers.filter(({ role }) => !role).slice(MAX_MAIN_BROKERS)
     const foldFurther = (lane: Lane): Lane => (further.includes(lane) ? { ...lane, role: 'minor' } : lane)
     const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers), ...producerIdLanes(this.trace)]
-    return { lanes: [...above, this.loop.finish(until), ...brokers.map(foldFurther)] }
+    const targets = [...this.targets].map(([id, lane]): Lane => {
+      const { labels, tracks } = lane.finish(until, false)
+      return { id, name: capitalize(id), about: '', labels, tracks }
+    })
+    return { lanes: [...above, this.loop.finish(until), ...targets, ...brokers.map(foldFurther)] }
   }
 
   private requestName(row: number): string {

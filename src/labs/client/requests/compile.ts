@@ -1,6 +1,7 @@
 // Compiles a variant of a scenario into the input of a client run.
 
 import { effectiveSettings } from '../../../kafka/settings/effective.ts'
+import { reportsTopicError } from '../../../models/client/behavior/releases.ts'
 import { producerBehaviorOf } from '../../../models/client/behavior/resolveProducer.ts'
 import { compileApiCall } from '../../../models/client/compile/apiCall.ts'
 import { compileClient } from '../../../models/client/compile/client.ts'
@@ -21,8 +22,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const world = worldOf(scenario, variant)
   const settings = effectiveSettings(spec, componentOf(world.workload))
   const client = compileClient(scenario, variant, settings, rowLimit)
-  if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, spec, client) }
+  if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, spec, world, client) }
   if (world.workload.kind !== 'produce') return client
   const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, endOf(scenario))
-  return { ...client, producer }
+  return { ...client, producer: { ...producer, reportsTopicError: reportsTopicError(spec.kafka) } }
 }

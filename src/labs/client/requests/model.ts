@@ -14,6 +14,7 @@ import { model as client } from '../model.ts'
 import { clientInputOf } from './compile.ts'
 import { firstEvent } from './headline/firstEvent.ts'
 import { remarks, statements } from './headline/statements.ts'
+import { incidentRemarks } from './results/incidents.ts'
 import { leaderRemarks } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
 
@@ -23,7 +24,11 @@ export const model: LabModel = {
   settingMarks,
   resultOf,
   statements,
-  remarks: (run, variants) => [...remarks(run, variants), ...leaderRemarks(run, variants)],
+  remarks: (run, variants) => [
+    ...remarks(run, variants),
+    ...leaderRemarks(run, variants),
+    ...incidentRemarks(run, variants),
+  ],
   referral: (run, variants) => (leaderRemarks(run, variants).length > 0 ? 'failover' : undefined),
   firstEvent,
   events: {

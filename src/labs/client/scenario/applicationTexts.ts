@@ -27,8 +27,8 @@ export const workloadTexts: { readonly [kind in ClientWorkload['kind']]: Workloa
     help: 'A producer sends records to 1 topic. The run shows the outcome of each record and what the caller sees.',
   },
   consumer: {
-    choice: () => 'calls partitionsFor() on a consumer',
-    help: 'A new consumer requests the partitions of a topic from any broker at 0 s. It retries until default.api.timeout.ms expires.',
+    choice: () => 'makes calls on a consumer',
+    help: 'One thread makes the calls in order. Without a list, it calls partitionsFor() at 0 s. The first broker leads the partition, and the last is the coordinator.',
   },
   admin: {
     choice: () => 'calls listTopics() on an admin client',

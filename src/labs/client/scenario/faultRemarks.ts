@@ -62,6 +62,8 @@ function inapplicableRemark(
   if (address !== undefined && address > broker.addresses) {
     return `Address ${address} does not exist, because ${broker.name} has only ${formatCount(broker.addresses, 'address', 'addresses')}.`
   }
+  const makesCalls = world.workload.kind === 'consumer' && world.workload.calls !== undefined
+  if (kind === 'no coordinator' && !makesCalls) return 'This fault affects only a consumer with a list of calls.'
   if (producerOnlyFaults.includes(kind) && lab === 'client')
     return 'This fault affects only records, and this scenario sends none.'
   if (partition !== undefined && world.workload.kind === 'produce' && partition >= world.workload.partitions)
@@ -72,8 +74,8 @@ function inapplicableRemark(
   return undefined
 }
 
-/** Leadership does not depend on the network path, so no other fault masks these. */
-const leadershipFaults: readonly string[] = ['take over', 'no leader']
+/** Topics, groups and leadership do not depend on the network path, so no other fault masks these. */
+const leadershipFaults: readonly string[] = ['take over', 'no leader', 'no topic', 'no coordinator']
 const producerOnlyFaults: readonly string[] = [...leadershipFaults, 'answer error']
 
 const formatFault = ({ index, kind }: IndexedFault): string => `fault ${index + 1} (${faultLabel(kind)})`
@@ -121,7 +123,7 @@ function describeBlocking(fault: Fault): string | undefined {
   return fault.kind === 'backlog full' ? 'blocks new connections' : undefined
 }
 
-const behindListener: readonly string[] = ['backlog full', 'stall', 'mute', 'pause', 'answer error']
+const behindListener: readonly string[] = ['backlog full', 'stall', 'tls mismatch', 'mute', 'pause', 'answer error']
 const oncePerCondition: readonly string[] = ['unreachable', 'refuse', 'stop', ...behindListener]
 
 /** Explains why `cover` masks the fault completely. Undefined if the fault may still have an effect. */

@@ -58,3 +58,7 @@ export function producerBehaviorIdOf(kafka: string): ProducerBehaviorId {
   const row = rowOf(kafka)
   return typeof row === 'string' ? row : row[1]
 }
+
+/** Whether a send() that gets no metadata has the error of its topic as the cause (3.9, KafkaProducer.waitOnMetadata). */
+export const reportsTopicError = (kafka: string): boolean =>
+  ['current', 'current-4'].includes(producerBehaviorIdOf(kafka))

@@ -1,13 +1,15 @@
 // Compiles a consumer or admin client call into run input: the timeouts of the call and of its attempts in a given
 // release.
 
-import { FOREVER, ms } from '../../../core/time.ts'
+import { FOREVER, instant, ms } from '../../../core/time.ts'
 import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import type { Variant } from '../../../scenario/scenario.ts'
+import { limits, type Variant, type World } from '../../../scenario/scenario.ts'
 import type { BehaviorId } from '../behavior/connections.ts'
 import { behaviorIdOf } from '../behavior/releases.ts'
-import type { ApiWorkload } from '../scenario/types.ts'
-import type { ApiCall, ClientWorld } from './world.ts'
+import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
+import { type ApiWorkload, type ConsumerCall, DEFAULT_POLL_TIMEOUT } from '../scenario/types.ts'
+import { leadersOf } from './producer.ts'
+import type { ApiCall, ClientWorld, PlannedCall } from './world.ts'
 
 /** The behavior switches of the consumer and the admin client above the network layer. */
 type CallBehavior = {
@@ -63,19 +65,39 @@ const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
 const MAX_POLL_MS = 5_000
 
 /** Compiles the scenario's API call for one variant. */
-export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behavior }: ClientWorld): ApiCall {
+export function compileApiCall(
+  workload: ApiWorkload,
+  variant: Variant,
+  world: World,
+  { behavior, until }: ClientWorld,
+): ApiCall {
+  const { kind, timeout, calls = [{ at: 0, what: 'partitionsFor' }] } = workload
   const value = effectiveSettings(variant, kind)
   const row = behaviorIdOf(variant.kafka)
   const { poll, readyTimeout } = callBehaviors[row]
   const requestTimeout = settingDuration(value('request.timeout.ms'))
   const setting = value('default.api.timeout.ms')
-  // A consumer call has no timeout parameter before KIP-266.
-  const own = kind === 'admin' || setting !== undefined ? timeout : undefined
+  const limitOf = (
+    what: ConsumerCall['what'] | undefined,
+    own: number | undefined,
+  ): Pick<ApiCall, 'budget' | 'boundBy'> => {
+    if (what === 'poll') return { budget: ms(own ?? DEFAULT_POLL_TIMEOUT), boundBy: 'the call' }
+    // Before KIP-266, a consumer call has no timeout parameter, and most block without a limit.
+    if (own !== undefined && (kind === 'admin' || setting !== undefined))
+      return { budget: ms(own), boundBy: 'the call' }
+    if (setting !== undefined) return { budget: settingDuration(setting), boundBy: 'default.api.timeout.ms' }
+    return what === 'position' || what === 'committed' || what === 'commitSync'
+      ? { budget: FOREVER, boundBy: 'nothing' }
+      : { budget: requestTimeout, boundBy: 'request.timeout.ms' }
+  }
+  const planned: PlannedCall[] = []
+  for (const { at, what, count = 1, every = 0, timeout: own = timeout } of calls)
+    for (let n = 0; n < count && planned.length < limits.records; n++)
+      planned.push({ at: instant(at + n * every), what, ...limitOf(what, own) })
   const heartbeat = poll === 'at most a heartbeat' ? Number(value('heartbeat.interval.ms') ?? MAX_POLL_MS) : MAX_POLL_MS
   return {
     client: kind,
-    budget: own === undefined ? settingDuration(setting ?? requestTimeout) : ms(own),
-    boundBy: own !== undefined ? 'the call' : setting === undefined ? 'request.timeout.ms' : 'default.api.timeout.ms',
+    ...limitOf(undefined, timeout),
     requestTimeout,
     retries: kind === 'admin' ? Number(value('retries')) : Number.POSITIVE_INFINITY,
     retryBackoffGrows: 'retryBackoff' in behavior && behavior.retryBackoff === 'exponential',
@@ -84,5 +106,14 @@ export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant,
     waitsForNode: poll === 'at most a heartbeat',
     unsentTimeout: poll === 'as asked' ? ms(0) : requestTimeout,
     readyTimeout: readyTimeout ? requestTimeout : FOREVER,
+    ...(kind === 'consumer' && {
+      consumer: {
+        calls: planned,
+        behavior: producerBehaviorOf(variant),
+        leaders: leadersOf(world, 1, until),
+        coordinator: world.nodes.findLastIndex(({ membership }) => membership !== 'left') + 1 || 1,
+        isPollBounded: setting !== undefined,
+      },
+    }),
   }
 }

@@ -6,10 +6,10 @@
 // Faults that drop packets take precedence, then faults that refuse connections. The rest apply together.
 
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault, stillServedRequests } from '../../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, DEFAULT_IDLE_LIMIT, type Fault, stillServedRequests } from '../../../scenario/faults.ts'
 import type { ClientFault } from '../faults.ts'
 import { losableMessages } from '../scenario/types.ts'
-import type { ConditionCauses, FaultRow, Host, HostCondition, MessageLoss, Reset } from './world.ts'
+import type { ConditionCauses, FaultRow, Host, HostCondition, IdleLimit, MessageLoss, Reset } from './world.ts'
 
 /** A fault with its index in the scenario, its end and its weight. The lowest weight takes precedence. */
 type IndexedFault = ClientFault & { readonly index: number; readonly end: Instant; readonly weight: number }
@@ -35,6 +35,7 @@ const kindsByPrecedence = [
   'stop',
   'backlog full',
   'stall',
+  'tls mismatch',
   'mute',
   'pause',
   'slow link',
@@ -119,7 +120,7 @@ function buildCondition(at: Instant, faults: readonly IndexedFault[], well: Host
     returns: by.back < 0,
     listener: any(refuses) ? 'refuses' : is('backlog full') ? 'ignores' : 'accepts',
     unreachable: first?.kind === 'unreachable' ? (first.by ?? 'ICMP host') : undefined,
-    channel: is('stall') ? 'stalls' : 'ready',
+    channel: is('stall') ? 'stalls' : is('tls mismatch') ? 'mismatches' : 'ready',
     answers: servedRequests(now.filter(({ kind }) => kind === 'mute')),
     pausedUntil: pauses.length > 0 ? instant(Math.max(...pauses)) : START,
     connect: ms(latencyOut + latencyBack),
@@ -142,7 +143,7 @@ function conditionCausesOf(now: readonly IndexedFault[]): ConditionCauses {
     out: decides(passesNone('to broker')),
     back: decides(passesNone('from broker')),
     listener: decides((fault) => refuses(fault) || fault.kind === 'backlog full'),
-    channel: decides(({ kind }) => kind === 'stall'),
+    channel: decides(({ kind }) => kind === 'stall' || kind === 'tls mismatch'),
     answers: decides(({ kind }) => kind === 'mute' || kind === 'pause'),
   }
 }
@@ -231,19 +232,46 @@ function lossesOf(faults: readonly IndexedFault[]): MessageLoss[] {
     }))
 }
 
+const idleLimitOf = ({ at, end, index, address, idleFor = DEFAULT_IDLE_LIMIT }: IndexedFault): IdleLimit => ({
+  at: instant(at),
+  until: end,
+  fault: index,
+  address: address === undefined ? undefined : address - 1,
+  idleFor: ms(idleFor),
+})
+
+/** A fault as it appears to a connection attempt to the advertised address. */
+function atAdvertisedAddress(fault: IndexedFault): IndexedFault {
+  if (fault.kind !== 'wrong address') return fault
+  const kind = fault.by ? 'unreachable' : fault.resets === false ? 'black hole' : 'refuse'
+  // The attempt does not reach the broker, so this fault takes precedence over those of the broker.
+  return { ...fault, kind, weight: -1 }
+}
+
 /** Compiles a node's faults into conditions, resets and losses. Faults on nonexistent addresses are ignored. */
 export function compileHostFaults(
   all: readonly IndexedFault[],
   addresses: number,
   until: number,
   well: HostCondition,
-): Pick<Host, 'conditions' | 'resets' | 'losses'> {
+): Pick<Host, 'conditions' | 'resets' | 'losses' | 'advertised' | 'idleLimits'> {
   const faults = all.filter(({ address = 1 }) => address <= addresses)
   const apart = faults.some(({ address }) => address !== undefined)
-  const conditions = Array.from({ length: apart ? addresses : 1 }, (_, address) =>
-    conditionsOf(faultsOfAddress(faults, address), until, well),
-  )
-  return { conditions, resets: resetsOf(faults, conditions, until), losses: lossesOf(faults) }
+  const byAddress = (of: readonly IndexedFault[]) =>
+    Array.from({ length: apart ? addresses : 1 }, (_, address) =>
+      conditionsOf(faultsOfAddress(of, address), until, well),
+    )
+  const conditions = byAddress(faults)
+  const idleLimits = faults.filter(({ kind }) => kind === 'drop idle').map(idleLimitOf)
+  return {
+    conditions,
+    resets: resetsOf(faults, conditions, until),
+    losses: lossesOf(faults),
+    ...(faults.some(({ kind }) => kind === 'wrong address') && {
+      advertised: byAddress(faults.map(atAdvertisedAddress)),
+    }),
+    ...(idleLimits.length > 0 && { idleLimits }),
+  }
 }
 
 /** The faults of all nodes for the trace, sorted by time. */

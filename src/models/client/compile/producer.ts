@@ -32,6 +32,7 @@ export function compileProducer(
     errors: errorsOf(world),
     topicKnown,
     ...(produce.newProducer && { isNew: true }),
+    ...(produce.oneThread && { oneThread: true }),
     calls: expandCalls(produce, until).filter(isSupportedBy(behavior)).map(withSupportedTimeout(behavior)),
     lastCallAt: Math.max(0, ...produce.calls.map((call) => nextAt({ call, come: repeatCount(call) - 1 }))),
   }
@@ -92,19 +93,26 @@ const faultsOf = ({ faults, nodes }: World, ...kinds: Fault['kind'][]): readonly
  * The partition leaders by node id, with one entry per change. Each change increments the epoch, including a change to
  * no leader.
  */
-function leadersOf(world: World, partitions: number, until: number): Leaders[] {
-  const faults = faultsOf(world, 'take over', 'no leader')
+export function leadersOf(world: World, partitions: number, until: number): Leaders[] {
+  const faults = faultsOf(world, 'take over', 'no leader', 'no topic')
   const turns = [0, ...faults.flatMap((fault) => [fault.at, endOf(fault)])].filter((at) => at <= until)
   const entries: Leaders[] = []
   for (const at of [...new Set(turns)].sort((a, b) => a - b)) {
     const before = entries.at(-1)
     const leaders = Array.from({ length: partitions }, (_, partition) => leaderAt(at, partition, faults, world))
-    if (before && leaders.every((leader, partition) => leader === before.leaders[partition])) continue
+    const isMissing = faults.some((fault) => fault.kind === 'no topic' && isActiveAt(fault, at))
+    if (isMissing) leaders.fill(undefined)
+    if (
+      before &&
+      !before.isMissing === !isMissing &&
+      leaders.every((leader, partition) => leader === before.leaders[partition])
+    )
+      continue
     const epochs = leaders.map((leader, partition) => {
       const epoch = before?.epochs[partition] ?? 1
       return before && leader !== before.leaders[partition] ? epoch + 1 : epoch
     })
-    entries.push({ at: instant(at), leaders, epochs })
+    entries.push({ at: instant(at), leaders, epochs, ...(isMissing && { isMissing }) })
   }
   return entries
 }

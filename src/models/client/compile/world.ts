@@ -7,7 +7,7 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import type { ClientFaultKind } from '../faults.ts'
-import type { TcpMessage } from '../scenario/types.ts'
+import type { ConsumerMethod, TcpMessage } from '../scenario/types.ts'
 
 /** The client's settings after Kafka's post-processing. */
 export type ClientConfig = {
@@ -43,7 +43,7 @@ export type HostCondition = {
    * How the host is reported unreachable (ARP or ICMP). Undefined if it is reachable or packets are dropped silently.
    */
   readonly unreachable: Fault['by']
-  readonly channel: 'ready' | 'stalls' | 'rejects'
+  readonly channel: 'ready' | 'stalls' | 'rejects' | 'mismatches'
   /** The requests that the host responds to. */
   readonly answers: 'all' | NonNullable<Fault['answers']> | 'none'
   /** The process is paused and requests wait until this time. A time in the past means it is not paused. */
@@ -85,6 +85,9 @@ export type Host = {
    * One list per address, sorted by `at` and starting at 0. There is a single list if all addresses behave the same.
    */
   readonly conditions: readonly (readonly HostCondition[])[]
+  /** The conditions for connection attempts to the address in metadata, if a fault makes it a wrong one. */
+  readonly advertised?: Host['conditions']
+  readonly idleLimits?: readonly IdleLimit[]
   /** The events that break established connections. */
   readonly resets: readonly Reset[]
   readonly losses: readonly MessageLoss[]
@@ -106,6 +109,9 @@ export type Reset = {
    */
   readonly what: 'told' | 'forgotten by the host' | 'forgotten by the path'
 }
+
+/** Between `at` and `until`, the path drops a connection that has been idle for `idleFor`. */
+export type IdleLimit = Pick<MessageLoss, 'at' | 'until' | 'fault' | 'address'> & { readonly idleFor: Ms }
 
 /** Drops the n-th message of a kind between `at` and `until`. Retransmissions count. */
 export type MessageLoss = {
@@ -178,6 +184,8 @@ export type Leaders = {
   readonly at: Instant
   readonly leaders: readonly (number | undefined)[]
   readonly epochs: readonly number[]
+  /** The topic does not exist, so no partition has a leader. */
+  readonly isMissing?: true
 }
 
 /** PRODUCE requests that reach the broker in [`from`, `to`) fail with this error code. */
@@ -217,6 +225,10 @@ export type ProducerWorld = {
   readonly topicKnown: boolean
   /** The producer has just been created. If it is idempotent, it has no producer ID yet. */
   readonly isNew?: boolean
+  /** A call starts only when the previous one has returned. */
+  readonly oneThread?: boolean
+  /** The TimeoutException of a wait for metadata has the topic's error as its cause. */
+  readonly reportsTopicError?: boolean
   /** Metadata responses include the topic even if it was not requested, as in some recordings. */
   readonly alwaysReportsTopic?: boolean
   /** The nodes that it connects to at the start, as a recorded producer had done. */
@@ -227,12 +239,23 @@ export type ProducerWorld = {
   readonly lastCallAt?: number
 }
 
-/** One consumer call (partitionsFor) or admin client call (listTopics) made at time 0, with its timeouts. */
+/** A call of a consumer, which does not start before `at`. */
+export type PlannedCall = Pick<ApiCall, 'budget' | 'boundBy'> & { readonly at: Instant; readonly what: ConsumerMethod }
+
+/** The calls of a consumer, and the state of its partition and its group. */
+export type ConsumerWorld = Pick<ProducerWorld, 'behavior' | 'leaders'> & {
+  readonly calls: readonly PlannedCall[]
+  readonly coordinator: number
+  /** The timeout of poll() also limits its wait for the group and the position (2.0, KIP-266). */
+  readonly isPollBounded: boolean
+}
+
+/** The timeouts of a consumer's calls, or of an admin client's call (listTopics) at time 0. */
 export type ApiCall = {
   readonly client: 'consumer' | 'admin'
   /** The total timeout, and its origin: a setting or the call's own argument. */
   readonly budget: Ms
-  readonly boundBy: 'default.api.timeout.ms' | 'request.timeout.ms' | 'the call'
+  readonly boundBy: 'default.api.timeout.ms' | 'request.timeout.ms' | 'the call' | 'nothing'
   /** The timeout of one attempt. */
   readonly requestTimeout: Ms
   /** The admin client's retry limit. Infinity for a consumer, which retries until the call times out. */
@@ -249,6 +272,8 @@ export type ApiCall = {
   readonly unsentTimeout: Ms
   /** Admin client: how long a node may take to become ready. FOREVER means no limit. */
   readonly readyTimeout: Ms
+  /** Absent for an admin client. */
+  readonly consumer?: ConsumerWorld
 }
 
 /** When a response arrives, given the write of its request and the previous response on the connection. */

@@ -16,6 +16,8 @@ import {
 } from '../../../core/trace/trace.ts'
 import type { LabEvents } from '../../../labs/model.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import { ATTEMPTED } from '../trace/callEvents.ts'
+import { POLL_EMPTY } from '../trace/callRules.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
@@ -31,6 +33,7 @@ import {
   isLost,
   isMetadata,
 } from './causeSentences.ts'
+import { faultBefore } from './faultSentences.ts'
 import { previousPoll } from './previousPoll.ts'
 
 /** Once a chain reaches this length, only its root cause is added. */
@@ -76,6 +79,7 @@ const withoutRepeats = (chain: readonly CauseLink[]): CauseLink[] =>
 
 /** The cause of `row` in the chain that starts at `top`, or -1 at the root cause. */
 function nextCause(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
+  if (hasRule(trace, row, rule.TOPIC_UNKNOWN)) return faultBefore(trace, row, ['no topic']) ?? -1
   // Only the age of the earlier metadata matters here, not how it was fetched.
   if (isOutOfDate(trace, row, top)) return startOf(trace)
   if (isCallerTimeout(trace, row)) return lastFailureBefore(trace, row)
@@ -94,16 +98,29 @@ const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -
 /** Whether a caller timed out waiting for metadata. */
 const isCallerTimeout = (trace: Trace, row: number): boolean =>
   (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 'outcome') === 'TimeoutException') ||
+  hasRule(trace, row, POLL_EMPTY) ||
+  hasRule(trace, row, rule.SEND_TIMED_OUT_TOPIC) ||
   ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
     (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
 
+const incidentRules = [rule.ADVERTISED_REFUSED, rule.TLS_MISMATCH, rule.TOPIC_UNKNOWN]
+
+const needsLeader = (trace: Trace, row: number): boolean =>
+  kindOf(trace, row) === kind.UNBLOCKED && ['poll()', 'position()', 'endOffsets()'].includes(wordAt(trace, row, 'what'))
+
 /**
- * The last failure before `row`: a lost SYN, a lost, queued or stalled request, or a failed metadata update.
- * Defaults to the recorded cause.
+ * The last failure before `row`: a lost SYN, a lost, queued or stalled request, an error response, or a failed
+ * metadata update. Defaults to the recorded cause.
  */
 function lastFailureBefore(trace: Trace, row: number): number {
   for (let r = row - 1; r >= 0; r--) {
     const what = kindOf(trace, r)
+    if (incidentRules.some((why) => hasRule(trace, r, why))) return r
+    if (what === ATTEMPTED && kindOf(trace, causeOf(trace, r)) === kind.FAULT) return r
+    // A consumer keeps requesting metadata while its partition has no leader.
+    const leaderless =
+      isMetadata(trace, r, 'updated') && needsLeader(trace, row) && faultBefore(trace, r, ['no leader'])
+    if (leaderless && fieldOf(trace, leaderless, 'until') > timeOfRow(trace, r)) return leaderless
     if (what === kind.LOST || isMetadata(trace, r, 'failed')) return r
     if (what === kind.QUEUED && wordAt(trace, r, 'api') === 'METADATA') return r
     if (what === kind.SYN && isLost(trace, r)) return r

@@ -5,6 +5,7 @@ import { capitalize, formatList } from '../../../core/text/grammar.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt } from '../../../results/names.ts'
+import { faultTargetOf } from '../faults.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'
 
@@ -26,6 +27,16 @@ const faultStartTexts: { readonly [what in Word]?: FaultText } = {
   'take over': ['becomes the leader'],
   'no leader': ['stops leading its partitions', 'They have no leader.'],
   'answer error': ['responds to every PRODUCE request with an error'],
+  'wrong address': ['advertises a wrong address (advertised.listeners)', 'Only its bootstrap address works.'],
+  'drop idle': ['is behind a load balancer that drops idle connections', 'Neither side is notified.'],
+  'tls mismatch': ['does not match the security.protocol of the client', 'Only one side uses TLS.'],
+  'no topic': ['does not exist', 'Brokers report UNKNOWN_TOPIC_OR_PARTITION.'],
+  'no coordinator': ['is not available', 'Brokers report COORDINATOR_NOT_AVAILABLE.'],
+}
+
+function affectedBy(trace: Trace, row: number): string {
+  const target = faultTargetOf(wordAt(trace, row, 'what'))
+  return target ? `the ${target}` : peerOf(trace, row)
 }
 
 /** False for a kind that a lab adds and describes itself. */
@@ -38,7 +49,7 @@ export function faultText(trace: Trace, row: number): FaultText {
   const [does, ...effect] = faultStartTexts[what] ?? [what]
   const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatSecondsOrMillis(until)}` : ''
   const except = what === 'mute' ? responsiveApisText(trace, row) : ''
-  return [`${peerOf(trace, row)} ${does}${ends}${except}.`, ...effect]
+  return [`${affectedBy(trace, row)} ${does}${ends}${except}.`, ...effect]
 }
 
 export const describeFaultStart = (trace: Trace, row: number): string => capitalize(faultText(trace, row).join(' '))
@@ -72,9 +83,21 @@ const faultEndTexts: { readonly [what in Word]?: string } = {
   'take over': 'returns the leadership that it took over',
   'no leader': 'leads its partitions again',
   'answer error': 'accepts PRODUCE requests again',
+  'wrong address': 'advertises the right address',
+  'drop idle': 'no longer loses idle connections',
+  'tls mismatch': 'matches the security.protocol of the client',
+  'no topic': 'is created',
+  'no coordinator': 'becomes available',
 }
 
 export function describeFaultEnd(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 'what')
-  return `${capitalize(peerOf(trace, row))} ${faultEndTexts[what] ?? 'recovers'}.`
+  return `${capitalize(affectedBy(trace, row))} ${faultEndTexts[what] ?? 'recovers'}.`
+}
+
+/** The last fault of the given kinds that began before a row. */
+export function faultBefore(trace: Trace, before: number, what: readonly Word[]): number | undefined {
+  for (let row = before - 1; row >= 0; row--)
+    if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 'what'))) return row
+  return undefined
 }

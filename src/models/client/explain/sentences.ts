@@ -104,6 +104,8 @@ function describeMetadata(trace: Trace, row: number): string {
   const nodes = formatList(restFieldsOf(trace, row).map((node) => nodeName(trace, node)))
   switch (wordAt(trace, row, 'what')) {
     case 'updated':
+      if (hasRule(trace, row, rule.TOPIC_UNKNOWN))
+        return 'The client receives metadata with UNKNOWN_TOPIC_OR_PARTITION for its topic.'
       return `The client receives metadata that lists ${formatList(brokersOf(trace, row)) || 'no brokers'}.`
     case 'failed':
       return `The metadata update fails. The next one waits ${metadataBackoffText(trace, row)} (retry.backoff.ms).`
@@ -208,7 +210,10 @@ const describeStall: RowDescriber = (trace, row) =>
 const describeChannelReady: RowDescriber = (trace, row) => `The handshake with ${peerOf(trace, row)} completes.`
 const describeKernelTimeout: RowDescriber = (trace, row) =>
   `The kernel times out the connection attempt to ${peerOf(trace, row)} (ETIMEDOUT).`
-const describeRefused: RowDescriber = (trace, row) => `${capitalize(peerOf(trace, row))} refuses the connection (RST).`
+const describeRefused: RowDescriber = (trace, row) =>
+  hasRule(trace, row, rule.ADVERTISED_REFUSED)
+    ? `The advertised address of ${peerOf(trace, row)} refuses the connection (RST).`
+    : `${capitalize(peerOf(trace, row))} refuses the connection (RST).`
 const describeUnreachable: RowDescriber = (trace, row) =>
   hasRule(trace, row, rule.ARP_FAILED)
     ? `The ARP requests for ${peerOf(trace, row)} get no response (${wordAt(trace, row, 'error')}).`
@@ -218,6 +223,8 @@ function describeDropped(trace: Trace, row: number): string {
   const error = wordAt(trace, row, 'error')
   const kernel = `The kernel times out the connection to ${peerOf(trace, row)} (${error}).`
   const unreachable = error === 'ETIMEDOUT' ? '' : ' The host was last reported as unreachable.'
+  if (hasRule(trace, row, rule.TLS_MISMATCH))
+    return `${capitalize(peerOf(trace, row))} closes the connection, because only one side uses TLS.`
   if (hasRule(trace, row, rule.DATA_GAVE_UP)) return `${kernel} No retransmission was acknowledged.${unreachable}`
   if (hasRule(trace, row, rule.KEEPALIVE_GAVE_UP)) return `${kernel} Its keepalive probes got no response.`
   return `${capitalize(peerOf(trace, row))} resets the connection (RST).`

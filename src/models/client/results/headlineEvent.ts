@@ -78,17 +78,38 @@ export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'ro
     : { headline, row, of: 'send() fails', word: 'immediately' }
 }
 
-/** The row at which a consumer or admin client call ended, or -1. */
-export function callEndRow(trace: Trace): number {
-  const row = firstRowOfKind(trace, kind.UNBLOCKED)
-  return row >= 0 && wordAt(trace, row, 'what') !== 'send()' ? row : -1
+/** A call of a consumer or an admin client. `end` is -1 if it still blocks. */
+type ApiCallRows = { readonly row: number; end: number }
+
+export function apiCallsIn(trace: Trace): ApiCallRows[] {
+  const calls: ApiCallRows[] = []
+  for (let row = 0; row < trace.rows; row++) {
+    const what = kindOf(trace, row)
+    if ((what !== kind.BLOCKED && what !== kind.UNBLOCKED) || wordAt(trace, row, 'what') === 'send()') continue
+    if (what === kind.BLOCKED) calls.push({ row, end: -1 })
+    else calls[calls.length - 1].end = row
+  }
+  return calls
 }
 
-/** The row at which a consumer or admin client call started, or -1 if the run has no such call. */
-export function callStartRow(trace: Trace): number {
-  const row = firstRowOfKind(trace, kind.BLOCKED)
-  return row >= 0 && wordAt(trace, row, 'what') !== 'send()' ? row : -1
+const mainCalls = new WeakMap<Trace, ApiCallRows>()
+
+/** The call that the result is about: one that throws, or else blocks, or else returns nothing. The longest of those. */
+function mainCallOf(trace: Trace): ApiCallRows {
+  const rank = ({ end }: ApiCallRows): number =>
+    end < 0 ? 1 : ['empty result', 'response'].indexOf(wordAt(trace, end, 'outcome')) * 2 + 2
+  const waited = ({ end }: ApiCallRows): number => (end < 0 ? 0 : fieldOf(trace, end, 'waited'))
+  const main = mainCalls.get(trace) ??
+    apiCallsIn(trace).sort((a, b) => rank(a) - rank(b) || waited(b) - waited(a))[0] ?? { row: -1, end: -1 }
+  mainCalls.set(trace, main)
+  return main
 }
+
+/** The row at which the main call of a consumer or admin client ended, or -1. */
+export const callEndRow = (trace: Trace): number => mainCallOf(trace).end
+
+/** The row at which that call started, or -1 if the run has no such call. */
+export const callStartRow = (trace: Trace): number => mainCallOf(trace).row
 
 /** The row of the headline event, or -1. `leader` is the broker that the workload connects to, if any. */
 function headlineRow(trace: Trace, leader: string | undefined): number {

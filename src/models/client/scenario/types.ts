@@ -41,6 +41,7 @@ export type ClientWorkload =
  * lingers.
  * `recordSize`: bytes per record, counted against batch.size and buffer.memory. If absent, records have no size.
  * `metadataLag`: how stale the leaders in metadata responses are, in ms.
+ * `oneThread`: a call starts only when the previous one has returned. If absent, each call has its own thread.
  */
 export type ProduceWorkload = {
   readonly kind: 'produce'
@@ -50,6 +51,7 @@ export type ProduceWorkload = {
   readonly topicKnown: boolean
   readonly metadataLag?: number
   readonly newProducer?: true
+  readonly oneThread?: true
   readonly calls: readonly ProduceCall[]
 }
 
@@ -72,12 +74,43 @@ export type ProduceCall =
 /**
  * One call at time 0: a consumer's partitionsFor() or an admin client's listTopics(). `known` means that the client
  * already knows its brokers, not only its bootstrap servers. `timeout` is the call's own timeout in ms. If it is
- * absent, the settings apply.
+ * absent, the settings apply. A consumer with `calls` makes those instead, and `timeout` is their default.
  */
 export type ApiWorkload = {
   readonly kind: 'consumer' | 'admin'
   readonly known: boolean
   readonly timeout?: number
+  readonly calls?: readonly ConsumerCall[]
+}
+
+/** These methods change only the consumer's own state, so they return immediately. */
+export const localMethods = ['subscribe', 'assign', 'seek'] as const
+export const consumerMethods = [
+  'poll',
+  'position',
+  'committed',
+  'commitSync',
+  'endOffsets',
+  'partitionsFor',
+  ...localMethods,
+] as const
+export type ConsumerMethod = (typeof consumerMethods)[number]
+
+export const isLocalMethod = (what: ConsumerMethod): boolean => localMethods.some((each) => each === what)
+
+/** The timeout of a poll() that has none, in ms. */
+export const DEFAULT_POLL_TIMEOUT = 1000
+
+/**
+ * One thread makes a consumer's calls in list order. A call is made `count` times (default 1), not before `at` and
+ * then `every` ms apart (default 0). Without subscribe(), the consumer has its partition assigned.
+ */
+export type ConsumerCall = {
+  readonly at: number
+  readonly what: ConsumerMethod
+  readonly timeout?: number
+  readonly count?: number
+  readonly every?: number
 }
 
 /** The workload kinds of each of the two labs. */

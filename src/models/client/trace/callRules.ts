@@ -22,3 +22,7 @@ export const NODE_NEVER_READY = rule('node-never-ready', 'setting', 'request.tim
 export const WAIT_API = rule('wait-api', 'client')
 export const WAIT_HEARTBEAT = rule('wait-heartbeat', 'setting', 'heartbeat.interval.ms')
 export const WAIT_ATTEMPT = rule('wait-attempt', 'setting', 'retry.backoff.ms')
+export const API_BLOCKS_FOREVER = rule('api-blocks-for-ever', 'client')
+export const POLL_EMPTY = rule('poll-empty', 'client')
+export const NOT_ASSIGNED = rule('not-assigned', 'client')
+export const ATTEMPT_DIRECTED = rule('attempt-directed', 'client')

@@ -327,6 +327,26 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId>
     description: 'Another update is due if the response lacks a leader or a newly requested topic.',
   },
 
+  // Common incidents.
+  'advertised-refused': {
+    source: 'advertised.listeners',
+    description: 'After its first metadata response, a client connects to the addresses that the brokers advertise.',
+  },
+  'tls-mismatch': {
+    source: 'NetworkReceive.readFrom; SslTransportLayer.handshake',
+    description:
+      'The broker cannot read the first bytes and closes the connection. The client retries as after any disconnect.',
+  },
+  'topic-unknown': {
+    source: 'Metadata.handleMetadataResponse',
+    description: 'UNKNOWN_TOPIC_OR_PARTITION is retriable, so the client keeps requesting metadata.',
+  },
+  'send-timed-out-topic': {
+    source: 'KafkaProducer.waitOnMetadata',
+    description:
+      'The wait ends after max.block.ms. Since Kafka 3.9, the error of the topic is the cause of the exception.',
+  },
+
   // Waits without a timeout of their own.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',

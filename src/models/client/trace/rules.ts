@@ -103,3 +103,10 @@ export const UNBOUNDED_WAIT = defineRulesFrom(75)('nothing-ends', 'world')
 export const IDLE_EXPIRED = defineRulesFrom(76)('idle-expired', 'setting', 'connections.max.idle.ms')
 
 export const ONE_REQUEST_AT_A_TIME = defineRulesFrom(77)('one-request-at-a-time', 'world')
+
+// Common incidents.
+const incidentRule = defineRulesFrom(78)
+export const ADVERTISED_REFUSED = incidentRule('advertised-refused', 'world')
+export const TLS_MISMATCH = incidentRule('tls-mismatch', 'world')
+export const TOPIC_UNKNOWN = incidentRule('topic-unknown', 'world')
+export const SEND_TIMED_OUT_TOPIC = incidentRule('send-timed-out-topic', 'setting', 'max.block.ms')

@@ -6,7 +6,8 @@ import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import type { Trace } from '../../../../core/trace/trace.ts'
 import { timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
-import { attemptsBefore } from '../../../../models/client/explain/requests/callSentences.ts'
+import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
+import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import type { requestMeasures } from '../../measures.ts'
 import { connectionTimeOf, finiteTimeout } from '../../results/readings.ts'
@@ -149,14 +150,16 @@ function callReading({
 
 function callReadings(trace: Trace): RequestReadings {
   const call = apiCallIn(trace)
-  if (!call) return {}
+  if (!call) return { blocked: callReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
   const { name, row, end, from, to } = call
   const outcome = end < 0 ? 'blocks' : wordAt(trace, end, 'outcome') === 'response' ? 'returns' : 'throws'
+  const empty = end >= 0 && wordAt(trace, end, 'outcome') === 'empty result' && describeCallOutcome(trace, end)
   const attempts = attemptsBefore(trace, end < 0 ? trace.rows : end)
   return {
     blocked: {
       ...callReading({ name, row, end, ms: to - from, outcome }),
-      ...(to === from && { severity: 'ordinary' }),
+      ...(to === from && outcome !== 'throws' && { severity: 'ordinary' }),
+      ...(empty && { predicate: `${empty} after #`, figure: `${name} ${empty} after #` }),
     },
     attempts: {
       value: attempts,
@@ -178,18 +181,22 @@ const KERNEL_DATA_MS = 1_000_000
 export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number): Progress {
   const { producer, apiCall } = world
   const { pending, blocked } = readingsOf(trace, world)
-  const calledAt = producer?.lastCallAt ?? 0
+  const planned = apiCall?.consumer?.calls ?? []
+  const made = apiCall ? apiCallsIn(trace) : []
+  const calledAt = producer?.lastCallAt ?? planned.reduce((last, { at }) => Math.max(last, at), 0)
   const ends = [
     ...recordIndexOf(trace).ended,
     ...recordIndexOf(trace).written,
     ...blockingCallsOf(trace).map(({ end }) => end),
     blocked?.row ?? -1,
+    made.at(-1)?.end ?? -1,
+    made.at(-1)?.row ?? -1,
   ]
   const endedAt = timeOfRow(
     trace,
     ends.reduce((last, row) => Math.max(last, row), 0),
   )
-  const isBlocked = blocked?.atLeast || blockingCallsOf(trace).some(({ end }) => end < 0)
+  const isBlocked = blocked?.atLeast || [...made, ...blockingCallsOf(trace)].some(({ end }) => end < 0)
   const ongoing =
     (pending?.value && `${formatCount(pending.value, 'record is', 'records are')} pending`) ||
     (isBlocked && 'the caller is blocked') ||
@@ -204,7 +211,7 @@ export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number
   if (!ongoing && (settledAt <= trace.until || trace.ended !== 'until')) return { settledAt }
   const timeouts = producer
     ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
-    : finiteTimeout(apiCall?.budget)
+    : planned.reduce((most, { budget }) => Math.max(most, finiteTimeout(budget)), finiteTimeout(apiCall?.budget))
   const span = Math.max(connectionTimeOf(world), KERNEL_DATA_MS, 2 * timeouts)
   return { ongoing, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
 }

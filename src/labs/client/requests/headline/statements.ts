@@ -27,6 +27,7 @@ import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
+import { consumerCallsOf } from '../scenario/editCalls.ts'
 import { callIntervalsOf } from '../timeSpent/apiCall.ts'
 import { worstCaseOf } from '../timeSpent/worstCase.ts'
 import type { Outcome } from './outcome.ts'
@@ -60,10 +61,23 @@ const valueIn = ({ scenario }: Explained, key = ''): RichTextPart => settingCode
 function aboutEnd(run: Explained): Statement[] {
   const { scenario, trace, record, records, apiCall, status } = run
   if (apiCall)
-    return status === 'ok' ? [] : [statement(describeCallLimit(scenario, trace, 0), 'call.timeout', 'faults')]
+    return status === 'ok'
+      ? []
+      : [
+          statement(
+            describeCallLimit(scenario, trace, 0),
+            'call.timeout',
+            ...consumerCallsOf(scenario).map((_, n) => `call.${n + 1}.timeout`),
+            'faults',
+          ),
+        ]
   switch (records[record]) {
     case undefined:
-      return [statement(['the application sends no record during the run'])]
+      return [
+        statement([
+          `the application ${scenario.world.workload.kind === 'produce' ? 'sends no record' : 'makes no blocking call'} during the run`,
+        ]),
+      ]
     case 'ok': {
       const { knownAgain, batch } = recordIndexOf(trace)
       return knownAgain[batch[record]] >= 0

@@ -41,6 +41,7 @@ const failureReasons = new Map<number, string>([
   [producerRule.NOT_RETRIABLE, 'not retriable'],
   [producerRule.CLOSE_FORCED, 'close() timed out'],
   [rule.SEND_TIMED_OUT, 'max.block.ms'],
+  [rule.SEND_TIMED_OUT_TOPIC, 'max.block.ms'],
   [producerRule.MEMORY_TIMED_OUT, 'max.block.ms'],
   [producerRule.MEMORY_CLOSED, 'closed'],
   [producerRule.SEND_AFTER_CLOSE, 'closed'],

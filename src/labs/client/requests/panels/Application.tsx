@@ -13,9 +13,10 @@ import { workloadTexts } from '../../scenario/applicationTexts.ts'
 import { setClient } from '../../scenario/convert.ts'
 import { setProduce } from '../scenario/editCalls.ts'
 import { Calls } from './Calls.tsx'
+import { ConsumerCalls } from './ConsumerCalls.tsx'
 import { describeTopic } from './callTexts.ts'
 
-/** Edits the application: the calls and topic of a producer, or the single call of a consumer or admin client. */
+/** Edits the application: the calls and topic of a producer, or the calls of a consumer or admin client. */
 export default function Application() {
   const workload = useAppState((state) => state.draft.scenario.world.workload)
   if (workload.kind === 'produce')
@@ -25,6 +26,17 @@ export default function Application() {
           newProducer={workload.newProducer}
           onChange={(newProducer) => edit((scenario) => setProduce(scenario, { newProducer }))}
         />
+        <label className="row">
+          <span className="row-name">One thread makes all calls</span>
+          <input
+            type="checkbox"
+            checked={workload.oneThread ?? false}
+            onChange={(event) => {
+              const oneThread = event.target.checked || undefined
+              edit((scenario) => setProduce(scenario, { oneThread }))
+            }}
+          />
+        </label>
         <Topic produce={workload} />
       </Calls>
     )
@@ -33,6 +45,7 @@ export default function Application() {
     <section className="part" aria-labelledby="calls">
       <h3 id="calls">Application</h3>
       <ClientRow workload={workload} />
+      {workload.kind === 'consumer' && <ConsumerCalls calls={workload.calls ?? []} />}
       <CallRows workload={workload} />
     </section>
   )

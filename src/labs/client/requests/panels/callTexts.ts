@@ -1,8 +1,8 @@
-// Texts for the list of producer calls.
+// Texts for the lists of calls.
 
 import { formatDuration, formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
-import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
+import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
 
 /** The time of a call: `at 0 s`, `at 3.2 s`. */
@@ -17,6 +17,17 @@ export function describeProducerCall(call: ProduceCall, partitions: number): str
   const what = count === 1 ? 'send() 1 record' : `send() ${formatNumber(count)} records`
   return `${what}${partitionText(call.partition, count, partitions)}${sendRateText(call.every, count)}`
 }
+
+/** `poll() with a timeout of 1 s, 10 times, from 5 s`. */
+export const describeConsumerCall = ({ what, at, timeout, count, every }: ConsumerCall): string =>
+  [
+    `${what}()${timeout === undefined ? '' : ` with a timeout of ${formatDuration(timeout)}`}`,
+    count && `${formatNumber(count)} times`,
+    count && every && `every ${formatDuration(every)}`,
+    at > 0 && `from ${formatPreciseDuration(at)}`,
+  ]
+    .filter(Boolean)
+    .join(', ')
 
 /** Empty if the call names no partition and there is only one record or one partition. */
 function partitionText(partition: number | undefined, count: number, partitions: number): string {

@@ -5,20 +5,22 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import { attemptsBefore } from '../../../../models/client/explain/requests/callSentences.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { settingCode } from '../../../../models/client/explain/settingValue.ts'
 import { callEndRow, callStartRow } from '../../../../models/client/results/headlineEvent.ts'
 import * as callKind from '../../../../models/client/trace/callEvents.ts'
-import { API_RETRIES_EXHAUSTED } from '../../../../models/client/trace/callRules.ts'
-import * as kind from '../../../../models/client/trace/events.ts'
+import { API_RETRIES_EXHAUSTED, API_RETURNS, NOT_ASSIGNED } from '../../../../models/client/trace/callRules.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { joinSentences } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)
-  const what = code(callNameOf(trace))
+  const start = callStartRow(trace)
+  if (start < 0)
+    return { headline: undefined, row, sentence: ['The consumer makes no blocking call.'], caller: [], tone: 'good' }
+  const what = code(wordAt(trace, start, 'what'))
   if (row < 0) {
     const sentence = joinSentences([
       [what, ` still blocks after ${formatDuration(trace.until)}`],
@@ -28,15 +30,17 @@ export function apiCallResult(trace: Trace): VariantResult {
   }
   const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
   const returned = wordAt(trace, row, 'outcome') === 'response'
-  const sentence = joinSentences([describeAttempts(trace, row), returned ? [] : describeEndReason(trace, row)])
-  const caller = returned ? [what, ' returns after ', waited] : [what, ' throws a TimeoutException after ', waited]
+  const sentence = joinSentences([
+    describeAttempts(trace, row),
+    !isLimited(trace, row) ? [] : describeEndReason(trace, row),
+  ])
+  const caller = [what, ` ${describeCallOutcome(trace, row)} after `, waited]
   return { headline: timeOfRow(trace, row), row, sentence, caller, tone: returned ? 'good' : 'bad' }
 }
 
-const callNameOf = (trace: Trace): string => {
-  for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === kind.BLOCKED) return wordAt(trace, row, 'what')
-  return 'the call'
-}
+/** Whether a timeout or the retry limit ended the call. */
+const isLimited = (trace: Trace, end: number): boolean =>
+  ![API_RETURNS, NOT_ASSIGNED].some((why) => hasRule(trace, end, why))
 
 /** `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
 function describeAttempts(trace: Trace, end: number): RichTextPart[] {
@@ -44,11 +48,13 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
   let unsent = 0
   let lost = 0
   let internal = 0
-  for (let row = 0; row < end; row++) {
+  const errors = new Set<string>()
+  for (let row = callStartRow(trace); row < end; row++) {
     if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') === 'metadata') internal++
     if (kindOf(trace, row) !== callKind.ATTEMPTED || wordAt(trace, row, 'what') === 'metadata') continue
     const outcome = wordAt(trace, row, 'outcome')
     if (outcome === 'unsent') unsent++
+    else if (/^[A-Z_]+$/.test(outcome)) errors.add(outcome)
     else if (outcome !== 'response' && outcome !== 'metadata') lost++
   }
   const subjectOf = (count: number, one: string, many: string): string =>
@@ -59,6 +65,7 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
     [`the client makes ${formatCount(attempts, 'attempt')}`],
     lost > 0 ? [`${subjectOf(lost, 'ends', 'end')} with a disconnect`] : [],
     unsent > 0 ? [`${subjectOf(unsent, 'is', 'are')} never sent`] : [],
+    errors.size > 0 ? [`brokers respond with ${[...errors].join(' and ')}`] : [],
     internal > 0 ? [`the client also makes ${formatCount(internal, 'attempt')} to fetch metadata`] : [],
   ])
 }
@@ -70,13 +77,20 @@ function describeEndReason(trace: Trace, row: number): RichTextPart[] {
 }
 
 /** What ends a call that gets no response, or would end it in a longer run. */
-export function describeCallLimit(
-  scenario: Scenario,
-  trace: Trace,
-  variant: number,
-): [limit: RichTextPart, verb: string] {
+export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
   const end = callEndRow(trace)
-  const { setting } = ruleOf(trace, end < 0 ? callStartRow(trace) : end)
+  const start = callStartRow(trace)
+  if (end >= 0 && !isLimited(trace, end))
+    return [
+      hasRule(trace, end, NOT_ASSIGNED)
+        ? 'the consumer has no partition before poll() joins the group'
+        : 'the broker responds immediately',
+    ]
+  // Before KIP-266, poll() can outlast its timeout.
+  const deadline = fieldOf(trace, start, 'deadline')
+  if (end < 0 && (!Number.isFinite(deadline) || (wordAt(trace, start, 'what') === 'poll()' && deadline < trace.until)))
+    return ['no timeout ends the call']
+  const { setting } = ruleOf(trace, end < 0 ? start : end)
   const limit = setting === undefined ? 'the timeout argument' : settingCode(scenario, variant, setting)
   return [limit, end < 0 ? ' would end the call' : ' ends the call']
 }

@@ -1,7 +1,7 @@
-// Edits to a producer's workload. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
+// Edits to a client's calls. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
-import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
+import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import type { Change } from '../../../../scenario/scenario.ts'
 import { limits, type Scenario, withWorld } from '../../../../scenario/scenario.ts'
 
@@ -32,6 +32,34 @@ export function normalizeCall({ at, what, partition, count, every, timeout }: Ca
   }
 }
 
+/** Removes fields that have their default value. */
+export const normalizeConsumerCall = ({ at, what, timeout, count = 1, every = 0 }: ConsumerCall): ConsumerCall => ({
+  at,
+  what,
+  ...(timeout !== undefined && { timeout }),
+  ...(count !== 1 && { count }),
+  ...(every !== 0 && { every }),
+})
+
+export const consumerCallsOf = ({ world: { workload } }: Scenario): readonly ConsumerCall[] =>
+  ('known' in workload && workload.calls) || []
+
+/** Without calls, a consumer calls partitionsFor() once. */
+export function setConsumerCalls(scenario: Scenario, calls: readonly ConsumerCall[]): Scenario {
+  const { workload } = scenario.world
+  if (workload.kind !== 'consumer') return scenario
+  const { calls: _, ...rest } = workload
+  return withWorld(scenario, {
+    workload: calls.length > 0 ? { ...rest, calls: calls.map(normalizeConsumerCall) } : rest,
+  })
+}
+
+export const updateConsumerCall = (scenario: Scenario, index: number, change: Change<ConsumerCall>): Scenario =>
+  setConsumerCalls(
+    scenario,
+    consumerCallsOf(scenario).map((call, i) => (i === index ? ({ ...call, ...change } as ConsumerCall) : call)),
+  )
+
 function editProduce(scenario: Scenario, edit: (produce: ProduceWorkload) => ProduceWorkload): Scenario {
   const produce = produceOf(scenario)
   return produce ? withWorld(scenario, { workload: edit(produce) }) : scenario
@@ -48,7 +76,10 @@ const editCalls = (
  */
 export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind' | 'calls'>>): Scenario {
   return editProduce(scenario, (produce) => {
-    const { recordsPerBatch, recordSize, metadataLag, newProducer, topicKnown, partitions } = { ...produce, ...change }
+    const { recordsPerBatch, recordSize, metadataLag, newProducer, oneThread, topicKnown, partitions } = {
+      ...produce,
+      ...change,
+    }
     return {
       kind: 'produce',
       partitions: partitions ?? produce.partitions,
@@ -57,6 +88,7 @@ export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorklo
       ...(recordSize !== undefined && { recordSize }),
       ...(metadataLag !== undefined && metadataLag > 0 && { metadataLag }),
       ...(newProducer && { newProducer }),
+      ...(oneThread && { oneThread }),
       calls: produce.calls,
     }
   })

@@ -1,6 +1,11 @@
 // The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
 
-import type { ApiWorkload, ProduceCall } from '../../../../models/client/scenario/types.ts'
+import {
+  type ApiWorkload,
+  type ConsumerCall,
+  isLocalMethod,
+  type ProduceCall,
+} from '../../../../models/client/scenario/types.ts'
 import type { Input } from '../../../../scenario/inputs/input.ts'
 import { sharedInput } from '../../../../scenario/inputs/input.ts'
 import type { FieldName } from '../../../../scenario/parse/fields.ts'
@@ -8,7 +13,7 @@ import { fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { fieldIn } from '../../../../scenario/parse/reader.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { limits, withWorld } from '../../../../scenario/scenario.ts'
-import { produceOf, setProduce, updateCall } from './editCalls.ts'
+import { consumerCallsOf, produceOf, setProduce, updateCall, updateConsumerCall } from './editCalls.ts'
 
 type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty' | 'isFactor'>
 
@@ -90,6 +95,42 @@ function callInputs(call: ProduceCall, index: number, calls: readonly ProduceCal
   ]
 }
 
+function consumerCallInputs({ what }: ConsumerCall, index: number): Input[] {
+  const ofCall = (
+    name: Exclude<keyof ConsumerCall, 'what'>,
+    bounds: FieldName,
+    { label, ...about }: About,
+    usual?: number,
+  ): Input =>
+    sharedInput({
+      ...about,
+      id: `call.${index + 1}.${name}`,
+      label: `${label} of call ${index + 1}`,
+      path: `world.workload.calls.${index}.${name}`,
+      bounds: fieldBounds[bounds],
+      get: (scenario) => consumerCallsOf(scenario)[index]?.[name] ?? usual,
+      set: (scenario, value) => updateConsumerCall(scenario, index, { [name]: value }),
+    })
+  const at = ofCall('at', 'callAt', { label: 'Start', help: `The earliest time of ${what}().` })
+  if (isLocalMethod(what)) return [at]
+  return [
+    at,
+    ofCall('timeout', 'callTimeout', {
+      label: 'Timeout',
+      help: `The argument of ${what}().`,
+      whenEmpty: 'default',
+      isFactor: true,
+    }),
+    ofCall('count', 'callRepeats', { label: 'Count', help: 'How often the call is made.' }, 1),
+    ofCall(
+      'every',
+      'callInterval',
+      { label: 'Interval', help: 'With 0, each call follows the previous one immediately.' },
+      0,
+    ),
+  ]
+}
+
 const callTimeout = sharedInput({
   id: 'call.timeout',
   label: 'Timeout argument of the call',
@@ -100,12 +141,16 @@ const callTimeout = sharedInput({
   isFactor: true,
   get: ({ world: { workload } }) => ('known' in workload ? workload.timeout : undefined),
   set(scenario, timeout) {
-    const { kind, known } = scenario.world.workload as ApiWorkload
-    return withWorld(scenario, { workload: { kind, known, ...(timeout !== undefined && { timeout }) } })
+    const { kind, known, calls } = scenario.world.workload as ApiWorkload
+    return withWorld(scenario, {
+      workload: { kind, known, ...(timeout !== undefined && { timeout }), ...(calls && { calls }) },
+    })
   },
 })
 
 export function requestInputs(scenario: Scenario): readonly Input[] {
   const produce = produceOf(scenario)
-  return produce ? [...topicInputs, ...produce.calls.flatMap(callInputs)] : [callTimeout]
+  return produce
+    ? [...topicInputs, ...produce.calls.flatMap(callInputs)]
+    : [callTimeout, ...consumerCallsOf(scenario).flatMap(consumerCallInputs)]
 }

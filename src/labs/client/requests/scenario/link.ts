@@ -1,6 +1,11 @@
 // Encodes and decodes a workload as link parameters: `workload=produce  partitions=3  calls=1  c1=send,0`.
 
-import type { ClientWorkload, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
+import type {
+  ClientWorkload,
+  ConsumerCall,
+  ProduceCall,
+  ProduceWorkload,
+} from '../../../../models/client/scenario/types.ts'
 import {
   definedFields,
   listFromCount,
@@ -18,10 +23,11 @@ export function putRequestWorkload(workload: ClientWorkload, put: PutParam): voi
   if (!('known' in workload)) return
   if (workload.known) put('known', 'yes')
   put('timeout', workload.timeout)
+  if (workload.calls) putCalls(workload.calls, put)
 }
 
 function putProduce(
-  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, newProducer, calls }: ProduceWorkload,
+  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, newProducer, oneThread, calls }: ProduceWorkload,
   put: PutParam,
 ): void {
   put('partitions', partitions)
@@ -30,6 +36,11 @@ function putProduce(
   if (!topicKnown) put('topicKnown', 'no')
   put('metadataLag', metadataLag)
   if (newProducer) put('newProducer', 'yes')
+  if (oneThread) put('oneThread', 'yes')
+  putCalls(calls, put)
+}
+
+function putCalls(calls: readonly (ProduceCall | ConsumerCall)[], put: PutParam): void {
   put('calls', calls.length)
   calls.forEach(({ at, what, ...parts }, i) => {
     put(`c${i + 1}`, `${what},${at}`)
@@ -39,9 +50,14 @@ function putProduce(
 
 export function takeRequestWorkload(kind: string, named: string | undefined, take: TakeParam): object {
   if (kind === 'produce') return takeProduce(take)
-  if (kind === 'consumer' || kind === 'admin')
-    return definedFields({ kind, known: parseYesNo(take('known') ?? 'no'), timeout: numberOrText(take('timeout')) })
-  return takeWorkload(kind, named, take)
+  if (kind !== 'consumer' && kind !== 'admin') return takeWorkload(kind, named, take)
+  const count = kind === 'consumer' ? take('calls') : undefined
+  return definedFields({
+    kind,
+    known: parseYesNo(take('known') ?? 'no'),
+    timeout: numberOrText(take('timeout')),
+    calls: count && listFromCount(count, limits.calls, (n) => takeCall(`c${n}`, take)),
+  })
 }
 
 function takeCall(key: string, take: TakeParam): unknown {
@@ -63,6 +79,7 @@ function takeProduce(take: TakeParam): object {
     topicKnown: topicKnown === undefined ? true : parseYesNo(topicKnown),
     metadataLag: numberOrText(take('metadataLag')),
     newProducer: parseYesNo(take('newProducer') ?? 'no'),
+    oneThread: parseYesNo(take('oneThread')),
     calls: listFromCount(take('calls'), limits.calls, (n) => takeCall(`c${n}`, take)),
   })
 }

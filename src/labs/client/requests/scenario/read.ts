@@ -1,11 +1,17 @@
 // Parses producer, consumer and admin client workloads from untrusted input.
 
-import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
+import {
+  type ApiWorkload,
+  type ConsumerCall,
+  consumerMethods,
+  type ProduceCall,
+  type ProduceWorkload,
+} from '../../../../models/client/scenario/types.ts'
 import { type Bounds, type FieldName, fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import type { LabFormat } from '../../../lab.ts'
-import { normalizeCall } from './editCalls.ts'
+import { normalizeCall, normalizeConsumerCall } from './editCalls.ts'
 
 const produceFields = [
   'kind',
@@ -15,6 +21,7 @@ const produceFields = [
   'topicKnown',
   'metadataLag',
   'newProducer',
+  'oneThread',
   'calls',
 ]
 
@@ -41,6 +48,7 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
   const { metadataLag = 0 } = number('metadataLag', fieldBounds.metadataLag)
   const newProducer =
     fields.has('newProducer') && reader.flag(fields.get('newProducer'), childPath(path, 'newProducer'), false)
+  const oneThread = fields.has('oneThread') && reader.flag(fields.get('oneThread'), childPath(path, 'oneThread'), false)
   const calls = childPath(path, 'calls')
   return {
     kind: 'produce',
@@ -50,6 +58,7 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
     ...(recordSize !== undefined && { recordSize }),
     ...(metadataLag > 0 && { metadataLag }),
     ...(newProducer && { newProducer }),
+    ...(oneThread && { oneThread }),
     calls: reader
       .list(fields.get('calls'), calls, 0, limits.calls, 'calls')
       .flatMap((call, i) => readCall(call, childPath(calls, i), reader) ?? []),
@@ -58,13 +67,34 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
 
 /** Returns undefined if the input is not an object. */
 function readApiCall(input: unknown, path: string, reader: Reader): ApiWorkload | undefined {
-  const fields = reader.fields(input, path, ['kind', 'known', 'timeout'])
+  const kind = reader.peek(input, path, 'kind', ['admin']) === 'admin' ? 'admin' : 'consumer'
+  const fields = reader.fields(input, path, ['kind', 'known', 'timeout', ...(kind === 'consumer' ? ['calls'] : [])])
   if (!fields) return undefined
+  const where = childPath(path, 'calls')
+  const listed =
+    kind === 'consumer' && fields.has('calls') ? reader.list(fields.get('calls'), where, 0, limits.calls, 'calls') : []
+  const calls = listed.flatMap((call, i) => readConsumerCall(call, childPath(where, i), reader) ?? [])
   return {
-    kind: reader.peek(input, path, 'kind', ['admin']) === 'admin' ? 'admin' : 'consumer',
+    kind,
     known: reader.flag(fields.get('known'), childPath(path, 'known'), false),
     ...optionalNumberReader(fields, path, reader)('timeout', fieldBounds.closeTimeout),
+    ...(calls.length > 0 && { calls }),
   }
+}
+
+function readConsumerCall(input: unknown, path: string, reader: Reader): ConsumerCall | undefined {
+  const fields = reader.fields(input, path, ['at', 'what', 'timeout', 'count', 'every'])
+  const what = fields && reader.oneOf(fields.get('what'), childPath(path, 'what'), consumerMethods)
+  if (!fields || !what) return undefined
+  const number = optionalNumberReader(fields, path, reader)
+  return normalizeConsumerCall({
+    at: 0,
+    what,
+    ...number('at', fieldBounds.callAt),
+    ...number('timeout', fieldBounds.callTimeout),
+    ...number('count', fieldBounds.callRepeats),
+    ...number('every', fieldBounds.callInterval),
+  })
 }
 
 /** Returns a function that reads an optional number. */

@@ -6,14 +6,17 @@ import type {
   ProduceWorkload,
   requestWorkloads,
 } from '../../../../models/client/scenario/types.ts'
+import { consumerMethods } from '../../../../models/client/scenario/types.ts'
 import { fieldBounds } from '../../../../scenario/parse/fields.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import {
   type Cases,
+  choice,
   flag,
   integer,
   type LabSchema,
   list,
+  object,
   type Schema,
   tagged,
 } from '../../../../scenario/schema/parts.ts'
@@ -46,17 +49,46 @@ const produce: { readonly [field in Exclude<keyof ProduceWorkload, 'kind'>]: Sch
   recordSize: integer(fieldBounds.recordSize, 'The size of a record, counted against batch.size and buffer.memory.'),
   metadataLag: integer(fieldBounds.metadataLag, 'How stale the leaders in metadata responses are.'),
   newProducer,
+  oneThread: flag(
+    'Whether a call starts only when the previous one has returned. By default, each has its own thread.',
+  ),
   calls: list('The calls of the application.', tagged('A call of the producer.', 'what', calls), 0, limits.calls),
 }
 
-const apiCall: { readonly [field in Exclude<keyof ApiWorkload, 'kind'>]: Schema } = {
+const apiCall: { readonly [field in Exclude<keyof ApiWorkload, 'kind' | 'calls'>]: Schema } = {
   known: flag('Whether the client already knows the brokers, not only its bootstrap servers.'),
   timeout: integer(fieldBounds.closeTimeout, 'The timeout of the call. By default, the settings apply.'),
 }
 
+const consumerCall = object(
+  'A call of the consumer.',
+  {
+    what: choice('The method. Without subscribe, the consumer has its partition assigned.', consumerMethods),
+    at,
+    timeout: integer(
+      fieldBounds.callTimeout,
+      'The timeout argument. By default, the settings apply, and poll() waits 1 s.',
+    ),
+    count: { ...integer(fieldBounds.callRepeats), default: 1 },
+    every: { ...integer(fieldBounds.callInterval), default: 0 },
+  },
+  ['what'],
+)
+
 const workloads: Cases<(typeof requestWorkloads)[number]> = {
   produce: { description: 'A producer sends records to one topic.', fields: produce },
-  consumer: { description: 'A consumer calls partitionsFor() at time 0.', fields: apiCall },
+  consumer: {
+    description: 'A consumer of one partition makes calls.',
+    fields: {
+      ...apiCall,
+      calls: list(
+        'The calls of one thread, in order. Default: partitionsFor() at time 0.',
+        consumerCall,
+        0,
+        limits.calls,
+      ),
+    },
+  },
   admin: { description: 'An admin client calls listTopics() at time 0.', fields: apiCall },
 }
 

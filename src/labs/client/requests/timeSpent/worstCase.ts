@@ -6,6 +6,7 @@ import type { ProducerBehavior } from '../../../../models/client/behavior/produc
 import { producerBehaviorOf } from '../../../../models/client/behavior/resolveProducer.ts'
 import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
 import { isIdempotent } from '../../../../models/client/scenario/settings.ts'
+import { isLocalMethod } from '../../../../models/client/scenario/types.ts'
 import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
 import { compile } from '../compile.ts'
 
@@ -62,7 +63,10 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
 function worstCaseOfCall(scenario: Scenario, variant: number): WorstCase {
   const call = compile(scenario, variant).apiCall
   if (!call) return { terms: [], total: 0, ends: false, alone: false }
-  const { budget, boundBy, requestTimeout } = call
+  const { requestTimeout, consumer } = call
+  const blocking = consumer?.calls.filter(({ what }) => !isLocalMethod(what)) ?? []
+  const { budget, boundBy } = blocking.toSorted((a, b) => b.budget - a.budget).at(0) ?? call
+  if (boundBy === 'nothing') return { terms: [], total: 0, ends: false, alone: false }
   const terms = [{ key: boundBy === 'the call' ? OWN_TIMEOUT : boundBy, value: budget, times: 1 }]
   const each = requestTimeout < budget ? { key: 'request.timeout.ms', value: requestTimeout, times: 1 } : undefined
   return { terms, total: budget, ends: true, alone: false, ...(each && { each }) }

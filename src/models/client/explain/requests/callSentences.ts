@@ -1,11 +1,12 @@
 // Describes the events of a consumer or admin client call: its timeout, its attempts, and how it ends.
 
 import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
+import { BLOCKED } from '../../trace/events.ts'
 import { nodeName } from '../peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -16,25 +17,35 @@ export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace
 export function describeCallStart(trace: Trace, row: number): string {
   const most = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
   const { setting } = ruleOf(trace, row)
+  if (!Number.isFinite(most)) return `The application calls ${wordAt(trace, row, 'what')}, which has no timeout.`
   const bound = setting === undefined ? `a timeout of ${formatDuration(most)}` : `${setting}=${most}`
   return `The application calls ${wordAt(trace, row, 'what')} with ${bound}.`
+}
+
+/** `returns`, `returns no records`, `throws a TimeoutException`. */
+export function describeCallOutcome(trace: Trace, end: number): string {
+  const outcome = wordAt(trace, end, 'outcome')
+  if (outcome === 'empty result')
+    return `returns no ${wordAt(trace, end, 'what') === 'poll()' ? 'records' : 'partitions'}`
+  return outcome === 'response' ? 'returns' : `throws ${withArticle(outcome)}`
 }
 
 /** Describes how the call returns or throws. */
 export function describeCallEnd(trace: Trace, row: number): string {
   const what = `${wordAt(trace, row, 'what')}`
   const waited = formatDuration(fieldOf(trace, row, 'waited'))
-  if (wordAt(trace, row, 'outcome') === 'response') return `${what} returns after ${waited}.`
+  const outcome = wordAt(trace, row, 'outcome')
+  if (outcome !== 'TimeoutException') return `${what} ${describeCallOutcome(trace, row)} after ${waited}.`
   return `${what} throws a TimeoutException after ${waited} and ${formatCount(attemptsBefore(trace, row), 'attempt')}.`
 }
 
 const attemptName = (trace: Trace, row: number): string => {
   const what = wordAt(trace, row, 'what')
-  return `Attempt ${fieldOf(trace, row, 'attempt')} ${what === 'metadata' ? 'to fetch metadata' : `of ${what}`}`
+  return `Attempt ${fieldOf(trace, row, 'attempt')} ${what === 'metadata' ? 'to fetch metadata' : what.endsWith('()') ? `of ${what}` : `(${what})`}`
 }
 
 const describeAttemptStart: RowDescriber = (trace, row) =>
-  `${attemptName(trace, row)} goes to ${nodeName(trace, fieldOf(trace, row, 'node'))}, chosen by leastLoadedNode.`
+  `${attemptName(trace, row)} goes to ${nodeName(trace, fieldOf(trace, row, 'node'))}${hasRule(trace, row, callRule.ATTEMPT_DIRECTED) ? '' : ', chosen by leastLoadedNode'}.`
 
 const outcomeTexts: { readonly [outcome in Word]?: string } = {
   response: 'gets a response',
@@ -46,7 +57,8 @@ const outcomeTexts: { readonly [outcome in Word]?: string } = {
 }
 
 function describeAttemptEnd(trace: Trace, row: number): string {
-  const what = `${attemptName(trace, row)} ${outcomeTexts[wordAt(trace, row, 'outcome')] ?? 'ends'}`
+  const outcome = wordAt(trace, row, 'outcome')
+  const what = `${attemptName(trace, row)} ${outcomeTexts[outcome] ?? `gets ${outcome}`}`
   const retryAt = fieldOf(trace, row, 'retryAt')
   if (!Number.isFinite(retryAt)) return `${what}.`
   if (retryAt <= timeOfRow(trace, row)) return `${what}. The next can start immediately.`
@@ -68,7 +80,7 @@ export const callWaitTexts: readonly (readonly [rule: number, description: strin
 /** The number of attempts of the call before row `end`. Metadata attempts do not count. */
 export function attemptsBefore(trace: Trace, end: number): number {
   let attempts = 0
-  for (let row = 0; row < end; row++)
+  for (let row = end - 1; row >= 0 && kindOf(trace, row) !== BLOCKED; row--)
     if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 'what') !== 'metadata') attempts++
   return attempts
 }

@@ -12,6 +12,7 @@ import { retryBehindDuplicate } from './recordCause.ts'
 /** Labels for timeouts that are arguments and not settings, by rule id. */
 const argumentLeads: { readonly [rule: string]: string } = {
   'close-forced': 'The timeout of close() decides',
+  'poll-empty': 'The timeout argument of poll() decides',
   'api-timed-out-given': 'The timeout argument of the call decides',
 }
 

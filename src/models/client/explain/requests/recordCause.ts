@@ -17,6 +17,7 @@ import { lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
+import { faultBefore } from '../faultSentences.ts'
 import { isErrorResponse } from './recordSentences.ts'
 
 /** The cause of `row` in the chain that starts at `top`. Undefined means that the recorded cause applies. */
@@ -121,7 +122,7 @@ const heldByBatchInFlight = [
 
 /** Why a batch was still held when `top` happened. */
 function holdCause(trace: Trace, row: number, top: number): number | undefined {
-  if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER)) return faultBefore(trace, top, ['no leader'])
+  if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER)) return faultBefore(trace, top, ['no leader', 'no topic'])
   const cause = causeOf(trace, row)
   const onConnection =
     hasRule(trace, row, producerRule.HELD_BY_CONNECTION) || hasRule(trace, row, producerRule.HELD_BY_REQUESTS)
@@ -160,14 +161,7 @@ function isConnectionFailure(trace: Trace, row: number): boolean {
   return failureKinds.includes(what)
 }
 
-const errorResponseFaults: readonly Word[] = ['answer error', 'take over', 'no leader']
-
-/** The last fault of the given kinds that began before a row. */
-function faultBefore(trace: Trace, before: number, what: readonly Word[]): number | undefined {
-  for (let row = before - 1; row >= 0; row--)
-    if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 'what'))) return row
-  return undefined
-}
+const errorResponseFaults: readonly Word[] = ['answer error', 'take over', 'no leader', 'no topic']
 
 /**
  * The last event that flush() or close() waited for: a batch that completed. close() also waits for all in-flight

@@ -22,6 +22,7 @@ import { closingRowOf, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
+import { SEND_TIMED_OUT_TOPIC } from '../../trace/rules.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -65,7 +66,7 @@ function describePartitionsFor(trace: Trace, row: number): string {
   const after = waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'
   return outcome === 'ok'
     ? `partitionsFor() returns ${after}.`
-    : `partitionsFor() throws ${withArticle(outcome)} ${after}.`
+    : `partitionsFor() throws ${withArticle(outcome)} ${after}.${exceptionCauseText(trace, row)}`
 }
 
 function describeCallback(trace: Trace, row: number): string {
@@ -73,8 +74,11 @@ function describeCallback(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 'outcome')
   const after = timeSinceSendText(trace, row, record)
   if (outcome === 'ok') return `Record ${record} succeeds${after}.`
-  return `Record ${record} fails with ${withArticle(outcome)}${after}.`
+  return `Record ${record} fails with ${withArticle(outcome)}${after}.${exceptionCauseText(trace, row)}`
 }
+
+const exceptionCauseText = (trace: Trace, row: number): string =>
+  hasRule(trace, row, SEND_TIMED_OUT_TOPIC) ? ' Its cause is an UnknownTopicOrPartitionException.' : ''
 
 function describeThrow(trace: Trace, row: number): string {
   const record = fieldOf(trace, row, 'record')

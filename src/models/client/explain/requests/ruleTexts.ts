@@ -228,6 +228,22 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
     description:
       'The node was not ready within request.timeout.ms. The admin client disconnects it and reassigns its calls.',
   },
+  'api-blocks-for-ever': {
+    source: 'KafkaConsumer before KIP-266',
+    description: 'Before Kafka 2.0, position(), committed() and commitSync() block without a limit.',
+  },
+  'poll-empty': {
+    source: 'KafkaConsumer.poll',
+    description: 'poll() returns no records when its timeout expires. It does not throw for a retriable error.',
+  },
+  'not-assigned': {
+    source: 'KafkaConsumer.position; SubscriptionState',
+    description: 'A consumer that subscribes has no partition until poll() has joined the group.',
+  },
+  'attempt-directed': {
+    source: 'Fetcher; ConsumerCoordinator',
+    description: 'Only the leader of the partition or the coordinator of the group can handle this request.',
+  },
   'wait-api': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient',
     description: 'The client polls again when its next call times out.',

@@ -21,6 +21,7 @@ const timeoutRules: { readonly [by in ApiCall['boundBy']]: readonly [blocks: num
   'default.api.timeout.ms': [callRule.API_BLOCKS, callRule.API_TIMED_OUT],
   'request.timeout.ms': [callRule.API_BLOCKS_REQUEST, callRule.API_TIMED_OUT_REQUEST],
   'the call': [callRule.API_BLOCKS_GIVEN, callRule.API_TIMED_OUT_GIVEN],
+  nothing: [callRule.API_BLOCKS_FOREVER, callRule.API_BLOCKS_FOREVER],
 }
 
 export class ApiCaller {
@@ -32,7 +33,7 @@ export class ApiCaller {
   private readonly backoff: Backoff
 
   constructor(
-    readonly call: ApiCall,
+    readonly call: Pick<ApiCall, 'budget' | 'boundBy' | 'retryBackoffGrows'>,
     world: ClientWorld,
     private readonly what: Word,
     private readonly engine: Engine,
@@ -70,9 +71,9 @@ export class ApiCaller {
   }
 
   /** Records that the n-th attempt is assigned to a node. Returns the row. */
-  recordAttempt(what: Word, nth: number, node: number, cause: number): number {
+  recordAttempt(what: Word, nth: number, node: number, cause: number, why: number = callRule.ATTEMPT_BEGINS): number {
     const { engine, tracing } = this
-    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, callRule.ATTEMPT_BEGINS, cause, -1)
+    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, why, cause, -1)
     tracing.writer.field(word(what))
     tracing.writer.field(nth)
     tracing.writer.field(node)

@@ -65,7 +65,7 @@ export class EarlyMetadataUpdater {
     this.client.topic?.applyLeaders(answer.leaders)
     this.metadataRow = this.client.tellMetadata(
       'updated',
-      rule.UPDATE_ARRIVED,
+      this.client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
       answer.row,
       this.client.callbackClock() + this.client.world.config.metadataMaxAge,
       this.order,

@@ -236,7 +236,7 @@ export class MetadataUpdater {
       this.attemptsSince = undefined
       metadata.row = client.tellMetadata(
         'updated',
-        rule.UPDATE_ARRIVED,
+        client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
         answer.row,
         now + client.world.config.metadataMaxAge,
         metadata.order,

@@ -5,6 +5,7 @@ import type { BrokerResponse } from './channel.ts'
 /** The error codes of a PRODUCE response (protocol/Errors). */
 export const errorCodes = {
   NONE: 0,
+  UNKNOWN_TOPIC_OR_PARTITION: 3,
   NOT_LEADER_OR_FOLLOWER: 6,
   REQUEST_TIMED_OUT: 7,
   INVALID_TOPIC_EXCEPTION: 17,

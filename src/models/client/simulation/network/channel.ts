@@ -36,6 +36,8 @@ export type Channel = {
    * the state.
    */
   forgotten: number | undefined
+  /** Only one side uses TLS, so the host closes the connection at the first request. */
+  isMismatched: boolean
   /** The fault that made the path drop all packets of this connection, or -1. */
   cutBy: number
   /** The broker reads no request before this time. `unread` are those that wait in its socket buffer, oldest first. */
@@ -154,6 +156,7 @@ export const freshChannel = (
   silent: false,
   silencedBy: -1,
   forgotten: undefined,
+  isMismatched: false,
   cutBy: -1,
   busyUntil: startedAt,
   unread: [],

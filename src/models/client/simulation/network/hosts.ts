@@ -5,6 +5,7 @@
 import { type Engine, RANK_WORLD } from '../../../../core/engine/engine.ts'
 import type { Instant, Ms } from '../../../../core/time.ts'
 import { FAULT, HEALED } from '../../../../core/trace/eventKinds.ts'
+import { RUN_SUBJECT } from '../../../../core/trace/trace.ts'
 import { word } from '../../../../core/trace/words.ts'
 import { activeCondition, workDoneAt } from '../../compile/hostConditions.ts'
 import type {
@@ -16,11 +17,17 @@ import type {
   MetadataResponse,
   Reset,
 } from '../../compile/world.ts'
+import { faultTargetOf } from '../../faults.ts'
 import * as rule from '../../trace/rules.ts'
 import type { TraceContext } from '../subjects.ts'
 
-/** A host and one of its addresses. */
-export type HostAddress = { readonly host: number; readonly address: number }
+/** A host and one of its addresses. A socket also has the client's id for the host, and its state. */
+export type HostAddress = {
+  readonly host: number
+  readonly address: number
+  readonly node?: number
+  readonly tcpUp?: boolean
+}
 
 export class Hosts {
   private readonly byNode = new Map<number, number>()
@@ -60,8 +67,9 @@ export class Hosts {
     return listener === undefined ? condition : { ...condition, listener: 'refuses', by: { ...condition.by, listener } }
   }
 
-  private conditionsOf({ host, address }: HostAddress): readonly HostCondition[] {
-    const { conditions } = this.world.hosts[host] as Host
+  private conditionsOf({ host, address, node, tcpUp }: HostAddress): readonly HostCondition[] {
+    const { conditions: own, advertised, broker } = this.world.hosts[host] as Host
+    const conditions = advertised && node === broker && !tcpUp ? advertised : own
     return (conditions[address] ?? conditions[0]) as readonly HostCondition[]
   }
 
@@ -78,6 +86,20 @@ export class Hosts {
       if (seen === loss.nth) by = loss.fault
     }
     return by
+  }
+
+  /** The fault that has dropped a connection without traffic since `since`, or -1. */
+  idleFault({ host, address }: HostAddress, since: Instant): number {
+    const found = this.world.hosts[host].idleLimits?.find((limit) => {
+      const droppedAt = Math.max(since + limit.idleFor, limit.at)
+      return droppedAt <= this.engine.now && droppedAt < limit.until && (limit.address ?? address) === address
+    })
+    return found?.fault ?? -1
+  }
+
+  /** Whether the fault with this index is a wrong advertised address. */
+  isWrongAddress(fault: number): boolean {
+    return this.world.faults.some(({ index, what }) => index === fault && what === 'wrong address')
   }
 
   /** The row of a fault, or `otherwise` if it has none. */
@@ -138,16 +160,13 @@ export class Hosts {
     })
   }
 
+  private subjectOf({ what, host }: FaultRow): number {
+    return faultTargetOf(what) ? RUN_SUBJECT : this.tracing.broker(host)
+  }
+
   private recordFault(fault: FaultRow): void {
     const { writer } = this.tracing
-    this.faultRows[fault.index] = writer.row(
-      this.engine.now,
-      this.tracing.broker(fault.host),
-      FAULT,
-      rule.INJECTED_FAULT,
-      -1,
-      -1,
-    )
+    this.faultRows[fault.index] = writer.row(this.engine.now, this.subjectOf(fault), FAULT, rule.INJECTED_FAULT, -1, -1)
     writer.field(fault.index)
     writer.field(word(fault.what))
     writer.field(fault.until)
@@ -156,7 +175,7 @@ export class Hosts {
   private recordHealed(fault: FaultRow): void {
     const { writer } = this.tracing
     const cause = this.faultRows[fault.index] ?? -1
-    writer.row(this.engine.now, this.tracing.broker(fault.host), HEALED, rule.INJECTED_FAULT, cause, -1)
+    writer.row(this.engine.now, this.subjectOf(fault), HEALED, rule.INJECTED_FAULT, cause, -1)
     writer.field(fault.index)
     writer.field(word(fault.what))
   }

@@ -82,8 +82,8 @@ export class Selector {
     this.onTcpUp = this.registerChannelHandler((channel, sentAt, cause) =>
       this.tcpUp(channel, sentAt as Instant, cause),
     )
-    this.onRefused = this.registerChannelHandler((channel, _, cause) =>
-      this.reportDisconnect(channel, event.REFUSED, rule.SYN_REFUSED, cause),
+    this.onRefused = this.registerChannelHandler((channel, why, cause) =>
+      this.reportDisconnect(channel, event.REFUSED, why, cause),
     )
     this.onGiveUp = this.registerChannelHandler((channel) => this.giveUp(channel))
     this.onIcmp = this.registerChannelHandler((channel, errno, cause) =>
@@ -308,8 +308,10 @@ export class Selector {
     tracing.writer.field(fate)
     tracing.writer.field(nextAt)
     this.scheduleUnreachableError(channel, leaving)
-    const outcome = fate === refused ? this.onRefused : this.onTcpUp
-    engine.schedule(outcomeAt, RANK_NETWORK, outcome, channel.id, engine.now, channel.row)
+    if (fate === refused) {
+      const refusal = hosts.isWrongAddress(fault) ? rule.ADVERTISED_REFUSED : rule.SYN_REFUSED
+      engine.schedule(outcomeAt, RANK_NETWORK, this.onRefused, channel.id, refusal, channel.row)
+    } else engine.schedule(outcomeAt, RANK_NETWORK, this.onTcpUp, channel.id, engine.now, channel.row)
     const timerAt = next === undefined ? plus(channel.startedAt, givesUpAfter) : nextAt
     const timer = next === undefined ? this.onGiveUp : this.onSyn
     // The timer still fires if the response arrives later than its deadline.
@@ -356,7 +358,11 @@ export class Selector {
     channel.establishedAt = plus(engine.now, condition.latencyOut)
     this.connected.push(channel)
     this.exchange.begin(channel)
-    if (condition.channel === 'stalls')
+    if (condition.channel === 'mismatches') {
+      channel.isMismatched = true
+      channel.forgotten = hosts.faultRow(condition.by.channel, row)
+      channel.ready = true
+    } else if (condition.channel === 'stalls')
       this.recordEvent(channel, event.STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
     else if (condition.channel === 'ready' && condition.handshake === 0) channel.ready = true
     else engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, row)

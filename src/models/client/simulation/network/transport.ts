@@ -86,7 +86,10 @@ export class Transport {
     if (half === 'answer' && channel.forgotten !== undefined) return
     const { now } = this.engine
     const stream = streamOf(channel, half)
-    if (!isAwaitingAck(stream, now)) stream.timer = undefined
+    if (!isAwaitingAck(stream, now)) {
+      stream.timer = undefined
+      this.checkIdleLimit(channel)
+    }
     answer.sentAt = now
     answer.isThere = false
     stream.waiting.push(answer)
@@ -130,6 +133,11 @@ export class Transport {
 
   private response(index: number): BrokerResponse {
     return this.sent[index] as BrokerResponse
+  }
+
+  /** Before a packet is sent: a load balancer may have dropped the connection since the last one. */
+  private checkIdleLimit(channel: Channel): void {
+    if (channel.cutBy < 0) channel.cutBy = this.hosts.idleFault(channel, channel.heardAt)
   }
 
   private isPathOpen(channel: Channel, condition: HostCondition, half: Direction): boolean {
@@ -338,7 +346,13 @@ export class Transport {
 
   private handleReset(channel: Channel, cause: number): void {
     if (this.isPathOpen(channel, this.hosts.conditionAt(channel, this.engine.now), 'answer'))
-      this.reportDisconnect(channel, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
+      this.reportDisconnect(
+        channel,
+        channel.isMismatched ? rule.TLS_MISMATCH : rule.CONNECTION_RESET,
+        cause,
+        -1,
+        ECONNRESET,
+      )
   }
 
   private reportDisconnect(channel: Channel, why: number, cause: number, armedBy: number, error: number): void {
@@ -380,6 +394,7 @@ export class Transport {
   /** Sends a probe and arms the timer as if there will be no response. A response restarts the idle time. */
   private probe(channel: Channel, interval: number): void {
     const { engine } = this
+    this.checkIdleLimit(channel)
     const condition = this.hosts.conditionAt(channel, engine.now)
     const answers = this.isPathOpen(channel, condition, 'request') && this.isPathOpen(channel, condition, 'answer')
     const backAt = plus(plus(engine.now, condition.latencyOut), condition.latencyBack)

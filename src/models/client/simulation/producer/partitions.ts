@@ -33,7 +33,7 @@ export class Partitions implements Brokers {
   /** The leaders are those at the time when the request was written. */
   metadata(answer: BrokerResponse): void {
     if (answer.request.topic || this.producer.alwaysReportsTopic)
-      answer.leaders = this.leadersAt((answer.sentAt - this.producer.metadataLag) as Instant)
+      answer.leaders = leadersAt(this.producer, (answer.sentAt - this.producer.metadataLag) as Instant)
   }
 
   produce(answer: BrokerResponse, respond: Respond): void {
@@ -42,8 +42,9 @@ export class Partitions implements Brokers {
     const { now } = this.engine
     const broker = this.world.hosts[channel.host]?.broker
     const error = this.producer.errors.find(({ from, to, broker: who }) => who === broker && from <= now && now < to)
-    const { leaders } = this.leadersAt(now)
+    const { leaders, isMissing } = leadersAt(this.producer, now)
     const codes = partitions.map((partition, i) => {
+      if (isMissing) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION
       if (error) return error.code
       if (leaders[partition] !== broker) return errorCodes.NOT_LEADER_OR_FOLLOWER
       return this.append(channel.host, batches[i] as number, partition, request.produce?.sequences[i], row)
@@ -80,10 +81,8 @@ export class Partitions implements Brokers {
     told(APPENDED, rule.NO_RULE, offset, times)
     return 0
   }
-
-  /** The leaders at the given time. The first entry also applies before time 0. */
-  private leadersAt(at: Instant): Leaders {
-    const { leaders } = this.producer
-    return leaders.findLast((entry) => entry.at <= at) ?? (leaders[0] as Leaders)
-  }
 }
+
+/** The leaders at the given time. The first entry also applies before time 0. */
+export const leadersAt = ({ leaders }: Pick<ProducerWorld, 'leaders'>, at: Instant): Leaders =>
+  leaders.findLast((entry) => entry.at <= at) ?? leaders[0]

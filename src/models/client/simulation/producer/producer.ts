@@ -1,10 +1,10 @@
 // Models      an application's scheduled send(), partitionsFor(), flush() and close() calls, and their results.
-//             Each call runs on its own thread.
+//             Each call runs on its own thread, or all run on one.
 // Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; the exit condition of Sender.run.
 // Leaves out  interceptors, serializers, the partitioner.
 
 import { type Engine, RANK_CALLS, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, NEVER, plus, START } from '../../../../core/time.ts'
+import { type Instant, later, NEVER, plus, START } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
 import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/world.ts'
@@ -72,6 +72,11 @@ export class Producer implements Caller {
   /** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
   private readonly blockRule: number
   private readonly timeoutRule: number
+  /** With one thread: the index of its next call, and its state. */
+  private nextCall = 0
+  private isInCall = false
+  private isCalling = false
+  private readonly onNextCall: number
   private readonly onMaxBlock: number
   private readonly onForce: number
 
@@ -97,6 +102,8 @@ export class Producer implements Caller {
     const onCall = engine.on((nth, _, cause) => this.call(producer.calls[nth] as ProducerCall, cause))
     this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
     this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
+    this.onNextCall = engine.on((_a, _b, cause) => this.makeDueCalls(cause))
+    if (producer.oneThread) return
     producer.calls.forEach(({ at }, nth) => {
       if (at > engine.now) engine.schedule(at, RANK_CALLS, onCall, nth, 0, 0)
     })
@@ -105,7 +112,31 @@ export class Producer implements Caller {
   begins(cause: number): void {
     this.topic.start()
     for (const node of this.producer.connected ?? []) this.client.ready(node, cause)
-    for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
+    if (this.producer.oneThread) this.makeDueCalls(cause)
+    else for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
+  }
+
+  /** The only thread makes its calls until one blocks or is not due yet. */
+  private makeDueCalls(cause: number): void {
+    const { calls } = this.producer
+    this.isCalling = true
+    while (!this.isInCall && calls[this.nextCall]?.at <= this.engine.now) {
+      this.isInCall = true
+      this.call(calls[this.nextCall++], cause)
+    }
+    this.isCalling = false
+    if (!this.isInCall) this.scheduleNextCall()
+  }
+
+  private callReturned(): void {
+    if (!this.isInCall) return
+    this.isInCall = false
+    if (!this.isCalling) this.scheduleNextCall()
+  }
+
+  private scheduleNextCall(): void {
+    const at = this.producer.calls[this.nextCall]?.at ?? NEVER
+    this.engine.schedule(later(at, this.engine.now), RANK_CALLS, this.onNextCall, 0, 0, 0)
   }
 
   /** Called after a metadata response is handled. */
@@ -158,7 +189,7 @@ export class Producer implements Caller {
 
   /** Completes the futures and callbacks of a batch's records, in append order. */
   done({ records, row }: Batch, outcome: Word): void {
-    for (const record of records) this.tell(CALLBACK, rule.NO_RULE, row, record, outcome)
+    for (const record of records) this.recordOutcome(CALLBACK, rule.NO_RULE, row, record, outcome)
   }
 
   /**
@@ -258,6 +289,7 @@ export class Producer implements Caller {
     if (this.idRequest && this.accumulator.firstBatches.includes(batch))
       this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
     if (wakes) this.client.wakeup(row)
+    this.callReturned()
   }
 
   private handleMetadataTimeout(nth: number, cause: number): void {
@@ -265,8 +297,9 @@ export class Producer implements Caller {
     const call = this.waiting.get(nth)
     if (!call) return
     this.waiting.delete(nth)
-    if (call.send) this.tell(CALLBACK, this.timeoutRule, cause, call.send.record, 'TimeoutException')
-    else this.completePartitionsFor(cause, 'TimeoutException', this.timeoutRule)
+    const why = this.topic.isMissing && this.producer.reportsTopicError ? rule.SEND_TIMED_OUT_TOPIC : this.timeoutRule
+    if (call.send) this.tell(CALLBACK, why, cause, call.send.record, 'TimeoutException')
+    else this.completePartitionsFor(cause, 'TimeoutException', why)
   }
 
   private flush(cause: number): void {
@@ -366,13 +399,21 @@ export class Producer implements Caller {
     this.tracing.writer.field(word(outcome))
   }
 
+  /** Ends a send() whose record is in no batch. */
   tell(kind: number, why: number, cause: number, record: number, outcome: Word): void {
+    this.recordOutcome(kind, why, cause, record, outcome)
+    this.callReturned()
+  }
+
+  private recordOutcome(kind: number, why: number, cause: number, record: number, outcome: Word): void {
     this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
     this.tracing.writer.field(record)
     this.tracing.writer.field(word(outcome))
   }
 
+  /** Records the end of a call other than send(), or that close() is forced. */
   private recordEvent(kind: number, why: number, cause: number): number {
+    if (kind !== FORCE) this.callReturned()
     return this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
   }
 }

@@ -36,6 +36,12 @@ const DISCONNECTED = failure('NONE', 'NetworkException', true, true)
 
 /** By Kafka's error code. */
 const failures: { readonly [code: number]: Failure } = {
+  [errorCodes.UNKNOWN_TOPIC_OR_PARTITION]: failure(
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    'UnknownTopicOrPartitionException',
+    true,
+    true,
+  ),
   [errorCodes.REQUEST_TIMED_OUT]: failure('REQUEST_TIMED_OUT', 'TimeoutException', true),
   [errorCodes.INVALID_TOPIC_EXCEPTION]: failure('INVALID_TOPIC_EXCEPTION', 'InvalidTopicException', false),
   [errorCodes.NOT_ENOUGH_REPLICAS]: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),

@@ -23,6 +23,8 @@ export class TopicMetadata {
   added: boolean
   /** The leaders from the last response. Undefined if they are unknown or were cleared. */
   current: Leaders | undefined
+  /** The last response reported UNKNOWN_TOPIC_OR_PARTITION. */
+  isMissing = false
   /** The in-flight request covers new topics only (2.5). */
   isPartialUpdate = false
   /** The last seen leader epochs. Undefined if no response has included the topic. */
@@ -36,7 +38,7 @@ export class TopicMetadata {
     private readonly producer: Pick<ProducerWorld, 'behavior' | 'topicKnown' | 'leaders'>,
   ) {
     this.added = producer.topicKnown
-    this.current = producer.topicKnown ? producer.leaders[0] : undefined
+    this.current = producer.topicKnown && !producer.leaders[0].isMissing ? producer.leaders[0] : undefined
     this.lastSeenEpochs = this.current?.epochs
   }
 
@@ -92,6 +94,13 @@ export class TopicMetadata {
    */
   applyLeaders(told: Leaders | undefined): boolean {
     if (told === undefined || !this.added) return false
+    this.isMissing = told.isMissing === true
+    if (this.isMissing) {
+      this.current = undefined
+      // The topic is no longer new (ProducerMetadata.update), so further updates wait for the backoff.
+      this.lastSeenEpochs = []
+      return false
+    }
     const { epochs } = told
     const news =
       epochs.length === 0 || epochs.some((epoch, partition) => epoch > (this.lastSeenEpochs?.[partition] ?? -1))
@@ -140,9 +149,9 @@ export class TopicMetadata {
     if (this.lastSeenEpochs) this.lastSeenEpochs = []
   }
 
-  /** LEADER_NOT_AVAILABLE for a partition triggers another update (2.3). */
+  /** A missing topic, or LEADER_NOT_AVAILABLE for a partition, triggers another update (2.3). */
   private needsLeaderUpdate(): boolean {
-    return this.checksResponse && (this.current?.leaders.includes(undefined) ?? false)
+    return this.checksResponse && (this.current?.leaders.includes(undefined) ?? this.isMissing)
   }
 
   private get hasPartialUpdates(): boolean {
