@@ -22,6 +22,7 @@ export type Setup = {
   readonly workload?: object
   /** Settings that the cause needs. */
   readonly config?: object
+  readonly seed?: number
   /** The producer's last record is sent at this time. */
   readonly sendAt?: number
   /** The producer sends this many full batches at once. */
@@ -80,7 +81,14 @@ export const causes = {
     setups: () => ({
       requests: [
         { ...fault('wrong address'), sendAt: 0 },
-        { ...fault('wrong address'), sendAt: 2000 },
+        // A new producer's first metadata lacks the topic. Whether it then gets any more depends on the seed.
+        ...[1, 2, 3, 4].map((seed) => ({
+          ...fault('wrong address'),
+          sendAt: 2000,
+          workload: { newProducer: true },
+          seed,
+        })),
+        { ...fault('wrong address', { resets: false }), sendAt: 0 },
       ],
     }),
   },
@@ -149,7 +157,7 @@ export const causes = {
         { ...fault('shut down', { at, node: 1, until: after() }), ...twoOfTwo },
         fault('restart', { at }),
       ],
-      requests: [fault('stop', { at, until: after() })],
+      requests: [at, Math.max(at - 1000, 0)].map((start) => fault('stop', { at: start, until: after() })),
       groups: [ofAll('move coordinator', { at, until: at + 10_000 })],
     }),
   },
@@ -254,10 +262,7 @@ export const causes = {
   'no-coordinator': {
     text: 'The group has no coordinator',
     confirm: `${topics('--topic __consumer_offsets')} finds nothing, or a partition without a leader. See \`offsets.topic.replication.factor\`.`,
-    setups: ({ at, after }) => ({
-      requests: [ofAll('no coordinator')],
-      groups: [ofAll('move coordinator', { at, until: after() })],
-    }),
+    setups: () => ({ requests: [ofAll('no coordinator')] }),
   },
   'offsets-min-isr': {
     text: 'The offsets topic has fewer replicas in sync than min.insync.replicas',

@@ -29,7 +29,11 @@ const hasTimedOut: Message['applies'] = ({ numbers: [sent, timeout], followsTime
 const cancelled = (api: string): RegExp =>
   new RegExp(`in-flight ${api} request .{0,160}? since send: (\\d+)ms,.{0,40}? request timeout: (\\d+)ms`)
 
-const metadataTimesOut = [{ rule: 'send-timed-out' }, { rule: 'send-timed-out-fetch' }]
+const metadataTimesOut = [
+  { rule: 'send-timed-out' },
+  { rule: 'send-timed-out-fetch' },
+  { rule: 'send-timed-out-topic' },
+]
 const requestTimesOut = [{ rule: 'request-timed-out' }]
 const callTimesOut = [{ rule: 'api-timed-out' }, { rule: 'api-timed-out-request' }]
 const disconnected = { kind: 'COMPLETED', word: 'disconnected' }
@@ -403,7 +407,7 @@ const networkMessages: readonly Message[] = [
     settings: [],
     meaning: 'A broker responds, and does not know the topic. This is normal for a moment after a topic is created.',
     causes: ['no-topic'],
-    run: { situation: 'first send', endsIn: metadataTimesOut },
+    run: { situation: 'first send', endsIn: [{ rule: 'topic-unknown' }] },
   },
   {
     id: 'leader-not-available',
@@ -412,8 +416,9 @@ const networkMessages: readonly Message[] = [
     title: 'Metadata error: LEADER_NOT_AVAILABLE',
     source: 'NetworkClient',
     settings: [],
-    meaning: 'A broker responds, and knows no leader. This is normal for a moment after a topic is created.',
-    causes: ['no-leader', 'advertised'],
+    meaning:
+      'A broker responds, and knows no leader. This is normal for a moment after a topic is created. With ZooKeeper, it lasts if the controller cannot reach an advertised address.',
+    causes: ['no-leader'],
     run: { situation: 'records', endsIn: [{ rule: 'held-without-leader' }] },
   },
 ]
@@ -486,7 +491,7 @@ const consumerMessages: readonly Message[] = [
     settings: [],
     meaning: 'The consumer looks for its coordinator again. This is normal when a broker restarts.',
     causes: ['broker-down', 'no-coordinator', 'advertised'],
-    run: { situation: 'group', endsIn: [{ word: 'NOT_COORDINATOR' }, { rule: 'no-coordinator' }] },
+    run: { situation: 'group', endsIn: [{ kind: 'STATE', word: 'Loading' }] },
   },
   {
     id: 'commit-timeout',

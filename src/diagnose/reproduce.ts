@@ -13,7 +13,7 @@ import { limits, type Scenario } from '../scenario/scenario.ts'
 import type { Cause, Setup, Times } from './causes.ts'
 import type { Symptom } from './message.ts'
 import type { Occurrence } from './readLog.ts'
-import { SERVICE, type Stage, situations } from './situations.ts'
+import { type Stage, situations } from './situations.ts'
 
 export type Runner = (scenario: Scenario) => Promise<Run>
 
@@ -59,7 +59,7 @@ function stagesOf({ message: { run, process: own }, process }: Occurrence): read
 function* scenariosOf(occurrence: Occurrence, cause: Cause, known: Known): Iterable<Scenario> {
   const { settings, run } = occurrence.message
   for (const stage of stagesOf(occurrence)) {
-    const { lab, component, runningAt } = stage
+    const { lab, component, runningAt, inFlightAfter = 0 } = stage
     const kafka = releaseFor(stage, known.kafka ?? run?.kafka)
     if (!kafka) continue
     const defaultOf = (key: string): Value | undefined => settingOf(kafka, key, component)?.default
@@ -71,8 +71,7 @@ function* scenariosOf(occurrence: Occurrence, cause: Cause, known: Known): Itera
       config[REQUEST] = Math.floor(numberOf(DELIVERY) / 2)
 
     const timeout = settings.map(numberOf).find((value) => value > 0) ?? USUAL_TIMEOUT
-    const inFlight = component === 'producer' || component === 'cluster' ? numberOf('linger.ms') + SERVICE / 2 : 0
-    const at = runningAt && runningAt + inFlight
+    const at = runningAt && runningAt + numberOf('linger.ms') + inFlightAfter
     // The longest timers expire at 1.5 times their setting.
     const after = (key?: string): number => runningAt + Math.ceil(1.5 * (key ? numberOf(key) : timeout)) + 2000
     const times: Times = { at, after, timeout }
@@ -97,12 +96,13 @@ function releaseFor({ component }: Stage, kafka: string | undefined): string | u
 }
 
 function fileOf(stage: Stage, setup: Setup, { after }: Times, numberOf: (key: string) => number): object {
-  const { faults = [], sendAt = stage.runningAt, burst } = setup
+  const { faults = [], sendAt = stage.runningAt, burst, seed = 1 } = setup
   const ends = [after() + sendAt - stage.runningAt, ...faults.map(({ until = 0 }) => until)]
   const until = Math.min(Math.max(...ends) + AFTERWARDS, limits.untilMs)
   const { workload, ...world } = stage.world({ sendAt, until, numberOf, ...(burst && { burst }) })
   return {
     lab: stage.lab,
+    seed,
     until,
     world: { ...world, ...setup.world, faults, workload: { ...workload, ...setup.workload } },
   }

@@ -12,13 +12,15 @@ export type Stage = {
   readonly component: Component
   /** When the application is running, so that a fault can start. */
   readonly runningAt: number
+  /** A fault starts this much later, so that it meets a request. */
+  readonly inFlightAfter?: number
   readonly config?: object
   world(given: Given): { readonly workload?: object; readonly [field: string]: unknown }
 }
 
 const RUNNING_AT = 5000
 /** A broker takes this long for a request, so that a fault can start while one is in flight. */
-export const SERVICE = 10
+const SERVICE = 10
 /** A long run sends records less often. */
 const MAX_RECORDS = 300
 
@@ -27,6 +29,7 @@ const client = (component: Component, runningAt: number, workload: (given: Given
   lab: 'requests',
   component,
   runningAt,
+  inFlightAfter: SERVICE / 2,
   world: (given) => ({ nodes: 1, service: SERVICE, jitter: true, workload: workload(given) }),
 })
 
@@ -43,6 +46,7 @@ const cluster: Stage = {
   lab: 'failover',
   component: 'cluster',
   runningAt: RUNNING_AT,
+  inFlightAfter: SERVICE / 2,
   world: ({ until }) => ({
     service: SERVICE,
     workload: { recordEvery: [200, 1000].find((every) => until / every <= MAX_RECORDS) ?? RUNNING_AT },
@@ -57,8 +61,13 @@ const fullBuffer = client('producer', RUNNING_AT, ({ sendAt, numberOf }) => {
   return { partitions: 1, recordSize, calls: [send(0), send(sendAt, count)] }
 })
 
-const call = (what: string, runningAt = 0, more: object = {}): Stage =>
-  client('consumer', runningAt, () => ({ kind: 'consumer', calls: [{ what, ...more }] }))
+const calls = (...methods: string[]): Stage =>
+  client('consumer', 0, () => ({ kind: 'consumer', calls: methods.map((what) => ({ what })) }))
+
+const fetching = client('consumer', RUNNING_AT, ({ sendAt, until }) => ({
+  kind: 'consumer',
+  calls: [{ what: 'poll' }, { what: 'poll', at: sendAt, timeout: until - sendAt }],
+}))
 
 const group: Stage = { lab: 'groups', component: 'group', runningAt: 10_000, world: () => ({ nodes: 3 }) }
 
@@ -71,11 +80,11 @@ export const situations = {
   'records with acks=all': configured({ acks: 'all' }, cluster, records),
   'records without retries': configured({ retries: 0 }, records),
   'full buffer': [fullBuffer],
-  poll: [call('poll', RUNNING_AT, { timeout: 1000, count: 120 })],
-  position: [call('position')],
-  committed: [call('committed')],
-  commitSync: [call('commitSync')],
-  endOffsets: [call('endOffsets')],
+  poll: [fetching],
+  position: [calls('position')],
+  committed: [calls('committed')],
+  commitSync: [calls('seek', 'commitSync')],
+  endOffsets: [calls('endOffsets')],
   partitionsFor: [client('consumer', 0, () => ({ kind: 'consumer' }))],
   admin: [client('admin', 0, () => ({ kind: 'admin' }))],
   group: [group],
