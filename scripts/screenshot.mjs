@@ -1,14 +1,30 @@
-// npm run screenshot: builds the page and writes the README's picture of the first screen.
+// npm run screenshot: builds the page and writes the README's pictures.
 
 import { join } from 'node:path'
 import { withBuiltPage } from './builtPage.mjs'
 import { root } from './sources.mjs'
 
+const showExample = (page) => page.getByRole('button', { name: 'Log with a TimeoutException' }).click()
+
+/** The name of each picture, its link, what shows that it is complete, and what to do first. */
+const pictures = [
+  ['first-screen', '', '.reason[aria-busy=false]'],
+  ['learn', 'learn/failover/5', '.lesson-text'],
+  ['review', 'c1.sweep-fetch.1', '.sweep[aria-busy=false]'],
+  ['diagnose', 'check', '.doctor-result[aria-busy=false] .doctor-causes', showExample],
+]
+
+/** A lesson plays its step first. */
+const SETTLE_MS = 8000
+
 await withBuiltPage(async (open) => {
-  const page = await open('')
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.reload()
-  await page.locator('.reason[aria-busy=false]').waitFor()
-  await page.screenshot({ path: join(root, 'docs/first-screen.png') })
-  console.log('Wrote docs/first-screen.png')
+  for (const [name, link, complete, prepare] of pictures) {
+    const page = await open(link)
+    await prepare?.(page)
+    await page.locator(complete).first().waitFor({ timeout: 120_000 })
+    await page.waitForTimeout(SETTLE_MS)
+    await page.screenshot({ path: join(root, `docs/${name}.png`) })
+    await page.close()
+    console.log(`Wrote docs/${name}.png`)
+  }
 })

@@ -6,7 +6,7 @@ import { navigateToScenario, reportLoadError, scenarioWithView } from './address
 import { openDialog, usePanels } from './panels.ts'
 import { appState, setAppState } from './state.ts'
 
-const CONFIGURATION_FILE = /\.(properties|env|ya?ml|conf|config|cfg)$|^\.env\./i
+const CONFIGURATION_FILE = /\.(properties|log|env|ya?ml|conf|config|cfg)$|^\.env\./i
 
 const refuse = (what: string, hint: string): void =>
   setAppState({ notice: { kind: 'file', opened: false, problems: [{ path: '', what, hint }] } })
