@@ -191,6 +191,9 @@ test('a select returns when it said, or earlier; a consumer or Sender may sleep 
     let wakesAt = 0
     for (const row of rowsOf(trace)) {
       if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 'retryAt'))
+      // Nothing polls until the next call is due.
+      if (world.apiCall?.consumer?.calls.some(({ at }) => at === timeOfRow(trace, row)))
+        wakesAt = Math.max(wakesAt, timeOfRow(trace, row))
       if (kindOf(trace, row) === SLEEP) wakesAt = timeOfRow(trace, row) + fieldOf(trace, row, 'duration')
       if (kindOf(trace, row) !== POLL) continue
       expect(timeOfRow(trace, row)).toBeLessThanOrEqual(wakesAt)

@@ -7,10 +7,10 @@ import { clientReleases } from '../../../src/kafka/releases.ts'
 import { declaredSetting, settingInAnyRelease, settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
-import { normalizeCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
+import { normalizeCall, normalizeConsumerCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
 import { componentOf, labOfInput } from '../../../src/labs/index.ts'
 import { brokerFaults } from '../../../src/models/client/faults.ts'
-import { losableMessages, type ProduceCall } from '../../../src/models/client/scenario/types.ts'
+import { consumerMethods, losableMessages, type ProduceCall } from '../../../src/models/client/scenario/types.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import {
   type Fault,
@@ -90,6 +90,7 @@ const fault: fc.Arbitrary<Fault> = fc
       answers: fc.constantFrom(...stillServedRequests),
       partition: fc.nat({ max: limits.partitions - 1 }),
       error: fc.constantFrom(...produceErrors),
+      idleFor: fc.integer({ min: 1, max: limits.untilMs }),
       on: fc.boolean(),
     },
     { requiredKeys: ['at', 'kind', 'node', 'on'] },
@@ -125,10 +126,31 @@ const produce = fc.record(
     topicKnown: fc.boolean(),
     metadataLag: fc.integer({ min: 1, max: limits.untilMs }),
     newProducer: fc.constant(true as const),
+    oneThread: fc.constant(true as const),
     calls: fc.array(call, { maxLength: 10 }),
   },
   { requiredKeys: ['kind', 'partitions', 'topicKnown', 'calls'] },
 )
+
+const consumer = fc.record({
+  kind: fc.constant('consumer'),
+  known: fc.boolean(),
+  calls: fc.array(
+    fc
+      .record(
+        {
+          at: length(limits.untilMs),
+          what: fc.constantFrom(...consumerMethods),
+          timeout: length(limits.untilMs),
+          count: fc.integer({ min: 1, max: 5 }),
+          every: length(limits.untilMs),
+        },
+        { requiredKeys: ['at', 'what'] },
+      )
+      .map(normalizeConsumerCall),
+    { minLength: 1, maxLength: 6 },
+  ),
+})
 
 const switches = (faults: number) =>
   fc
@@ -302,6 +324,7 @@ export const anyClientScenario: fc.Arbitrary<Scenario> = fc
           ),
           fc.nat({ max: nodes - 1 }).map((node) => ({ kind: 'leader', node })),
           produce,
+          consumer,
           fc.record(
             { kind: fc.constantFrom('consumer', 'admin'), known: fc.boolean(), timeout: length(limits.untilMs) },
             { requiredKeys: ['kind', 'known'] },

@@ -33,7 +33,7 @@ function describeWorkload({ nodes, workload }: World): string {
     case 'produce':
       return describeProduceWorkload(workload)
     case 'consumer':
-      return `A consumer${workload.known ? hasKnown : ''} calls partitionsFor()`
+      return `A consumer${workload.known ? hasKnown : ''} calls ${formatList([...new Set(workload.calls?.map(({ what }) => `${what}()`) ?? ['partitionsFor()'])])}`
     case 'admin':
       return `An admin client${workload.known ? hasKnown : ''} calls listTopics()`
     default:
@@ -42,12 +42,12 @@ function describeWorkload({ nodes, workload }: World): string {
 }
 
 /** `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush()` */
-function describeProduceWorkload({ partitions, topicKnown, newProducer, calls }: ProduceWorkload): string {
+function describeProduceWorkload({ partitions, topicKnown, newProducer, oneThread, calls }: ProduceWorkload): string {
   const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
   const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
     calls.some((call) => call.what === what),
   )
   const called = others.length > 0 ? `. It also calls ${formatList(others.map((what) => `${what}()`))}` : ''
   const topic = topicKnown ? 'with known metadata' : 'whose metadata it must fetch first'
-  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}`
+  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}${oneThread ? '. One thread makes all calls' : ''}`
 }

@@ -34,7 +34,7 @@ test('the client selector is in the Application section', () => {
 })
 
 test.each([
-  ['consumer', 'calls partitionsFor() on a consumer', 'partitionsFor()'],
+  ['consumer', 'makes calls on a consumer', 'partitionsFor()'],
   ['admin', 'calls listTopics() on an admin client', 'listTopics()'],
 ] as const)('another client, %s, runs at once, and the focus stays on the selector', async (kind, choice, call) => {
   const user = userEvent.setup()

@@ -67,6 +67,7 @@ export class Consumer implements Caller {
   }
 
   sleepsUntil(): Instant {
+    this.network.afterPoll()
     return this.network.sleepsUntil
   }
 

@@ -42,6 +42,8 @@ export class ConsumerNetwork {
   /** The call in progress. */
   caller!: ApiCaller
   private attempt: Attempt | undefined
+  /** The attempt for which poll was called, until `afterPoll` has run. */
+  private polled: Attempt | undefined
   private requests = 0
   /** In the call in progress. */
   private attempts = 0
@@ -82,8 +84,9 @@ export class ConsumerNetwork {
     const attempt = this.attempt?.request.what === request.what ? this.attempt : this.startAttempt(request)
     this.attempt = attempt
     do {
+      this.polled = attempt
       yield this.beforePoll(attempt)
-      this.afterPoll(attempt)
+      this.afterPoll()
     } while (!isOver(attempt) && !this.isLate)
     if (isOver(attempt)) this.attempt = undefined
     yield* this.sleep(this.sleepsUntil)
@@ -148,8 +151,10 @@ export class ConsumerNetwork {
   }
 
   /** Handles disconnects, tries to send again and expires an unsent request. */
-  private afterPoll(attempt: Attempt): void {
-    const { client, call } = this
+  afterPoll(): void {
+    const { client, call, polled: attempt } = this
+    if (!attempt) return
+    this.polled = undefined
     const { node } = attempt
     if (node === undefined) return this.fail(attempt, 'no node', attempt.row)
     if (attempt.state !== 'unsent') return
