@@ -14,7 +14,7 @@ const recordings = readRecordings(fileURLToPath(new URL('incidents.real.jsonl.gz
 if (typeof recordings === 'string') throw new Error(recordings)
 const incidents = recordings as Incident<object, object>[]
 
-const modeled = incidents.filter(({ kind }) => kind === 'slow-broker' || kind === 'pipelining')
+const modeled = incidents.filter(({ id }) => !id.includes('small-heap'))
 
 function incidentOf(id: string): Incident<object, object> {
   const found = incidents.find((incident) => incident.id === id)
@@ -24,17 +24,19 @@ function incidentOf(id: string): Incident<object, object> {
 
 test.each(modeled)('$id matches', (incident) => expect(replayRecording(incident)).toEqual({ passed: true }))
 
-test('every other kind is set aside', () => {
-  expect(modeled).toHaveLength(15)
+test('the cases with an OutOfMemoryError are set aside', () => {
+  expect(modeled).toHaveLength(132)
   for (const incident of incidents.filter((each) => !modeled.includes(each)))
     expect(replayRecording(incident)).toMatchObject({ passed: false, aside: 'not built' })
 })
 
 test('a broker that serves in parallel matches only the cases with 1 request per connection', () => {
   const change = { scripted: parallelBroker }
-  const matching = modeled.filter(
-    (incident) => !replayIncident(incident, incident.kind === 'pipelining' ? pipelining(change) : slowBroker(change)),
-  )
+  const matching = modeled
+    .filter(({ kind }) => kind === 'slow-broker' || kind === 'pipelining')
+    .filter(
+      (incident) => !replayIncident(incident, incident.kind === 'pipelining' ? pipelining(change) : slowBroker(change)),
+    )
   expect(matching.map(({ id }) => id)).toEqual([
     'incident/4.4.0/pipelining/5-on-5-1000',
     'incident/3.9.1/slow-broker/one-in-flight',
@@ -56,6 +58,16 @@ test.each<[string, Incident<object, object>, object]>([
     passed: false,
     aside: undefined,
   })
+})
+
+test.each([
+  ['a missing cause', '"UnknownTopicOrPartitionException"', 'null', '3.9.1/missing-topic/send-5000'],
+  ['a time that is 400 ms later', '[6000,6010]', '[6400,6410]', '4.4.0/missing-topic/position-6000'],
+  ['records instead of none', '"value":0', '"value":10', '4.4.0/missing-topic/poll-6000'],
+  ['no exception', 'TimeoutException', 'ok', '3.9.1/no-coordinator/commitSync-6000'],
+])('a call with %s fails', (_, from, to, id) => {
+  const changed = JSON.parse(JSON.stringify(incidentOf(`incident/${id}`)).replace(from, to))
+  expect(replayRecording(changed)).toMatchObject({ passed: false, aside: undefined })
 })
 
 test.each([

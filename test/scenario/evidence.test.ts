@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import type { Incident } from '../../src/cli/replay/incidents/incident.ts'
 import { incidentKinds } from '../../src/cli/replay/incidents/layer.ts'
 import { controllerSettings, producerSettings, type Range } from '../../src/kafka/settings/recorded.ts'
 import doubted from '../golden/doubted.json' with { type: 'json' }
@@ -23,9 +24,10 @@ const recordings = linesLike<Recorded>(/^client-network\./)
 const senders = linesLike<Pick<Recorded, 'id'>>(/^client-producer\./)
 const callers = linesLike(/^client-producer-caller\./)
 const realCalls = linesLike<Pick<Recorded, 'id'>>(/^client-calls\./)
-const incidents = linesLike<Pick<Recorded, 'id'> & { readonly kind: string }>(/^incidents\./).filter(({ kind }) =>
-  incidentKinds.has(kind),
-)
+const incidents = linesLike<Incident>(/^incidents\./).filter((incident) => {
+  const kind = incidentKinds.get(incident.kind)
+  return kind && !kind.leftOut?.(incident)
+})
 const groups = linesLike<Pick<Recorded, 'id'>>(/^groups\./)
 const failovers = linesLike<Pick<Recorded, 'id'>>(/^failover\./)
 const verdicts = linesOf<Verdict>('config-verdicts.client.jsonl')
@@ -137,7 +139,7 @@ export const realCallCases: { readonly [release: string]: number } = {
 ${byRelease(realCalls, releaseOf).join('\n')}
 }
 
-/** Incidents with a real broker whose kind is simulated, by the client's release. */
+/** Incidents with a real broker that are simulated, by the client's release. */
 export const incidentCases: { readonly [release: string]: number } = {
 ${byRelease(incidents, releaseOf).join('\n')}
 }

@@ -60,8 +60,8 @@ export function Evidence() {
         on the first connection, and within 30 ms after that. <ByRelease cases={realCallCases} />
       </li>
       <li>
-        <strong>{incidents} incidents with a real broker</strong>, in real time. Times match within 300 ms, and numbers
-        of records within 1. <ByRelease cases={incidentCases} />
+        <strong>{incidents} incidents with a real broker</strong>, in real time. Times match within 300 ms, or 1 s where
+        jitter matters, and numbers of records within 1. <ByRelease cases={incidentCases} />
       </li>
       <li>
         <strong>{formatNumber(quorums)} recorded quorum runs</strong> of KafkaRaftClient, with 1 thread per node and a

@@ -65,11 +65,11 @@ export const realCallCases: { readonly [release: string]: number } = {
   '4.4.0': 9,
 }
 
-/** Incidents with a real broker whose kind is simulated, by the client's release. */
+/** Incidents with a real broker that are simulated, by the client's release. */
 export const incidentCases: { readonly [release: string]: number } = {
-  '2.8.2': 5,
-  '3.9.1': 4,
-  '4.4.0': 6,
+  '2.8.2': 41,
+  '3.9.1': 42,
+  '4.4.0': 49,
 }
 
 /** Runs of real consumer groups, by the consumers' release. */

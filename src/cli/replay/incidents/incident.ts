@@ -19,6 +19,8 @@ export const releaseOf = (variant: string): string => variant.slice('client-'.le
 export type IncidentKind = {
   /** The shape of the whole case. */
   readonly shape: Shape
+  /** What a valid case depends on that is not modeled, if anything. */
+  readonly leftOut?: (incident: Incident) => string | undefined
   /** Simulates a valid case with one seed. Returns undefined if the run matches. */
   readonly compare: (incident: Incident, seed: number) => Difference | undefined
 }

@@ -4,6 +4,7 @@
 import { clientReleases, listedRelease } from '../../../kafka/releases.ts'
 import type { Difference, Layer, NotBuilt, Recording } from '../recording.ts'
 import { integerAtLeast, object, satisfying, text } from '../shape.ts'
+import { calls } from './calls.ts'
 import { type Incident, type IncidentKind, releaseOf } from './incident.ts'
 import { pipelining } from './pipelining.ts'
 import { slowBroker } from './slowBroker.ts'
@@ -15,6 +16,14 @@ const MATCHES_NEEDED = 10
 export const incidentKinds: ReadonlyMap<string, IncidentKind> = new Map([
   ['pipelining', pipelining()],
   ['slow-broker', slowBroker()],
+  ...[
+    'blocked-sends',
+    'idle-connection',
+    'missing-topic',
+    'no-coordinator',
+    'tls-mismatch',
+    'wrong-advertised-address',
+  ].map((kind) => [kind, calls] as const),
 ])
 
 const clientRelease = satisfying(
@@ -38,6 +47,8 @@ export function replayIncident(
 ): Difference | NotBuilt | undefined {
   const incident = recording as Incident
   if (!kind) return { what: 'not built', reason: `the kind ${incident.kind} is not modeled` }
+  const leftOut = kind.leftOut?.(incident)
+  if (leftOut) return { what: 'not built', reason: `${leftOut} is not modeled` }
   const differences = Array.from({ length: SEEDS }, (_, n) => kind.compare(incident, n + 1) ?? []).flat()
   return SEEDS - differences.length >= MATCHES_NEEDED ? undefined : differences[0]
 }
