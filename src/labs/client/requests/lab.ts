@@ -1,4 +1,4 @@
-// The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
+// The lab `requests`: the client lab with a producer's records, or with the calls of a consumer or an admin client.
 
 import { requestSwitches } from '../../../models/client/behavior/switches.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
@@ -9,6 +9,7 @@ import { lab as client } from '../lab.ts'
 import { requestMeasures } from '../measures.ts'
 import { callPresets } from './presets/calls.ts'
 import { idempotencePresets } from './presets/idempotence.ts'
+import { incidentPresets } from './presets/incidents.ts'
 import { requestPresets } from './presets/records.ts'
 import { requestRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
@@ -40,7 +41,10 @@ export const lab: Lab = {
     'request.timeout.ms',
     'default.api.timeout.ms',
   ],
-  presets: withRevisions([...requestPresets, ...idempotencePresets, ...callPresets, sweepPreset], requestRevisions),
+  presets: withRevisions(
+    [...requestPresets, ...idempotencePresets, ...callPresets, ...incidentPresets, sweepPreset],
+    requestRevisions,
+  ),
   blank: { ...withWorld(client.blank, { workload }), lab: 'requests', title: 'My records' },
   sibling: 'client',
   format: {

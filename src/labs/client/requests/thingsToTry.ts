@@ -1,8 +1,8 @@
 // The things to try of the presets about records and calls.
 
-import { all, changeFault, set, type ThingsToTry, untilKnown } from '../../../learn/thingToTry.ts'
+import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../../learn/thingToTry.ts'
 import { addFault, setWorld } from '../../../scenario/edit/edit.ts'
-import { DELIVERY, REQUEST } from './presets/parts.ts'
+import { DELIVERY, MAX_BLOCK, REQUEST } from './presets/parts.ts'
 import { setProduce } from './scenario/editCalls.ts'
 
 export const thingsToTry: ThingsToTry = {
@@ -154,6 +154,57 @@ export const thingsToTry: ThingsToTry = {
       apply: set(REQUEST, 10_000, [2]),
       outcome: 'The client still makes {v2.attempts} attempt, because no poll detects the request timeout in time.',
       expected: ['v2.attempts = 1'],
+    },
+  ],
+  'wrong-advertised-address': [
+    {
+      action: 'Send the record 2 s later',
+      apply: set('call.1.at', 2000),
+      outcome:
+        'The first metadata lacks the topic, and no more arrives. send() now fails after {v1.blocked}, because of max.block.ms.',
+      expected: ['v1.blocked ~ 60 s', 'v1.failed = 1', 'v2.failed = 0'],
+    },
+  ],
+  'idle-connection': [
+    {
+      action: 'Use Kafka 4.4',
+      apply: all(release('4.4', 1), release('4.4', 2)),
+      outcome:
+        'The record takes {v1.slowest}. The client rebootstraps, and its old bootstrap connection was dropped too.',
+      expected: ['v1.slowest ~ 60 s', 'v2.slowest < 1 s'],
+    },
+  ],
+  'missing-topic': [
+    {
+      action: 'Create the topic at 30 s',
+      apply: set('fault.1.end', 30_000),
+      outcome: 'With the defaults, the first send() returns after {v1.blocked}, and no record fails.',
+      expected: ['v1.failed = 0', 'v1.blocked > 30 s', 'v2.failed = 3'],
+    },
+  ],
+  'tls-mismatch': [
+    {
+      action: 'Set max.block.ms=180000',
+      apply: all(set(MAX_BLOCK, 180_000), untilKnown),
+      outcome: 'The record fails with the same exception after {v1.slowest}.',
+      expected: ['v1.slowest ~ 180 s', 'v1.failed = 1'],
+    },
+  ],
+  'fast-producer': [
+    {
+      action: 'Set delivery.timeout.ms=180000',
+      apply: all(set(DELIVERY, 180_000), untilKnown),
+      outcome:
+        'No record fails, but the slowest takes {v1.slowest}. This helps only because the application stops sending.',
+      expected: ['v1.failed = 0', 'v1.slowest > 120 s'],
+    },
+  ],
+  'no-coordinator': [
+    {
+      action: 'End the fault at 30 s',
+      apply: set('fault.1.end', 30_000),
+      outcome: 'With the defaults, commitSync() returns after {v1.blocked}. With the short timeout, it still fails.',
+      expected: ['v1.blocked < 33 s', 'v1.blocked > 29 s', 'v2.blocked ~ 10 s'],
     },
   ],
   'sweep-delivery-timeout': [

@@ -6,6 +6,7 @@ import type { Preset } from '../../../../scenario/preset.ts'
 import { preset } from '../../../../scenario/preset.ts'
 import type { Variant } from '../../../../scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
+import { CALL_TIMES_OUT } from './parts.ts'
 
 const variantWithConfig = (name: string, kafka: string, config: Config = {}): Variant => ({
   ...variant(name, kafka),
@@ -14,8 +15,6 @@ const variantWithConfig = (name: string, kafka: string, config: Config = {}): Va
 
 /** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
-
-const CALL_TIMES_OUT = 'A consumer or admin call times out'
 
 export const callPresets: readonly Preset[] = [
   preset({

@@ -39,6 +39,7 @@ export const LINGER = 'linger.ms'
 
 export const RECORDS_TIME_OUT = 'Records time out'
 export const RECORDS_FAIL = 'Records fail or are duplicated'
+export const CALL_TIMES_OUT = 'A consumer or admin call times out'
 export const PRODUCER_BLOCKS = 'send() or close() blocks'
 
 // Kafka's messages, without their variable parts.

@@ -1,0 +1,137 @@
+// Presets about common incidents, in which the error names a timeout but the cause is elsewhere.
+
+import type { Fault } from '../../../../scenario/faults.ts'
+import type { Preset } from '../../../../scenario/preset.ts'
+import type { Variant } from '../../../../scenario/scenario.ts'
+import { variant, world } from '../../presets/world.ts'
+import {
+  CALL_TIMES_OUT,
+  DELIVERY,
+  EXPIRING,
+  MAX_BLOCK,
+  PRODUCER_BLOCKS,
+  produceWorkload,
+  produceWorld,
+  RECORDS_TIME_OUT,
+  REQUEST,
+  requestPreset,
+  sendAt,
+  TIMED_OUT,
+} from './parts.ts'
+
+const IDLE = 'connections.max.idle.ms'
+const API = 'default.api.timeout.ms'
+const NOT_PRESENT = 'TimeoutException: Topic not present in metadata after 60000 ms'
+
+const always = (kind: string): Fault[] => [{ at: 0, kind, node: 0, on: true }]
+const defaults = variant('Defaults', '3.9')
+const withoutFault = (name: string): Variant => ({ ...variant(name, '3.9'), world: { faults: [[0, false]] } })
+const firstSend = produceWorkload([sendAt()], { topicKnown: false })
+
+export const incidentPresets: readonly Preset[] = [
+  requestPreset({
+    id: 'wrong-advertised-address',
+    link: 'advertised',
+    title: 'The broker advertises a wrong address',
+    question:
+      'The bootstrap address works, but the advertised address refuses connections. What does the producer report?',
+    background:
+      'A client uses bootstrap.servers for its first metadata. It then connects to the addresses in advertised.listeners, which may work only inside a container network.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, 'Connection to node 1 could not be established', 'Docker', 'Kubernetes', 'localhost'],
+    inputs: ['call.1.at', DELIVERY, MAX_BLOCK],
+    until: 130_000,
+    world: produceWorld(1, firstSend, always('wrong address')),
+    variants: [variant('Wrong address', '3.9'), withoutFault('Right address')],
+  }),
+  requestPreset({
+    id: 'idle-connection',
+    link: 'idle',
+    title: 'A load balancer drops an idle connection',
+    question: 'A load balancer silently drops connections after 4 idle minutes. How long does the next record take?',
+    background:
+      'The client detects a dropped connection only when a request times out. It avoids the wait if connections.max.idle.ms closes the connection first.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [TIMED_OUT, 'NAT', 'firewall'],
+    inputs: ['fault.1.idleFor', 'call.2.at', IDLE, REQUEST],
+    until: 330_000,
+    world: produceWorld(1, { ...firstSend, calls: [sendAt(), sendAt(260_000)] }, always('drop idle')),
+    variants: [defaults, variant('Idle timeout 180 s', '3.9', { [IDLE]: 180_000 })],
+  }),
+  requestPreset({
+    id: 'missing-topic',
+    link: 'no-topic',
+    title: 'The topic does not exist',
+    question: 'One thread sends 3 records to a topic that does not exist. How long is it blocked?',
+    background:
+      'The producer retries UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each send() blocks for its own max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
+    problem: PRODUCER_BLOCKS,
+    keywords: [NOT_PRESENT, 'UnknownTopicOrPartitionException'],
+    inputs: [MAX_BLOCK, 'call.1.count', 'fault.1.end'],
+    until: 190_000,
+    world: produceWorld(
+      1,
+      { ...firstSend, oneThread: true, calls: [{ at: 0, what: 'send', count: 3 }] },
+      always('no topic'),
+    ),
+    variants: [defaults, variant('Max block time 5 s', '3.9', { [MAX_BLOCK]: 5000 })],
+  }),
+  requestPreset({
+    id: 'tls-mismatch',
+    link: 'plaintext',
+    title: 'Only one side uses TLS',
+    question: 'The security.protocol of the client does not match the listener. What does send() report?',
+    background:
+      'The broker closes each connection, and the client retries without a TLS error. A plaintext client also reads the TLS alert as the size of a response, about 350 MB. With a small heap, it gets an OutOfMemoryError, which is not simulated.',
+    problem: PRODUCER_BLOCKS,
+    keywords: [NOT_PRESENT, 'Bootstrap broker disconnected', 'SSL handshake failed'],
+    inputs: [MAX_BLOCK],
+    until: 70_000,
+    world: produceWorld(1, firstSend, always('tls mismatch')),
+    variants: [variant('Different protocols', '3.9'), withoutFault('Same protocol')],
+  }),
+  requestPreset({
+    id: 'fast-producer',
+    link: 'too-fast',
+    title: 'The producer is faster than the broker',
+    question: 'The producer sends 4 large records per second, and the broker needs 1 s per request. Do records expire?',
+    background:
+      'A broker serves 1 request per connection at a time, and a request has 1 batch per partition. The time in the queue counts toward delivery.timeout.ms.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, 'slow broker', 'throughput'],
+    inputs: ['call.1.every', 'service', 'batch.size', DELIVERY],
+    until: 180_000,
+    world: produceWorld(
+      1,
+      produceWorkload([{ at: 0, what: 'send', count: 200, every: 250 }], { recordSize: 10_000 }),
+      [],
+      { service: 1000 },
+    ),
+    variants: [defaults, variant('Larger batches', '3.9', { 'batch.size': 65_536 })],
+  }),
+  requestPreset({
+    id: 'no-coordinator',
+    link: 'no-coord',
+    title: 'The group has no coordinator',
+    question:
+      'A consumer reads an assigned partition, but its group has no coordinator. How long does commitSync() block?',
+    background:
+      'Commits and committed offsets need the coordinator, and fetches do not. There is none if __consumer_offsets cannot be created, for example with fewer brokers than offsets.topic.replication.factor.',
+    problem: CALL_TIMES_OUT,
+    keywords: [
+      'TimeoutException: Timeout of 60000ms expired before successfully committing offsets',
+      'COORDINATOR_NOT_AVAILABLE',
+    ],
+    inputs: [API, 'fault.1.end'],
+    until: 70_000,
+    world: world(1, 0, {
+      faults: always('no coordinator'),
+      workload: {
+        kind: 'consumer',
+        known: false,
+        calls: (['assign', 'seek', 'poll', 'commitSync'] as const).map((what) => ({ at: 0, what })),
+      },
+    }),
+    variants: [defaults, { ...variant('API timeout 10 s', '3.9'), config: { consumer: { [API]: 10_000 } } }],
+  }),
+]
