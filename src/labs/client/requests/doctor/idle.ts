@@ -29,7 +29,10 @@ function asProducer(config: Configuration): Configuration {
   }
 }
 
-/** Sends a record on a connection that the other side drops after `idle` ms. With `resets`, it responds with an RST. */
+/**
+ * Sends a record on a connection that the other side drops after `idle` ms. With `resets`, it is the broker, which
+ * closes the connection just then.
+ */
 function tryIdleConnection(
   config: Configuration,
   run: Runner,
@@ -40,7 +43,11 @@ function tryIdleConnection(
     title,
     idle,
     lasts: 0,
-    faults: (at) => [{ at, kind: 'forget connections', ...(resets && { resets }), node: 0, on: true }],
+    faults: (at) => [
+      resets
+        ? { at, kind: 'forget connections', resets, node: 0, on: true }
+        : { at: 0, kind: 'drop idle', idleFor: idle, node: 0, on: true },
+    ],
   })
   return runTrial(config, run, {
     ...setup,
