@@ -63,3 +63,50 @@ test('without a coordinator, a consumer before 2.5 stops reading, and commitSync
   expect(sync.measures.unread.value).toBe(60_000)
   expect((await runFile('no-coordinator')).stdout).toContain('throws a TimeoutException')
 })
+
+const secondsOf = ({ value }: { readonly value: number }): number => Math.round(value / 1000)
+
+test('a dropped idle connection costs 1 request timeout, or 2 with rebootstrap, unless the client closes it first', async () => {
+  const { variants, reason } = await reportOf('idle-connection')
+  expect([0, 1, 2].map((n) => secondsOf(variants[n].measures.slowest))).toEqual([30, 0, 60])
+  expect(reason).toMatch(/drops idle connections.*connections.max.idle.ms/)
+})
+
+test('a record for a missing topic fails after max.block.ms, with the error of the topic as its cause', async () => {
+  const { variants, reason } = await reportOf('missing-topic')
+  expect(secondsOf(variants[0].measures.slowest)).toBe(20)
+  expect(reason).toMatch(/^The topic does not exist.*max.block.ms=20000/)
+  expect((await runFile('missing-topic', '--events')).stdout).toContain(
+    'Its cause is an UnknownTopicOrPartitionException',
+  )
+})
+
+test('with a wrong advertised address, metadata arrives and the record expires', async () => {
+  const { variants, reason } = await reportOf('wrong-advertised-address')
+  const { blocked, slowest, failed } = variants[0].measures
+  expect([secondsOf(blocked), secondsOf(slowest), failed.value]).toEqual([0, 120, 1])
+  expect(reason).toMatch(/advertised.listeners.*delivery.timeout.ms/)
+})
+
+test('without a leader, position() and endOffsets() throw after default.api.timeout.ms', async () => {
+  const { stdout } = await runFile('position-without-leader', '--events')
+  expect(stdout).toContain('A consumer calls position() and endOffsets()')
+  expect(stdout).toContain('position() throws a TimeoutException after 20 s')
+  expect(stdout).toContain('endOffsets() throws a TimeoutException after 20 s')
+})
+
+test('the reason names the error with which the broker rejects every attempt', async () => {
+  const { variants, reason } = await reportOf('not-enough-replicas')
+  expect(secondsOf(variants[0].measures.slowest)).toBe(120)
+  expect(reason).toContain('rejects every attempt with NOT_ENOUGH_REPLICAS')
+})
+
+test('if variants try different servers first, the reason says that chance decides', async () => {
+  expect((await reportOf('one-dead-server')).reason).toContain('Chance decides the difference')
+})
+
+test('a leader that stops is not replaced, and the result refers to the lab that replaces it', async () => {
+  const { stdout, stderr } = await runFile('leader-stops')
+  expect(stdout).toMatch(/No other broker takes over in this lab.*Broker failover lab/s)
+  expect(stderr).toMatch(/broker.session.timeout.ms.*The Broker failover lab simulates it/)
+})
