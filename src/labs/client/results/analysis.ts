@@ -75,7 +75,7 @@ function measure(scenario: Scenario, trace: Trace, variant: number): Measured {
   const rows = row < 0 ? trace.rows : row + 1
   const { workload, nodes } = scenario.world
   const leader = workload.kind === 'leader' ? (nodes[workload.node]?.name ?? '') : undefined
-  const { goal, attempts, lost } = goalOf(connectionAttemptsIn(trace, rows), leader)
+  const { goal, attempts, lost } = goalOf(trace, connectionAttemptsIn(trace, rows), leader)
   const setupRule = setupTimeoutRule(scenario, variant)
   const waits = lost ? waitsSinceLost(trace, rows, setupRule, lost) : waitsWithin(trace, rows, setupRule)
   const isRepeated = attempts.length > 1 && attempts.every(({ host }) => host === attempts[0].host)

@@ -6,6 +6,7 @@ import { code, joinRichText, linkedNumber, type RichTextPart, type RichTextParts
 import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import {
   type AttemptEnd,
+  attemptsToLeader,
   type ConnectionAttempt,
   connectionAttemptsIn,
   setupDeadlineOf,
@@ -105,7 +106,7 @@ export const firstEndedAttempt = (toLeader: readonly ConnectionAttempt[]): Conne
 function leaderResult(trace: Trace, leader: string): VariantResult {
   const attempts = connectionAttemptsIn(trace, trace.rows)
   const row = leaderHeadlineRow(trace, leader)
-  const own = attempts.filter((attempt) => attempt.name === leader && (row < 0 || attempt.row < row))
+  const own = attemptsToLeader(trace, attempts, leader).filter((attempt) => row < 0 || attempt.row < row)
   const ended = firstEndedAttempt(own)
   const within = `within ${formatDuration(trace.until)}`
   const result = (...sentences: Sentence[]): VariantResult => ({

@@ -1,6 +1,7 @@
 // What the result of a run with a leader measures, and the attempts that belong to it.
 
-import type { ConnectionAttempt } from '../../../models/client/results/connectionAttempts.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { attemptsToLeader, type ConnectionAttempt } from '../../../models/client/results/connectionAttempts.ts'
 import { firstEndedAttempt } from './connections.ts'
 
 /** What the result measures. With a leader, that depends on what happens to the first connection. */
@@ -13,9 +14,9 @@ type Attempts = {
 }
 
 /** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */
-export function goalOf(all: readonly ConnectionAttempt[], leader: string | undefined): Attempts {
+export function goalOf(trace: Trace, all: readonly ConnectionAttempt[], leader: string | undefined): Attempts {
   if (leader === undefined) return { goal: 'metadata', attempts: all }
-  const attempts = all.filter(({ name }) => name === leader)
+  const attempts = attemptsToLeader(trace, all, leader)
   const ended = firstEndedAttempt(attempts)
   if (ended?.readyAt === undefined) return { goal: ended ? 'detect' : 'connect', attempts }
   return { goal: 'reconnect', attempts: attempts.filter(({ row }) => row > ended.endRow), lost: ended }

@@ -43,7 +43,7 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
   return {
     ...(leader === undefined
       ? { metadata: { ...wait, predicate: 'waits # for metadata' } }
-      : { leader: { ...wait, predicate: leaderWords[goalOf(all, leader).goal][Number(at === undefined)] } }),
+      : { leader: { ...wait, predicate: leaderWords[goalOf(trace, all, leader).goal][Number(at === undefined)] } }),
     blocked: send && {
       value: send.waited,
       atLeast: send.state === 'blocked',

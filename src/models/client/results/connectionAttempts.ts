@@ -5,6 +5,7 @@ import {
   armedByOf,
   fieldOf,
   kindOf,
+  rowsOfKind,
   ruleOf,
   subjectOf,
   type Trace,
@@ -213,3 +214,11 @@ export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
 
 /** When the setup timeout of an attempt expires. A negative timeout expires immediately. */
 export const setupDeadlineOf = ({ at, setupTimeout }: ConnectionAttempt): number => at + Math.max(setupTimeout, 0)
+
+/** Selects the attempts to the leader. If it advertises a wrong address, its bootstrap connection does not count. */
+export function attemptsToLeader(trace: Trace, all: readonly ConnectionAttempt[], leader: string): ConnectionAttempt[] {
+  const isWrong = rowsOfKind(trace, kind.FAULT).some(
+    (row) => wordAt(trace, row, 'what') === 'wrong address' && subjectAt(trace, row).name === leader,
+  )
+  return all.filter(({ name, row }) => name === leader && !(isWrong && (subjectAt(trace, row).node ?? 0) < 0))
+}

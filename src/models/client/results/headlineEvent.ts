@@ -4,7 +4,7 @@ import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/tr
 import type { VariantResult } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
-import { connectionAttemptsIn, wasRefusedOrUnreachable } from './connectionAttempts.ts'
+import { attemptsToLeader, connectionAttemptsIn, wasRefusedOrUnreachable } from './connectionAttempts.ts'
 
 /** The first row of a kind at or after `from`, or -1. */
 export function firstRowOfKind(trace: Trace, what: number, from = 0): number {
@@ -25,7 +25,7 @@ export function firstMetadataRow(trace: Trace): number {
  * unreachable attempts are skipped. Returns -1 if there is no such row.
  */
 export function leaderHeadlineRow(trace: Trace, leader: string): number {
-  const attempts = connectionAttemptsIn(trace, trace.rows).filter(({ name }) => name === leader)
+  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
   const lost = attempts.find((attempt) => attempt.end !== 'open' && !wasRefusedOrUnreachable(attempt))
   if (!lost) return attempts.find(({ readyAt }) => readyAt !== undefined)?.readyRow ?? -1
   if (lost.readyAt === undefined) return lost.endRow

@@ -84,7 +84,7 @@ export type ApiWorkload = {
 }
 
 /** These methods change only the consumer's own state, so they return immediately. */
-export const localMethods = ['subscribe', 'assign', 'seek'] as const
+const localMethods = ['subscribe', 'assign', 'seek'] as const
 export const consumerMethods = [
   'poll',
   'position',

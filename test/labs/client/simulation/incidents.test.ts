@@ -6,6 +6,7 @@ import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { model } from '../../../../src/labs/client/requests/model.ts'
 import { produceWorkload, sendAt } from '../../../../src/labs/client/requests/presets/parts.ts'
+import { leaderHeadlineRow } from '../../../../src/models/client/results/headlineEvent.ts'
 import type { ClientWorkload, ConsumerCall, ConsumerMethod } from '../../../../src/models/client/scenario/types.ts'
 import { BLOCKED, UNBLOCKED } from '../../../../src/models/client/trace/events.ts'
 import { ASKED, CALLBACK } from '../../../../src/models/client/trace/producerEvents.ts'
@@ -119,4 +120,9 @@ describe('a producer', () => {
     expect(secondsAt(run({ ...newTopic, calls, oneThread: true }, faults, '2.8'), ASKED)).toEqual([0, 60, 70, 90, 150])
     expect(secondsAt(run({ ...newTopic, calls }, faults, '2.8'), ASKED)).toEqual([0, 0, 0, 0, 150])
   })
+})
+
+test('a connection to the bootstrap address is no connection to a leader with a wrong address', () => {
+  const trace = run({ kind: 'leader', node: 0 }, [fault('wrong address')], '4.4')
+  expect(leaderHeadlineRow(trace, 'broker 1')).toBe(-1)
 })

@@ -56,25 +56,26 @@ export const incidentPresets: readonly Preset[] = [
     inputs: ['fault.1.idleFor', 'call.2.at', IDLE, REQUEST],
     until: 330_000,
     world: produceWorld(1, { ...firstSend, calls: [sendAt(), sendAt(260_000)] }, always('drop idle')),
-    variants: [defaults, variant('Idle timeout 180 s', '3.9', { [IDLE]: 180_000 })],
+    variants: [defaults, variant('Short idle timeout', '3.9', { [IDLE]: 180_000 })],
   }),
   requestPreset({
     id: 'missing-topic',
     link: 'no-topic',
     title: 'The topic does not exist',
-    question: 'One thread sends 3 records to a topic that does not exist. How long is it blocked?',
+    question: 'One thread sends 3 records to a topic that does not exist. How long does each send() block?',
     background:
       'The producer retries UNKNOWN_TOPIC_OR_PARTITION, because the topic may be created soon. Each send() blocks for its own max.block.ms. Since Kafka 3.9, the cause of the TimeoutException names the error.',
+    measure: 'blocked',
     problem: PRODUCER_BLOCKS,
     keywords: [NOT_PRESENT, 'UnknownTopicOrPartitionException'],
     inputs: [MAX_BLOCK, 'call.1.count', 'fault.1.end'],
     until: 190_000,
     world: produceWorld(
       1,
-      { ...firstSend, oneThread: true, calls: [{ at: 0, what: 'send', count: 3 }] },
+      produceWorkload([{ at: 0, what: 'send', count: 3 }], { topicKnown: false, oneThread: true }),
       always('no topic'),
     ),
-    variants: [defaults, variant('Max block time 5 s', '3.9', { [MAX_BLOCK]: 5000 })],
+    variants: [defaults, variant('Fail fast', '3.9', { [MAX_BLOCK]: 5000 })],
   }),
   requestPreset({
     id: 'tls-mismatch',
@@ -132,6 +133,6 @@ export const incidentPresets: readonly Preset[] = [
         calls: (['assign', 'seek', 'poll', 'commitSync'] as const).map((what) => ({ at: 0, what })),
       },
     }),
-    variants: [defaults, { ...variant('API timeout 10 s', '3.9'), config: { consumer: { [API]: 10_000 } } }],
+    variants: [defaults, { ...variant('Fail fast', '3.9'), config: { consumer: { [API]: 10_000 } } }],
   }),
 ]

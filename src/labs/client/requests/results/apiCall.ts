@@ -23,7 +23,7 @@ export function apiCallResult(trace: Trace): VariantResult {
   const what = code(wordAt(trace, start, 'what'))
   if (row < 0) {
     const sentence = joinSentences([
-      [what, ` still blocks after ${formatDuration(trace.until)}`],
+      [what, ` still blocks after ${formatDuration(trace.until - timeOfRow(trace, start))}`],
       describeAttempts(trace, trace.rows),
     ])
     return { headline: undefined, row, sentence, caller: [], tone: 'bad' }

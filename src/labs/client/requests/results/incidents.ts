@@ -13,7 +13,7 @@ const hints: { readonly [kind: string]: RichTextParts } = {
     '.',
   ],
   'tls mismatch': ['The caller gets no TLS error. Compare ', code('security.protocol'), ' with the listener.'],
-  'no topic': ['Brokers report UNKNOWN_TOPIC_OR_PARTITION, which the client retries.'],
+  'no topic': ['Brokers report UNKNOWN_TOPIC_OR_PARTITION. Check the name of the topic.'],
   'no coordinator': ['Brokers report COORDINATOR_NOT_AVAILABLE. Check the topic ', code('__consumer_offsets'), '.'],
 }
 
