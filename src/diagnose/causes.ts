@@ -81,11 +81,10 @@ export const causes = {
     setups: () => ({
       requests: [
         { ...fault('wrong address'), sendAt: 0 },
-        // A new producer's first metadata lacks the topic. Whether it then gets any more depends on the seed.
+        // The first metadata then lacks the topic. With rebootstrap, the seed decides whether more arrives.
         ...[1, 2, 3, 4].map((seed) => ({
           ...fault('wrong address'),
           sendAt: 2000,
-          workload: { newProducer: true },
           seed,
         })),
         { ...fault('wrong address', { resets: false }), sendAt: 0 },

@@ -62,7 +62,7 @@ const producerMessages: readonly Message[] = [
     values: blocked,
     meaning: 'send() got no metadata of the topic. This does not say that any broker responded. Nothing was written.',
     causes: ['bootstrap', 'no-topic', 'tls', 'advertised', 'firewall'],
-    run: { situation: 'first send', endsIn: metadataTimesOut },
+    run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '3.9' },
   },
   {
     id: 'failed-to-update-metadata',
@@ -74,7 +74,7 @@ const producerMessages: readonly Message[] = [
     values: blocked,
     meaning: 'send() got no metadata of the topic. In Kafka 0.8.2, the setting is metadata.fetch.timeout.ms.',
     causes: ['bootstrap', 'advertised', 'no-topic', 'tls'],
-    run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '2.0' },
+    run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '2.2' },
   },
   {
     id: 'expiring-unsent',

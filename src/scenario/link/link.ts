@@ -18,8 +18,9 @@ import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { checksum, percentDecode } from './checksum.ts'
 import { dictionaryText } from './dictionary.ts'
-import { diffParams, inputFromParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
+import { diffParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
 import { linksIn, MAX_PASTED_LENGTH } from './pasted.ts'
+import { inputFromParams } from './readParams.ts'
 
 /**
  * The decoded scenario, or a message that says what failed, what was recovered and what to do next. `kept` is the
