@@ -23,6 +23,8 @@ export type Setup = {
   /** Settings that the cause needs. */
   readonly config?: object
   readonly seed?: number
+  /** It is only for a message that shows that min.insync.replicas matters. */
+  readonly needsAcksAll?: true
   /** The producer's last record is sent at this time. */
   readonly sendAt?: number
   /** The producer sends this many full batches at once. */
@@ -33,6 +35,8 @@ export type Cause = {
   readonly text: string
   /** A sentence with a command or a metric in backticks. */
   readonly confirm: string
+  /** It is a mistake in the setup, so the client has usually never worked. */
+  readonly isOfSetup?: true
   /** Whether a longer timeout helps, as a sentence. If absent, it does not. */
   readonly longer?: string
   /** The ways to simulate it, by lab, in the order in which they are tried. Absent if no lab does. */
@@ -52,7 +56,7 @@ const ofAll = (kind: string, fields: object = {}): Setup => ({ faults: [{ kind, 
 /** A common limit of cloud load balancers. */
 const IDLE_LIMIT = 240_000
 
-const twoOfTwo: Setup = { workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
+const twoOfTwo: Setup = { needsAcksAll: true, workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
 
 export const causes = {
   bootstrap: {
@@ -61,6 +65,7 @@ export const causes = {
     setups: () => ({ requests: [fault('refuse')] }),
   },
   'no-topic': {
+    isOfSetup: true,
     text: 'The topic does not exist',
     confirm: `${topics('--topic TOPIC')} does not find it.`,
     setups: () => ({ requests: [ofAll('no topic')] }),
@@ -70,12 +75,14 @@ export const causes = {
     confirm: `${topics('--topic TOPIC')} shows the number of partitions. They count from 0.`,
   },
   tls: {
+    isOfSetup: true,
     text: 'security.protocol does not match the listener',
     confirm:
       '`openssl s_client -connect HOST:PORT` shows whether the port has TLS. The broker logs `SSL handshake failed` or `InvalidReceiveException`.',
     setups: () => ({ requests: [fault('tls mismatch')] }),
   },
   advertised: {
+    isOfSetup: true,
     text: 'advertised.listeners has an address that the client cannot reach',
     confirm: `On the client’s host, ${API_VERSIONS} shows each advertised address, and an error for those that fail.`,
     setups: () => ({
@@ -110,7 +117,7 @@ export const causes = {
   'idle-dropped': {
     text: 'A load balancer or NAT dropped the idle connection',
     confirm:
-      'It happens only after quiet minutes, and the producer’s `record-send-rate` was 0. The usual fix is a `connections.max.idle.ms` below the limit of the network.',
+      'It happens only to the first request after quiet minutes, and the producer’s `record-send-rate` was 0. The usual fix is a `connections.max.idle.ms` below the limit of the network.',
     setups: () => {
       const sendAt = IDLE_LIMIT + 20_000
       const reset = fault('forget connections', { at: IDLE_LIMIT, resets: true })
@@ -274,9 +281,24 @@ export const causes = {
     confirm: `${QUORUM} --status\` fails, and \`ActiveControllerCount\` is 0 on all controllers.`,
     setups: ({ at }) => ({ quorum: [{ faults: [1, 2].map((node) => ({ kind: 'stop', node, at })) }] }),
   },
+  'controller-address': {
+    isOfSetup: true,
+    text: 'The address of a controller is wrong',
+    confirm:
+      'Compare `controller.quorum.voters` or `controller.quorum.bootstrap.servers` with the controller’s `listeners`.',
+  },
+  zookeeper: {
+    text: 'ZooKeeper is down, slow or cut off',
+    confirm: 'On the broker’s host, `zookeeper-shell.sh HOST:PORT ls /brokers/ids` fails or takes long.',
+  },
+  'slow-sink': {
+    text: 'The connector takes long to write to its target',
+    confirm: 'The task’s `put-batch-max-time-ms` is above the timeout.',
+    longer: 'A longer timeout helps, and so does a smaller max.poll.records.',
+  },
   'controller-stopped': {
-    text: 'The active controller stopped',
-    confirm: `Its log or its uptime shows it, and ${QUORUM} --status\` has another leader.`,
+    text: 'A controller stopped',
+    confirm: `Its log or its uptime shows it, and ${QUORUM} --replication\` shows an old fetch time for it.`,
     setups: ({ at }) => ({ quorum: [fault('stop', { at })] }),
   },
   'controller-paused': {

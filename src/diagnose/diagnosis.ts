@@ -5,6 +5,7 @@ import { formatCount } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
 import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts'
 import { type Cause, type CauseId, causes } from './causes.ts'
+import { weigh } from './evidence.ts'
 import { exactly, type Values } from './message.ts'
 import type { Log, Occurrence } from './readLog.ts'
 import { type Attempt, type Runner, reproduce } from './reproduce.ts'
@@ -31,42 +32,37 @@ export type Diagnosis = {
   /** The evidence, and what was taken from the log. */
   readonly summary: string
   readonly matches: readonly Match[]
+  readonly unknown: Log['unknown']
 }
 
-export const NO_MATCH = 'No known message of Kafka’s Java clients or servers was found'
+const NO_MATCH = 'No known message of Kafka’s Java clients or servers was found'
 
 /** The diagnosis without its runs. */
-export function diagnosisOf({ kafka, occurrences }: Log): Diagnosis {
-  const major = occurrences.filter(({ message }) => !message.isMinor)
-  const explained = (id: CauseId): Occurrence[] => major.filter(({ message }) => message.causes.includes(id))
-  // The client has used this address to bootstrap, so it can reach it.
-  const isRuledOut = (id: CauseId): boolean =>
-    id === 'advertised' &&
-    major.some(({ message, namesBootstrapServer }) => namesBootstrapServer && message.id === 'connection-broker')
-  /** A cause counts more for each message that it explains, and by its place in their lists. */
-  const score = (id: CauseId): number =>
-    isRuledOut(id) ? 0 : explained(id).reduce((sum, { message }) => sum + 1 + 1 / (2 + message.causes.indexOf(id)), 0)
-
-  const matches = [...major, ...occurrences.filter((each) => !major.includes(each))].map((occurrence): Match => {
+export function diagnosisOf({ kafka, occurrences, unknown }: Log): Diagnosis {
+  const { scoreOf, evidenceFor } = weigh(occurrences)
+  const ordered = occurrences.toSorted((a, b) => Number(a.message.isMinor ?? 0) - Number(b.message.isMinor ?? 0))
+  const matches = ordered.map((occurrence): Match => {
     const { message } = occurrence
-    const values = withLoggedValues(occurrence)
-    const ranked = message.causes.toSorted((a, b) => score(b) - score(a))
+    const values = withKnownValues(occurrence, occurrences)
+    const ranked = message.causes.toSorted((a, b) => scoreOf(b) - scoreOf(a))
     const listed = ranked.map((id) => listedCause(id, message.settings.length > 0))
     return { ...occurrence, values, timer: describeTimer(message.settings, values), causes: listed }
   })
-  if (matches.length === 0) return { kafka, headline: NO_MATCH, summary: '', matches }
+  if (matches.length === 0) return { kafka, headline: NO_MATCH, summary: describeUnknown(unknown), matches, unknown }
 
-  const [best] = matches.flatMap((match) => match.causes).toSorted((a, b) => score(b.id) - score(a.id))
-  const count = explained(best.id).length
-  const evidence =
-    major.length > 1
-      ? `It fits ${count} of the ${formatCount(major.length, 'kind')} of errors in the text.`
-      : 'The causes are in their usual order.'
+  const [best] = matches.flatMap((match) => match.causes).toSorted((a, b) => scoreOf(b.id) - scoreOf(a.id))
   const hasSettings = matches.some(({ settings }) => Object.keys(settings).length > 0)
   const release = kafka ? `Kafka ${kafka}` : 'a release that has the message'
   const used = `The runs use ${release}, ${hasSettings ? 'and the settings in the log' : 'the numbers in the text, and otherwise the defaults'}.`
-  const headline = `Check first: ${best.text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase())}`
-  return { kafka, headline, summary: `${evidence} A log alone proves no cause. ${used}`, matches }
+  const headline = `Check first: ${best.text.replace(/^[A-Z](?=[a-z ])(?!ooKeeper)/, (letter) => letter.toLowerCase())}`
+  const summary = [evidenceFor(best.id), 'A log alone proves no cause.', used, describeUnknown(unknown)]
+  return { kafka, headline, summary: summary.join(' ').trim(), matches, unknown }
+}
+
+function describeUnknown({ count, lines }: Log['unknown']): string {
+  if (count === 0) return ''
+  const where = `${lines.length > 1 ? 'lines' : 'line'} ${lines.join(', ')}${count > lines.length ? ', …' : ''}`
+  return `${formatCount(count, 'timeout is', 'timeouts are')} not known, and may come from other software (${where}).`
 }
 
 /** Tries to reproduce each cause of each message. */
@@ -84,19 +80,22 @@ export async function withRuns(diagnosis: Diagnosis, run: Runner): Promise<Diagn
 }
 
 function listedCause(id: CauseId, hasTimer: boolean): ListedCause {
-  const { text, confirm, longer = 'A longer timeout does not help.' }: Cause = causes[id]
+  const { text, confirm, isOfSetup, longer = 'A longer timeout does not help.' }: Cause = causes[id]
   const parts = confirm.split('`').map((part, n) => (n % 2 === 1 ? code(part) : part))
-  return { id, text, confirm: parts, ...(hasTimer && { longer }) }
+  const typical = isOfSetup ? [' This is typical if it has never worked, or after a change.'] : []
+  return { id, text, confirm: [...parts, ...typical], ...(hasTimer && { longer }) }
 }
 
-/** A logged setting replaces an estimate that it does not contradict. */
-function withLoggedValues({ message, values, settings }: Occurrence): Values {
-  const logged = message.settings.flatMap((key) => {
-    const [value, implied] = [Number(settings[key]), values[key]]
+/** A logged setting, or the exact value in another message, replaces an estimate that it does not contradict. */
+function withKnownValues({ message, process, values, settings }: Occurrence, all: readonly Occurrence[]): Values {
+  const known = message.settings.flatMap((key) => {
+    const stated = all.flatMap((other) => (other.process === process ? (other.values[key] ?? []) : []))
+    const [only, another] = new Set(stated.flatMap(({ min, max }) => (min === max ? min : [])))
+    const [value, implied] = [Number(settings[key] ?? (another === undefined ? only : undefined)), values[key]]
     const fits = implied ? implied.min < implied.max && value <= implied.max : Number.isFinite(value)
     return fits ? [[key, exactly(value)]] : []
   })
-  return { ...values, ...Object.fromEntries(logged) }
+  return { ...values, ...Object.fromEntries(known) }
 }
 
 function describeTimer(settings: readonly string[], values: Values): RichTextParts {

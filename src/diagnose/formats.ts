@@ -35,7 +35,7 @@ export const toMarkdown = (diagnosis: Diagnosis, pageUrl: string): string =>
   blocksToMarkdown(outlineOf(diagnosis), pageUrl)
 
 /** docs/diagnose.md describes the keys. */
-export function toJson({ kafka, headline, matches }: Diagnosis, pageUrl: string): string {
+export function toJson({ kafka, headline, matches, unknown }: Diagnosis, pageUrl: string): string {
   const causeJson = (cause: ListedCause): object => {
     const { id, text, confirm, longer = null, attempt } = cause
     const run = runOf(cause)
@@ -53,5 +53,5 @@ export function toJson({ kafka, headline, matches }: Diagnosis, pageUrl: string)
     const { id, title, source, meaning, settings } = message
     return { id, title, source, meaning, settings, values, causes: causes.map(causeJson), count, line, first, last }
   })
-  return `${JSON.stringify({ headline, kafka: kafka ?? null, matches: listed }, null, 2)}\n`
+  return `${JSON.stringify({ headline, kafka: kafka ?? null, matches: listed, unknown }, null, 2)}\n`
 }

@@ -24,6 +24,8 @@ export type Context = {
   readonly numbers: readonly number[]
   /** The line around the match. */
   readonly text: string
+  /** The line starts as those of a broker's or a controller's own client do. */
+  readonly isOfServer: boolean
   /** Whether the log has named this release or a later one. */
   isSince(version: string): boolean
   /** The line directly follows one about a request timeout. */
@@ -55,6 +57,8 @@ export type Message = {
   readonly causes: readonly CauseId[]
   /** It also occurs without a problem, so it is listed last and does not rank the causes of other messages. */
   readonly isMinor?: true
+  /** Only a client that has had a working connection to a broker logs it. */
+  readonly hasWorked?: true
   /** How to simulate it. A run reproduces it if it has one of the events. `kafka` is used if the log names no release. */
   readonly run?: { readonly situation: SituationId; readonly endsIn: readonly Symptom[]; readonly kafka?: string }
 }
@@ -72,9 +76,18 @@ export const exactly = (value: number, note?: string): ValueRange => ({
 /** A client usually notices an expired timer within this time. */
 const USUAL_DELAY = 1000
 
-/** The timeout behind an elapsed time. People choose round numbers. */
-export function elapsed(ms: number): ValueRange {
-  const step = [1000, 500, 100].find((each) => each <= ms && ms % each < ms / 10) ?? 1
-  const note = 'The message has the elapsed time, which is usually less than 1 s above the timeout.'
-  return { min: Math.max(ms - USUAL_DELAY, 0), max: ms, likely: ms - (ms % step), note }
+/** People choose round numbers. A time that is far from one can come from a client that noticed its default late. */
+function likelyTimeout(ms: number, usual: number): number {
+  const steps = ms < 20_000 ? [1000, 500, 100] : [5000]
+  const step = steps.find((each) => each <= ms && ms % each < Math.min(ms / 10, USUAL_DELAY))
+  if (step) return ms - (ms % step)
+  return usual <= ms && ms < 1.25 * usual ? usual : Number(String(ms).slice(0, 2).padEnd(String(ms).length, '0'))
+}
+
+/** The timeout behind an elapsed time. `usual` is its default. */
+export function elapsed(ms: number, usual: number): ValueRange {
+  const likely = likelyTimeout(ms, usual)
+  const note =
+    'The message has the elapsed time, which is usually less than 1 s above the timeout, but more after a pause.'
+  return { min: Math.min(Math.max(ms - USUAL_DELAY, 0), likely), max: ms, likely, note }
 }

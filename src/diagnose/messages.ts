@@ -83,10 +83,20 @@ const producerMessages: readonly Message[] = [
     title: 'Expiring … record(s), before Kafka 2.1',
     source: 'ProducerBatch',
     settings: [REQUEST],
-    values: (ms) => ({ [REQUEST]: elapsed(ms) }),
+    values: (ms) => ({ [REQUEST]: elapsed(ms, 30_000) }),
     meaning: 'A batch waited too long in the producer’s buffer.',
     causes: ['advertised', 'too-fast', 'broker-down', 'no-leader'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired-unsent' }], kafka: '2.0' },
+  },
+  {
+    id: 'batch-expired',
+    clue: 'TimeoutException: Batch Expired',
+    title: 'Batch Expired',
+    source: 'RecordBatch',
+    settings: [REQUEST],
+    meaning: 'A batch waited too long in the buffer of a Kafka 0.9 producer.',
+    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader'],
+    run: { situation: 'records', endsIn: [{ rule: 'batch-expired-unsent' }], kafka: '0.9' },
   },
   {
     id: 'expiring',
@@ -95,7 +105,7 @@ const producerMessages: readonly Message[] = [
     title: 'Expiring … record(s)',
     source: 'Sender',
     settings: ['delivery.timeout.ms'],
-    values: (ms) => ({ 'delivery.timeout.ms': elapsed(ms) }),
+    values: (ms) => ({ 'delivery.timeout.ms': elapsed(ms, 120_000) }),
     meaning: 'A batch was not acknowledged in time. If it was ever sent, its records may still be in the log.',
     causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'broker-paused', 'min-isr', 'quota'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired' }] },
@@ -119,6 +129,7 @@ const producerMessages: readonly Message[] = [
   },
   {
     id: 'produce-disconnected',
+    hasWorked: true,
     clue: 'Error: NETWORK_EXCEPTION',
     applies: ({ isSince }) => isSince('3.5'),
     title: 'Error produce response: NETWORK_EXCEPTION',
@@ -130,6 +141,7 @@ const producerMessages: readonly Message[] = [
   },
   {
     id: 'produce-network-exception',
+    hasWorked: true,
     clue: 'Error: NETWORK_EXCEPTION',
     title: 'Error produce response: NETWORK_EXCEPTION',
     source: 'Sender',
@@ -141,6 +153,7 @@ const producerMessages: readonly Message[] = [
   },
   {
     id: 'produce-client-timeout',
+    hasWorked: true,
     clue: 'Error: REQUEST_TIMED_OUT',
     pattern: /TIMED_OUT. Error Message: Disconnected from node/,
     title: 'Error produce response: REQUEST_TIMED_OUT, disconnected',
@@ -152,6 +165,7 @@ const producerMessages: readonly Message[] = [
   },
   {
     id: 'produce-broker-timeout',
+    hasWorked: true,
     clue: 'Error: REQUEST_TIMED_OUT',
     title: 'Error produce response: REQUEST_TIMED_OUT',
     source: 'Sender',
@@ -163,6 +177,7 @@ const producerMessages: readonly Message[] = [
   ...['Error: NOT_ENOUGH_REPLICAS', 'NotEnoughReplicas'].map(
     (clue): Message => ({
       id: 'not-enough-replicas',
+      hasWorked: true,
       clue,
       title: 'NOT_ENOUGH_REPLICAS',
       source: 'Errors',
@@ -174,6 +189,7 @@ const producerMessages: readonly Message[] = [
   ),
   {
     id: 'not-leader',
+    hasWorked: true,
     clue: 'Error: NOT_LEADER_',
     title: 'Error produce response: NOT_LEADER_OR_FOLLOWER',
     source: 'Sender',
@@ -187,6 +203,7 @@ const producerMessages: readonly Message[] = [
   },
   {
     id: 'server-disconnected',
+    hasWorked: true,
     clue: 'The server disconnected before a response',
     title: 'The server disconnected before a response was received',
     source: 'Errors',
@@ -195,6 +212,41 @@ const producerMessages: readonly Message[] = [
       'The connection closed during a request, and no retry was left. Before Kafka 3.5, a request timeout also gives this error. The record may be in the log.',
     causes: ['idle-dropped', 'broker-down', 'broker-paused'],
     run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.7' },
+  },
+  {
+    id: 'disconnected-from-node',
+    hasWorked: true,
+    clue: 'NetworkException: Disconnected from node',
+    applies: ({ text }) => !text.includes('Received invalid metadata error'),
+    title: 'NetworkException: Disconnected from node',
+    source: 'Sender',
+    settings: [REQUEST],
+    meaning:
+      'The connection closed during a request, and no retry was left. Before Kafka 3.5, a request timeout also gives this error. The record may be in the log.',
+    causes: ['idle-dropped', 'broker-down', 'broker-paused'],
+    run: { situation: 'records without retries', endsIn: [{ word: 'NetworkException' }], kafka: '2.8' },
+  },
+  {
+    id: 'request-timed-out',
+    hasWorked: true,
+    clue: 'TimeoutException: The request timed out',
+    title: 'TimeoutException: The request timed out',
+    source: 'Errors',
+    settings: [REQUEST],
+    meaning: 'A broker responded with REQUEST_TIMED_OUT. For a write, the leader gave up waiting for a follower.',
+    causes: ['follower', 'broker-paused'],
+    run: { situation: 'records with acks=all', endsIn: [{ kind: 'COMPLETED', word: 'REQUEST_TIMED_OUT' }] },
+  },
+  {
+    id: 'transaction-call',
+    clue: 'while initializing transactional state',
+    pattern: /state in (\d+)ms/,
+    title: 'Timeout expired while initializing transactional state',
+    source: 'KafkaProducer',
+    settings: [MAX_BLOCK],
+    values: blocked,
+    meaning: 'initTransactions() got no result from the transaction coordinator.',
+    causes: ['transaction-log', 'bootstrap'],
   },
   {
     id: 'transaction-call',
@@ -221,6 +273,29 @@ const producerMessages: readonly Message[] = [
 ]
 
 const networkMessages: readonly Message[] = [
+  {
+    id: 'connection-controller',
+    clue: 'could not be established',
+    pattern: /\[(?:RaftManager|\w+ToControllerChannelManager) [^\]]*\] Connection to node/,
+    title: 'Connection to a controller could not be established',
+    source: 'NetworkClient',
+    process: 'server',
+    settings: [],
+    meaning: 'The connection to a controller was refused, or has no route.',
+    causes: ['controller-stopped', 'controller-address'],
+  },
+  {
+    id: 'connection-between-brokers',
+    clue: 'could not be established',
+    pattern: /Connection to node/,
+    applies: ({ isOfServer }) => isOfServer,
+    title: 'A server’s connection to a broker could not be established',
+    source: 'NetworkClient',
+    process: 'server',
+    settings: [],
+    meaning: 'The connection to the listener between brokers was refused, or has no route.',
+    causes: ['broker-down', 'advertised'],
+  },
   {
     id: 'connection-bootstrap',
     clue: 'could not be established',
@@ -436,7 +511,7 @@ const consumerMessages: readonly Message[] = [
       run: { situation: 'group', endsIn: [{ kind: 'POLL_TIMEOUT' }] },
     }),
   ),
-  ...['cannot be completed since the group has already', 'is not part of an active group'].map(
+  ...['CommitFailedException', 'cannot be completed since the group has already', 'is not part of an active group'].map(
     (clue): Message => ({
       id: 'commit-failed',
       clue,
@@ -448,6 +523,37 @@ const consumerMessages: readonly Message[] = [
       run: { situation: 'group with commitSync()', endsIn: [{ kind: 'COMMIT_FAILED' }] },
     }),
   ),
+  {
+    id: 'commit-retriable',
+    clue: 'RetriableCommitFailedException',
+    title: 'RetriableCommitFailedException',
+    source: 'RetriableCommitFailedException',
+    settings: [],
+    meaning: 'An asynchronous commit failed, for the reason after “Caused by”. The next commit replaces it.',
+    causes: ['broker-down', 'no-coordinator', 'offsets-min-isr'],
+  },
+  {
+    id: 'commit-timed-out',
+    hasWorked: true,
+    clue: 'Offset commit failed on partition',
+    pattern: /at offset \d+: The request timed out/,
+    title: 'Offset commit failed: The request timed out',
+    source: 'ConsumerCoordinator',
+    settings: ['offsets.commit.timeout.ms'],
+    meaning: 'The coordinator gave up waiting for a follower of the offsets topic. The setting is the broker’s.',
+    causes: ['follower', 'broker-paused'],
+  },
+  {
+    id: 'unsent-request',
+    clue: 'Failed to send request after',
+    pattern: /request after (\d+) ms/,
+    title: 'Failed to send request',
+    source: 'ConsumerNetworkClient',
+    settings: [REQUEST],
+    values: (ms) => ({ [REQUEST]: exactly(ms) }),
+    meaning: 'The consumer had no usable connection for a request.',
+    causes: ['firewall', 'broker-paused'],
+  },
   {
     id: 'unknown-member',
     clue: 'The coordinator is not aware of this member',
@@ -482,17 +588,19 @@ const consumerMessages: readonly Message[] = [
     causes: ['consumer-paused', 'no-coordinator', 'broker-paused'],
     run: { situation: 'group', endsIn: [{ kind: 'REMOVED', rule: 'session-timeout' }] },
   },
-  {
-    id: 'coordinator-unavailable',
-    clue: 'is unavailable or invalid',
-    pattern: /Group coordinator /,
-    title: 'Group coordinator is unavailable or invalid',
-    source: 'AbstractCoordinator',
-    settings: [],
-    meaning: 'The consumer looks for its coordinator again. This is normal when a broker restarts.',
-    causes: ['broker-down', 'no-coordinator', 'advertised'],
-    run: { situation: 'group', endsIn: [{ kind: 'STATE', word: 'Loading' }] },
-  },
+  ...['is unavailable or invalid', 'Marking the coordinator'].map(
+    (clue): Message => ({
+      id: 'coordinator-unavailable',
+      clue,
+      pattern: /(?:Group|the) coordinator /,
+      title: 'Group coordinator is unavailable or invalid',
+      source: 'AbstractCoordinator',
+      settings: [],
+      meaning: 'The consumer looks for its coordinator again. This is normal when a broker restarts.',
+      causes: ['broker-down', 'no-coordinator', 'advertised'],
+      run: { situation: 'group', endsIn: [{ kind: 'STATE', word: 'Loading' }] },
+    }),
+  ),
   {
     id: 'commit-timeout',
     clue: 'expired before successfully committing',
@@ -546,7 +654,7 @@ const consumerMessages: readonly Message[] = [
     title: 'Failed to get offsets by times',
     source: 'OffsetFetcher',
     settings: [API, REQUEST],
-    values: (ms) => ({ [API]: elapsed(ms) }),
+    values: (ms) => ({ [API]: elapsed(ms, 60_000) }),
     meaning: 'A leader did not return its offsets. Before Kafka 3.0, endOffsets() has request.timeout.ms as its limit.',
     causes: ['no-leader', 'advertised', 'broker-down'],
     run: { situation: 'endOffsets', endsIn: callTimesOut },
@@ -567,6 +675,17 @@ const adminMessages: readonly Message[] = [
     }),
   ),
   {
+    id: 'admin-cancelled',
+    hasWorked: true,
+    clue: 'DisconnectException: Cancelled ',
+    pattern: /request with correlation id \d+ due to node \d+ being disconnected/,
+    title: 'An admin request is cancelled by a disconnect',
+    source: 'KafkaAdminClient',
+    settings: [REQUEST, API],
+    meaning: 'The request was sent to a broker. The connection closed, or the client closed it at a timeout.',
+    causes: ['broker-paused', 'no-majority', 'broker-down'],
+  },
+  {
     id: 'admin-deadline',
     clue: ' timed out at ',
     pattern: /Call\(callName=/,
@@ -574,7 +693,7 @@ const adminMessages: readonly Message[] = [
     source: 'KafkaAdminClient',
     settings: [API],
     meaning: 'A call of the admin client reached its deadline. A change may still take effect.',
-    causes: ['bootstrap', 'advertised', 'tls', 'no-majority'],
+    causes: ['bootstrap', 'advertised', 'tls', 'no-majority', 'broker-paused'],
     run: { situation: 'admin', endsIn: callTimesOut },
   },
 ]
@@ -619,6 +738,49 @@ const serverMessages: readonly Message[] = [
       },
     }),
   ),
+  {
+    id: 'server-connect-timeout',
+    clue: 'SocketTimeoutException: Failed to connect within',
+    pattern: /connect within \d+ ms/,
+    title: 'Failed to connect within …',
+    source: 'BrokerBlockingSender',
+    settings: ['replica.socket.timeout.ms', 'controller.socket.timeout.ms'],
+    meaning: 'A follower or a ZooKeeper-based controller got no usable connection to a broker.',
+    causes: ['firewall', 'broker-paused', 'advertised'],
+  },
+  ...['Session expired', 'Timed out waiting for connection while in state'].map(
+    (clue, n): Message => ({
+      id: n === 0 ? 'zookeeper-session' : 'zookeeper-connection',
+      clue,
+      pattern: /ZooKeeperClient/,
+      title: n === 0 ? 'The ZooKeeper session has expired' : 'Timed out waiting for a connection to ZooKeeper',
+      source: 'ZooKeeperClient',
+      settings: [n === 0 ? 'zookeeper.session.timeout.ms' : 'zookeeper.connection.timeout.ms'],
+      meaning: 'The broker has no contact with ZooKeeper. Without a session, it leads no partition.',
+      causes: n === 0 ? ['broker-paused', 'zookeeper'] : ['zookeeper', 'firewall'],
+      ...(n === 0 && {
+        run: { situation: 'cluster', endsIn: [{ kind: 'SESSION', rule: 'zookeeper-session' }], kafka: '2.8' },
+      }),
+    }),
+  ),
+  {
+    id: 'registration',
+    clue: 'unable to register with the controller quorum',
+    title: 'Unable to register with the controller quorum',
+    source: 'BrokerLifecycleManager',
+    settings: ['initial.broker.registration.timeout.ms'],
+    meaning: 'No active controller accepted the starting broker, so it shuts down.',
+    causes: ['controller-address', 'no-majority'],
+  },
+  {
+    id: 'transaction-rollback',
+    clue: 'Completed rollback of ongoing transaction',
+    title: 'Rollback of a transaction due to timeout',
+    source: 'TransactionCoordinator',
+    settings: ['transaction.timeout.ms'],
+    meaning: 'The coordinator has aborted a transaction. The setting is the producer’s.',
+    causes: ['long-transaction'],
+  },
   {
     id: 'shrinking-isr',
     clue: 'Shrinking ISR',
@@ -675,6 +837,38 @@ const serverMessages: readonly Message[] = [
   },
 ]
 
+const frameworkMessages: readonly Message[] = [
+  {
+    id: 'connect-flush',
+    clue: 'timed out while waiting for producer to flush',
+    title: 'Kafka Connect: Failed to flush',
+    source: 'WorkerSourceTask',
+    settings: ['offset.flush.timeout.ms'],
+    meaning: 'A source task could not commit its offsets, because its producer still had unacknowledged records.',
+    causes: ['too-fast', 'broker-down', 'advertised'],
+  },
+  {
+    id: 'connect-commit',
+    clue: 'Commit of offsets timed out',
+    title: 'Kafka Connect: Commit of offsets timed out',
+    source: 'WorkerSinkTask',
+    settings: ['offset.flush.timeout.ms'],
+    meaning: 'A sink task saw no result of its commit in time. The time in the connector’s own calls counts too.',
+    causes: ['slow-sink', 'no-coordinator'],
+  },
+  {
+    id: 'streams-task',
+    clue: 'did not make progress within',
+    pattern: /Task \S+ did not make progress within (\d+) ms/,
+    title: 'Kafka Streams: Task … did not make progress',
+    source: 'AbstractTask',
+    settings: ['task.timeout.ms'],
+    values: (ms) => ({ 'task.timeout.ms': exactly(ms) }),
+    meaning: 'The task’s clients timed out again and again. Their own error follows after “Caused by”.',
+    causes: ['broker-down', 'no-leader', 'no-coordinator'],
+  },
+]
+
 const loggedBy = (process: NonNullable<Message['process']>, list: readonly Message[]): Message[] =>
   list.map((message) => ({ process, ...message }))
 
@@ -683,5 +877,5 @@ export const messages: readonly Message[] = [
   ...networkMessages,
   ...loggedBy('consumer', consumerMessages),
   ...loggedBy('admin', adminMessages),
-  ...loggedBy('server', serverMessages),
+  ...loggedBy('server', [...serverMessages, ...frameworkMessages]),
 ]

@@ -24,18 +24,32 @@ export type Occurrence = {
   readonly last: string | undefined
   /** The line has an address that is also in the client's bootstrap.servers. */
   readonly namesBootstrapServer: boolean
+  /** The time at which the client logged its settings. */
+  readonly createdAt: string | undefined
 }
 
-export type Log = { readonly kafka: string | undefined; readonly occurrences: readonly Occurrence[] }
+export type Log = {
+  readonly kafka: string | undefined
+  readonly occurrences: readonly Occurrence[]
+  /** The entries that report a timeout in unknown words: their number, and the first lines. */
+  readonly unknown: { readonly count: number; readonly lines: readonly number[] }
+}
 
 /** What a client logs when it is created. */
-type Dump = { readonly process: Process; readonly settings: { [key: string]: string }; id?: string; servers?: string }
+type Dump = {
+  readonly process: Process
+  readonly settings: { [key: string]: string }
+  id?: string
+  servers?: string
+  readonly time: string | undefined
+}
 
 /** A longer line is read in pieces. */
 const MAX_LINE = 1_000_000
 const MAX_DUMPS = 200
 /** Further lines of a message with other values count for its first occurrence. */
 const MAX_VARIANTS = 4
+const MAX_UNKNOWN_LINES = 5
 /** A pattern sees this many characters before and after its clue. */
 const AROUND = 400
 
@@ -43,6 +57,7 @@ const byClue = new Map(messages.map(({ clue }) => [clue, messages.filter((each) 
 const CLUE = new RegExp([...byClue.keys()].map((clue) => clue.replace(/[.()]/g, '\\$&')).join('|'), 'g')
 const TIME = /(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/
 const EPOCH = /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})\b|"epochSecond": ?(\d{10})\b/
+const ANY_TIMEOUT = /imed out|TimeoutException/
 const HEADER = /\b(Producer|Consumer|AdminClient|Kafka)Config values:/
 const SETTING = /(?:^|\s)([a-z][\w.]{0,99}) =(?: (.*))?$/
 const PREFIX =
@@ -92,6 +107,9 @@ export class LogReader {
   /** The messages of the current entry. A stack trace often repeats one. */
   private readonly inEntry = new Set<string>()
   private lastTimeoutLine = -1
+  private readonly unknown = { count: 0, lines: [] as number[] }
+  /** The line of the current entry's first unknown timeout. */
+  private unknownLine: number | undefined
 
   /** Takes the next part of the text, which can end anywhere. */
   add(text: string): void {
@@ -109,7 +127,9 @@ export class LogReader {
   /** The messages in the order of their first lines. */
   end(): Log {
     this.add('\n')
-    return { kafka: this.kafka, occurrences: [...this.found.values()].flat().sort((a, b) => a.line - b.line) }
+    this.endEntry()
+    const occurrences = [...this.found.values()].flat().sort((a, b) => a.line - b.line)
+    return { kafka: this.kafka, occurrences, unknown: this.unknown }
   }
 
   private readLine(raw: string): void {
@@ -117,21 +137,31 @@ export class LogReader {
     const isJson = line.includes('{"') || line.includes('{ "')
     const time = timeIn(line, isJson)
     this.time = time ?? this.time
-    if (this.inEntry.size > 0 && (time || !(this.time && STACK_LINE.test(line.slice(0, 200))))) this.inEntry.clear()
+    const isOpen = this.inEntry.size > 0 || this.unknownLine !== undefined
+    if (isOpen && (time || !(this.time && STACK_LINE.test(line.slice(0, 200))))) this.endEntry()
     for (const part of line.includes('\\') ? unescaped(line) : [line]) {
       if (this.readSetting(part.trimEnd())) continue
       if (part.includes('Kafka version') || part.includes('kafka-clients-')) this.kafka ??= namedReleaseIn(part)
+      if (this.unknownLine === undefined && ANY_TIMEOUT.test(part)) this.unknownLine = this.line
       CLUE.lastIndex = 0
       for (let hit = CLUE.exec(part); hit; hit = CLUE.exec(part))
         this.readHit(hit[0], part.slice(Math.max(hit.index - AROUND, 0), hit.index + AROUND))
     }
   }
 
+  private endEntry(): void {
+    const { unknown, unknownLine } = this
+    if (unknownLine !== undefined && this.inEntry.size === 0 && ++unknown.count <= MAX_UNKNOWN_LINES)
+      unknown.lines.push(unknownLine)
+    this.unknownLine = undefined
+    this.inEntry.clear()
+  }
+
   /** Returns whether the line belongs to a list of settings. */
   private readSetting(line: string): boolean {
     const header = line.includes('Config values:') && HEADER.exec(line)
     if (header) {
-      this.openDump = { process: processes[header[1]] ?? 'server', settings: {} }
+      this.openDump = { process: processes[header[1]] ?? 'server', settings: {}, time: this.time }
       this.dumps = [...this.dumps.slice(1 - MAX_DUMPS), this.openDump]
       return true
     }
@@ -149,11 +179,13 @@ export class LogReader {
 
   private readHit(clue: string, text: string): void {
     const isSince = (version: string): boolean => this.kafka !== undefined && compareVersions(this.kafka, version) >= 0
+    const [prefix, client] = PREFIX.exec(text) ?? []
+    const isOfServer = prefix !== undefined && client === undefined
     const followsTimeout = this.line - this.lastTimeoutLine <= 1
     for (const { applies, values, ...message } of byClue.get(clue) ?? []) {
       const match = message.pattern ? message.pattern.exec(text) : [clue]
       const numbers = match?.slice(1).map(Number)
-      if (!numbers || applies?.({ numbers, text, isSince, followsTimeout }) === false) continue
+      if (!numbers || applies?.({ numbers, text, isOfServer, isSince, followsTimeout }) === false) continue
       if (message.source === 'NetworkClient' && message.settings.length > 0) this.lastTimeoutLine = this.line
       if (!this.inEntry.has(message.id)) this.count(message, values?.(...numbers) ?? {}, text)
       this.inEntry.add(message.id)
@@ -190,6 +222,7 @@ export class LogReader {
       line: this.line,
       first: this.time,
       last: this.time,
+      createdAt: dump?.time,
       namesBootstrapServer: addressesIn(text).some((address) => dump?.servers?.split(/[\s,[\]]/).includes(address)),
     })
   }

@@ -76,6 +76,7 @@ function* scenariosOf(occurrence: Occurrence, cause: Cause, known: Known): Itera
     const after = (key?: string): number => runningAt + Math.ceil(1.5 * (key ? numberOf(key) : timeout)) + 2000
     const times: Times = { at, after, timeout }
     for (const setup of cause.setups?.(times)[lab] ?? []) {
+      if (setup.needsAcksAll && run?.situation !== 'records with acks=all') continue
       const variant = { name: 'your settings', kafka, config: { ...config, ...stage.config, ...setup.config } }
       const read = fromValue({ title: cause.text, variants: [variant], ...fileOf(stage, setup, times, numberOf) })
       if ('scenario' in read && configRejectionsOf(read.scenario).length === 0) yield read.scenario

@@ -105,3 +105,43 @@ describe('the command', () => {
   test('is named by doctor', async () =>
     expect((await command('doctor -', EXPIRING)).stderr).toContain('timeout-lab diagnose'))
 })
+
+describe('the order of the causes', () => {
+  const firstCause = (text) => diagnosisOf(readLog(text)).matches[0].causes[0].id
+  const expiringAt = (time) =>
+    `11:00:00 ProducerConfig values:\n\tacks = -1\n${time} Expiring 1 record(s) for t-0:120001 ms has passed since batch creation`
+
+  test('a client that fails hours after its start has no mistake in its setup', () =>
+    expect(['11:02:01', '15:00:00'].map(expiringAt).map(firstCause)).toEqual(['advertised', 'too-fast']))
+
+  test('an admin call that reached a broker does not blame the bootstrap servers', () =>
+    expect(
+      firstCause(`Call(callName=createTopics, deadlineMs=1, tries=1) timed out at 2 after 1 attempt(s)
+Caused by: DisconnectException: Cancelled createTopics request with correlation id 3 due to node 1 being disconnected`),
+    ).toBe('broker-paused'))
+
+  test('a controller’s connection does not depend on advertised.listeners', () =>
+    expect(firstCause('[RaftManager id=1] Connection to node 2 (c2/10.0.0.2:9093) could not be established.')).toBe(
+      'controller-stopped',
+    ))
+})
+
+test.each([
+  [120_847, 120_000],
+  [45_203, 45_000],
+  [1503, 1500],
+  [131_877, 120_000],
+  [3_605_123, 3_605_000],
+  [3_607_123, 3_600_000],
+])('%i ms since batch creation means a timeout of %i ms', (ms, likely) => {
+  const [{ values }] = diagnosisOf(readLog(`${ms} ms has passed since batch creation`)).matches
+  expect(values['delivery.timeout.ms']).toMatchObject({ likely, max: ms, min: Math.min(likely, ms - 1000) })
+})
+
+test('a timeout in unknown words is named by its line', () => {
+  const text =
+    '12:00:00 INFO started\n12:00:01 ERROR Read timed out\n12:00:02 ERROR Call timed out\nCaused by: Shrinking ISR'
+  expect(diagnosisOf(readLog(text)).summary).toContain(
+    '1 timeout is not known, and may come from other software (line 2).',
+  )
+})

@@ -30,7 +30,7 @@ export function DiagnosisView({ diagnosis, report }: Props) {
           <CopyButton label="Copy as Markdown" disabled={!hasRuns} text={() => toMarkdown(diagnosis, pageAddress())} />
         </p>
       </div>
-      <section className="card">
+      <section className="card" hidden={matches.length === 0}>
         <h4 className="unseen">Messages</h4>
         {matches.map((match, index) => (
           <MatchView key={`${match.message.id} ${index}`} match={match} isOpen={index === 0} />

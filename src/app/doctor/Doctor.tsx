@@ -1,4 +1,5 @@
 import { type DragEvent, useEffect, useState } from 'react'
+import type { Diagnosis } from '../../diagnose/diagnosis.ts'
 import { examples } from '../../doctor/examples.ts'
 import { Menu } from '../controls/Menu.tsx'
 import { checkFiles, checkText, useDoctor } from '../state/doctor.ts'
@@ -11,10 +12,16 @@ import './doctor.css'
 
 const RESULT_ID = 'doctor-result'
 
+/** A text without a known message is a log if it reports a timeout and has no settings. */
+function shownDiagnosis({ diagnosis, report }: ReturnType<typeof useDoctor.getState>): Diagnosis | undefined {
+  const isUnknownLog = diagnosis && diagnosis.unknown.count > 0 && report?.sections.length === 0
+  return diagnosis?.matches.length || isUnknownLog ? diagnosis : undefined
+}
+
 /** The configuration check: the text beside its report. A file can be dropped anywhere on it. */
 export default function Doctor() {
   const report = useDoctor((state) => state.report)
-  const diagnosis = useDoctor((state) => state.diagnosis)
+  const diagnosis = useDoctor(shownDiagnosis)
   const busy = useDoctor((state) => state.busy)
   const error = useDoctor((state) => state.error)
   const fileToCheck = usePanels((state) => state.fileToCheck)

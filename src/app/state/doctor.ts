@@ -26,7 +26,7 @@ type Question = Options & ReadOptions & { readonly text: string }
 type DoctorState = Question & {
   readonly input?: Input | undefined
   readonly report?: Report | undefined
-  /** Present if the text has error messages of Kafka. */
+  /** Of the text as a log. It has no matches for a configuration. */
   readonly diagnosis?: Diagnosis | undefined
   /** The report is outdated, or lacks its runs. */
   readonly busy: boolean
@@ -119,7 +119,7 @@ async function check(signal: AbortSignal): Promise<void> {
   try {
     if (!currentInput) {
       const log = text.trim() === '' ? undefined : await pool.start('readLog', text, { signal }).result
-      const diagnosis = log?.occurrences.length ? diagnosisOf({ ...log, kafka: kafka ?? log.kafka }) : undefined
+      const diagnosis = log && diagnosisOf({ ...log, kafka: kafka ?? log.kafka })
       show(diagnosis)
       if (diagnosis) show(await withRuns(diagnosis, run))
     }

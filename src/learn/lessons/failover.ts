@@ -70,7 +70,7 @@ export const failover: Lesson = {
           {
             label: 'When its session ends',
             when: 'fenced - fault > 4 s',
-            why: 'The session ends {v1.broker.session.timeout.ms} after the last heartbeat. That is {fenced - fault} after the kill.',
+            why: 'The session ends {v1.broker.session.timeout.ms} after the last heartbeat, and the controller sees that at its next check. That is {fenced - fault} after the kill.',
           },
         ],
       },
