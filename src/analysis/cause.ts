@@ -106,7 +106,7 @@ export class CauseFinder {
     })
     // Of 2 timeouts that follow each other, a shorter one alone may only give the other more time.
     const series = third >= 1 && !isFound() ? shortened(described.filter(isDuration), third).slice(0, 2) : []
-    if (series.length === 2 && search.best('fault', enough)) yield* search.try([series], { isFar: true })
+    if (series.length === 2 && this.faults.length > 0) yield* search.try([series], { isFar: true })
     if (isFound() || search.best('fault', enough)) return this.conclude()
 
     yield* search.tryEach(scaled([...settings, ...inputs], NEAR))

@@ -115,7 +115,10 @@ test('the header has one row, and an upgrade check fits a phone in the dark them
 
 test('an error in the search leads to its diagnosis, and a cause to a run with its number', async ({ page }) => {
   await openLab(page, '')
-  await page.getByRole('button', { name: /bootstrap servers/ }).first().click()
+  await page
+    .getByRole('button', { name: /bootstrap servers/ })
+    .first()
+    .click()
   await page.getByRole('searchbox').fill(`TimeoutException: Topic ${SECRET} not present in metadata after 7300 ms.`)
   await page.keyboard.press('Enter')
   await expect(answer(page)).toHaveText(/^Check first: bootstrap.servers is wrong/)
@@ -124,4 +127,13 @@ test('an error in the search leads to its diagnosis, and a cause to a run with i
   await button(page, 'Show the run').first().click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/7(\.3.s|300.ms)/)
   expect(page.url()).not.toContain(SECRET)
+})
+
+test('Back returns to a check that was opened by its address', async ({ page }) => {
+  await openLab(page, 'check')
+  await textBox(page).fill('Fencing broker 3 because its session has timed out.')
+  await button(page, 'Show the run').first().click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Writes stop')
+  await page.goBack()
+  await expect(answer(page)).toHaveText(/^Check first/)
 })

@@ -248,6 +248,8 @@ export async function navigateToScenario(
 export async function navigateFromCheck(scenario: Scenario): Promise<void> {
   writeUrl()
   if (fragment() !== CHECK) pushEntry(`#${CHECK}`)
+  // The check closes while the lab loads. writeUrl must not replace its entry then.
+  lastFragment = ''
   await navigateToScenario(scenario)
 }
 

@@ -1,7 +1,7 @@
 // A report as a list of blocks. Text and Markdown differ only in how they write each kind of block.
 
 import { capitalize, formatCount } from '../../core/text/grammar.ts'
-import { code, type RichTextParts, strong } from '../../core/text/richText.ts'
+import { code, joinWithAnd, type RichTextParts, strong } from '../../core/text/richText.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { formatLimit } from '../bars/parts.ts'
 import type { Fix, Severity } from '../check.ts'
@@ -76,6 +76,14 @@ function settingsTable(settings: readonly SettingLine[]): Block[] {
   ]
 }
 
+/** Without it, "All fixes" would have a change that nothing explains. */
+function shortFix(fix: Fix | undefined): RichTextParts {
+  const changes = (fix?.changes ?? []).map(({ key, value }) =>
+    value === undefined ? ['remove ', code(key)] : [code(`${key}=${value}`)],
+  )
+  return changes.length > 0 ? [' Fix: ', ...joinWithAnd(changes), '.'] : []
+}
+
 /** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
 function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose: boolean): Block[] {
   const { section, headline, verdict, findings, upgrade } = report
@@ -92,8 +100,8 @@ function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose
   const inFull = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
   const inShort = findings
     .filter((finding) => finding.severity === 'notable' && !inFull.includes(finding))
-    .map(({ id, severity, line, sentence }) => ({
-      text: [strong(labelOf(severity, line)), ' ', ...sentence, ` [${nameOf(id)}]`],
+    .map(({ id, severity, line, sentence, fix }) => ({
+      text: [strong(labelOf(severity, line)), ' ', ...sentence, ...shortFix(fix), ` [${nameOf(id)}]`],
     }))
   const assumesFix =
     verdict.rejections.length > 0 &&
