@@ -1,3 +1,4 @@
+import { examples } from '../../src/doctor/examples.ts'
 import { describe, expect, test } from 'vitest'
 import { causes } from '../../src/diagnose/causes.ts'
 import { diagnosisOf, withRuns } from '../../src/diagnose/diagnosis.ts'
@@ -144,4 +145,10 @@ test('a timeout in unknown words is named by its line', () => {
   expect(diagnosisOf(readLog(text)).summary).toContain(
     '1 timeout is not known, and may come from other software (line 2).',
   )
+})
+
+test('the example of the page has a wrong advertised address, with a run for each message', async () => {
+  const { matches } = await diagnose(examples.find(({ id }) => id === 'log').text)
+  const first = { id: 'advertised', attempt: { scenario: { lab: 'requests' } } }
+  expect(matches.map(({ causes }) => causes[0])).toMatchObject([first, first])
 })

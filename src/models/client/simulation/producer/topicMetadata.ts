@@ -38,7 +38,7 @@ export class TopicMetadata {
     private readonly producer: Pick<ProducerWorld, 'behavior' | 'topicKnown' | 'leaders'>,
   ) {
     this.added = producer.topicKnown
-    this.current = producer.topicKnown && !producer.leaders[0].isMissing ? producer.leaders[0] : undefined
+    this.current = producer.topicKnown && !producer.leaders.at(0)?.isMissing ? producer.leaders[0] : undefined
     this.lastSeenEpochs = this.current?.epochs
   }
 
