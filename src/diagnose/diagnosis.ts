@@ -6,9 +6,10 @@ import { formatNumber } from '../core/text/number.ts'
 import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts'
 import { type Cause, type CauseId, causes } from './causes.ts'
 import { weigh } from './evidence.ts'
-import { exactly, type Values } from './message.ts'
 import type { Log, Occurrence } from './readLog.ts'
 import { type Attempt, type Runner, reproduce } from './reproduce.ts'
+import type { Values } from './types.ts'
+import { exactly } from './values.ts'
 
 export type ListedCause = {
   readonly id: CauseId

@@ -1,6 +1,7 @@
 // The table of Kafka's log messages and exceptions. Of those with the same clue, the first that applies counts.
 
-import { elapsed, exactly, type Message, type Values } from './message.ts'
+import type { Message, Values } from './types.ts'
+import { elapsed, exactly } from './values.ts'
 
 const MAX_BLOCK = 'max.block.ms'
 const REQUEST = 'request.timeout.ms'

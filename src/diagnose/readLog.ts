@@ -4,8 +4,8 @@
 import { namedReleaseIn } from '../doctor/input/release.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import type { MessageFacts, Process, Values } from './message.ts'
 import { messages } from './messages.ts'
+import type { MessageFacts, Process, Values } from './types.ts'
 
 export type Settings = { readonly [key: string]: string }
 

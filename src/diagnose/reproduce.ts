@@ -11,9 +11,9 @@ import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { fromValue } from '../scenario/file.ts'
 import { limits, type Scenario } from '../scenario/scenario.ts'
 import type { Cause, Setup, Times } from './causes.ts'
-import type { Symptom } from './message.ts'
 import type { Occurrence } from './readLog.ts'
 import { type Stage, situations } from './situations.ts'
+import type { Symptom } from './types.ts'
 
 export type Runner = (scenario: Scenario) => Promise<Run>
 
