@@ -58,7 +58,16 @@ const IDLE_LIMIT = 240_000
 
 const twoOfTwo: Setup = { needsAcksAll: true, workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
 
+const healthy = [{ world: { latency: 25 } }]
+
 export const causes = {
+  // No message lists it. It is added if its run has the message.
+  'too-short': {
+    text: 'The timeout is too short, even without a fault',
+    confirm: 'It happens while the brokers are healthy. The run assumes a latency of 25 ms each way.',
+    longer: 'A longer timeout helps.',
+    setups: () => ({ requests: healthy, groups: healthy, quorum: healthy }),
+  },
   bootstrap: {
     text: 'bootstrap.servers is wrong, or the brokers are down',
     confirm: `On the client’s host, ${API_VERSIONS} fails for each bootstrap server.`,

@@ -55,10 +55,12 @@ export function diagnosisOf({ kafka, occurrences, unknown }: Log): Diagnosis {
   const hasSettings = matches.some(({ settings }) => Object.keys(settings).length > 0)
   const release = kafka ? `Kafka ${kafka}` : 'a release that has the message'
   const used = `The runs use ${release}, ${hasSettings ? 'and the settings in the log' : 'the numbers in the text, and otherwise the defaults'}.`
-  const headline = `Check first: ${best.text.replace(/^[A-Z](?=[a-z ])(?!ooKeeper)/, (letter) => letter.toLowerCase())}`
   const summary = [evidenceFor(best.id), 'A log alone proves no cause.', used, describeUnknown(unknown)]
-  return { kafka, headline, summary: summary.join(' ').trim(), matches, unknown }
+  return { kafka, headline: headlineFor(best.id), summary: summary.join(' ').trim(), matches, unknown }
 }
+
+const headlineFor = (id: CauseId): string =>
+  `Check first: ${causes[id].text.replace(/^[A-Z](?!ooKeeper)/, (letter) => letter.toLowerCase())}`
 
 function describeUnknown({ count, lines }: Log['unknown']): string {
   if (count === 0) return ''
@@ -72,12 +74,17 @@ export async function withRuns(diagnosis: Diagnosis, run: Runner): Promise<Diagn
   for (const match of diagnosis.matches) {
     const implied = Object.entries(match.values).map(([key, { likely }]) => [key, likely])
     const known = { kafka: diagnosis.kafka, config: { ...match.settings, ...Object.fromEntries(implied) } }
-    const listed: ListedCause[] = []
+    const hasValue = match.message.settings.some((key) => key in match.values)
+    const withoutFault = hasValue && (await reproduce(match, causes['too-short'], known, run))
+    const listed: ListedCause[] =
+      typeof withoutFault === 'object' ? [{ ...listedCause('too-short', true), attempt: withoutFault }] : []
     for (const cause of match.causes)
       listed.push({ ...cause, attempt: await reproduce(match, causes[cause.id], known, run) })
     matches.push({ ...match, causes: listed })
   }
-  return { ...diagnosis, matches }
+  if (!matches.some(({ causes: [first] }) => first.id === 'too-short')) return { ...diagnosis, matches }
+  const summary = `A run without any fault has the same error. ${describeUnknown(diagnosis.unknown)}`.trim()
+  return { ...diagnosis, headline: headlineFor('too-short'), summary, matches }
 }
 
 function listedCause(id: CauseId, hasTimer: boolean): ListedCause {

@@ -1,4 +1,3 @@
-import { examples } from '../../src/doctor/examples.ts'
 import { describe, expect, test } from 'vitest'
 import { causes } from '../../src/diagnose/causes.ts'
 import { diagnosisOf, withRuns } from '../../src/diagnose/diagnosis.ts'
@@ -6,6 +5,7 @@ import { toJson, toMarkdown } from '../../src/diagnose/formats.ts'
 import { messages } from '../../src/diagnose/messages.ts'
 import { readLog } from '../../src/diagnose/readLog.ts'
 import { reproduce } from '../../src/diagnose/reproduce.ts'
+import { examples } from '../../src/doctor/examples.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import { command } from '../support/command.ts'
@@ -152,3 +152,10 @@ test('the example of the page has a wrong advertised address, with a run for eac
   const first = { id: 'advertised', attempt: { scenario: { lab: 'requests' } } }
   expect(matches.map(({ causes }) => causes[0])).toMatchObject([first, first])
 })
+
+test.each([
+  [100, 'the timeout is too short'],
+  [1000, 'bootstrap.servers is wrong'],
+])('with max.block.ms=%i, the first cause is that %s', async (ms, cause) =>
+  expect((await diagnose(`Topic t not present in metadata after ${ms} ms.`)).headline).toContain(cause),
+)
