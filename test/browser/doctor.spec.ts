@@ -93,7 +93,7 @@ test('the header has one row, and an upgrade check fits a phone in the dark them
   await openLab(page)
   for (const edited of [false, true]) {
     if (edited) await page.getByRole('textbox', { name: 'Latency' }).fill('2')
-    for (const width of [820, 1024, 1121, 1200]) {
+    for (const width of [820, 930, 1024, 1121, 1200]) {
       await page.setViewportSize({ width, height: 768 })
       await expect.poll(async () => (await boxOf(page.locator('.header'))).height, `${width} px`).toBe(56)
     }

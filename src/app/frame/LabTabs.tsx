@@ -3,13 +3,13 @@ import { navigateToCourse } from '../state/addressBar.ts'
 import { usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 import { goToLab } from '../state/switchLab.ts'
-import { useScreenSize } from './screenSize.ts'
+import { useHasLabTabs } from './screenSize.ts'
 
-/** The tabs for the course and the labs. On a phone, the labs are in a drop-down list. */
+/** The tabs for the course and the labs. In a narrow window, the labs are in a drop-down list. */
 export function LabTabs() {
   const isLearning = usePanels(({ learn }) => learn !== undefined)
   const now = useAppState(({ draft }) => (isLearning ? '' : draft.scenario.lab))
-  const isNarrow = useScreenSize() === 'narrow'
+  const isNarrow = !useHasLabTabs()
   return (
     <>
       <nav className="tabs" aria-label="Labs">

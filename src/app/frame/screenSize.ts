@@ -12,6 +12,8 @@ const WIDE = '(min-width: 75em)'
 const MIDDLE = '(min-width: 51.25em)'
 /** At this height the header and headline leave no room for lanes, so everything stacks and scrolls at any width. */
 const LOW = '(max-height: 35em)'
+/** The header has room for a tab for each lab beside the undo buttons. */
+const ALL_TABS = '(min-width: 58em)'
 const PRINT = 'print'
 
 const matches = (query: string): boolean => window.matchMedia?.(query).matches ?? query === WIDE
@@ -30,7 +32,7 @@ function sizeNow(): ScreenSize {
 }
 
 function subscribe(changed: () => void): () => void {
-  const lists = [WIDE, MIDDLE, LOW, PRINT].map((query) => window.matchMedia?.(query))
+  const lists = [WIDE, MIDDLE, LOW, ALL_TABS, PRINT].map((query) => window.matchMedia?.(query))
   for (const list of lists) list?.addEventListener('change', changed)
   return () => {
     for (const list of lists) list?.removeEventListener('change', changed)
@@ -39,6 +41,10 @@ function subscribe(changed: () => void): () => void {
 
 /** The size class of the window, updated on resize. */
 export const useScreenSize = (): ScreenSize => useSyncExternalStore(subscribe, size)
+
+/** Whether the header has room for the labs' tabs, updated on resize. */
+export const useHasLabTabs = (): boolean =>
+  useSyncExternalStore(subscribe, () => size() === 'wide' || (size() === 'middle' && matches(ALL_TABS)))
 
 /** Whether the page is being printed. The component renders again before the browser lays out the pages. */
 export function usePrinting(): boolean {
