@@ -9,7 +9,7 @@ const EDITS = 100
 const scenarios = [
   ['crash preset', 'c1.crash.1', 6],
   [
-    'largest group, 1 day',
+    '20 consumers, 1 day',
     'c1.e.crash.1&until=86400000&nodes=20&partitions=200&f1=crash,1,43200000-43320000&variants=2.7273a49a',
     200,
   ],
