@@ -99,3 +99,7 @@ export function hasSeveralFixes({ sections, fix }: Report): boolean {
   const [first, second] = sections.flatMap(({ findings }) => findings).filter((finding) => finding.fix)
   return second !== undefined || changedLines(fix?.diff) > changedLines(first?.diff)
 }
+
+/** False for prose or an error message whose first words only look like a key and a value. */
+export const hasKnownSettings = ({ sections }: Report): boolean =>
+  sections.some(({ settings }) => settings.some(({ status }) => status !== 'unknown'))

@@ -8,7 +8,7 @@ import {
   type Match,
 } from '../../diagnose/diagnosis.ts'
 import { toMarkdown } from '../../diagnose/formats.ts'
-import type { Report } from '../../doctor/report.ts'
+import { hasKnownSettings, type Report } from '../../doctor/report.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { pageAddress } from '../share/pageAddress.ts'
 import { CopyButton } from './CopyButton.tsx'
@@ -36,7 +36,7 @@ export function DiagnosisView({ diagnosis, report }: Props) {
           <MatchView key={`${match.message.id} ${index}`} match={match} isOpen={index === 0} />
         ))}
       </section>
-      {report && report.sections.length > 0 && (
+      {report && hasKnownSettings(report) && (
         <details className="more">
           <summary>Check of the settings in this text</summary>
           <div className="doctor-result">

@@ -1,6 +1,7 @@
 import { type DragEvent, useEffect, useState } from 'react'
 import type { Diagnosis } from '../../diagnose/diagnosis.ts'
 import { examples } from '../../doctor/examples.ts'
+import { hasKnownSettings } from '../../doctor/report.ts'
 import { Menu } from '../controls/Menu.tsx'
 import { checkFiles, checkText, useDoctor } from '../state/doctor.ts'
 import { goToElement, usePanels } from '../state/panels.ts'
@@ -14,7 +15,7 @@ const RESULT_ID = 'doctor-result'
 
 /** A text without a known message is a log if it reports a timeout and has no settings. */
 function shownDiagnosis({ diagnosis, report }: ReturnType<typeof useDoctor.getState>): Diagnosis | undefined {
-  const isUnknownLog = diagnosis && diagnosis.unknown.count > 0 && report?.sections.length === 0
+  const isUnknownLog = diagnosis && diagnosis.unknown.count > 0 && report && !hasKnownSettings(report)
   return diagnosis?.matches.length || isUnknownLog ? diagnosis : undefined
 }
 
@@ -53,7 +54,7 @@ export default function Doctor() {
             Nothing leaves your browser. Passwords, JAAS settings and host names are left out of reports and links.
           </p>
         </div>
-        {(!diagnosis || Boolean(report?.sections.length)) && <CheckOptions />}
+        {(!diagnosis || (report && hasKnownSettings(report))) && <CheckOptions />}
       </div>
       <div id={RESULT_ID} className="doctor-result" aria-busy={busy}>
         {diagnosis && <DiagnosisView diagnosis={diagnosis} report={report} />}
