@@ -3,19 +3,15 @@
 import { basename, relative, sep } from 'node:path'
 import { readLog } from '../diagnose/readLog.ts'
 import { fullReport, quickReport } from '../doctor/buildReport.ts'
-import type { Runner } from '../doctor/check.ts'
 import type { CheckedFile } from '../doctor/formats/format.ts'
 import type { ReadOptions } from '../doctor/input/context.ts'
 import { readInput } from '../doctor/input/read.ts'
 import { rewrite } from '../doctor/input/rewrite.ts'
 import type { Options, Report } from '../doctor/report.ts'
-import type { Run } from '../results/run.ts'
-import type { Trial, TrialResult } from '../results/trial.ts'
-import { runScenario, runTrialsHere } from '../runs/runScenario.ts'
-import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
 import { InputError } from './command.ts'
-import { inputOf, readText } from './readText.ts'
+import { openInput, readText } from './readText.ts'
+import { runnerOf } from './simulate.ts'
 
 type Job = {
   readonly readOptions: ReadOptions
@@ -25,17 +21,9 @@ type Job = {
   readonly isAlone: boolean
 }
 
-export function runnerOf(terminal: Terminal): Runner {
-  const run = async (scenario: Scenario): Promise<Run> => {
-    terminal.progress(`Simulating: ${scenario.title}`)
-    return runScenario(scenario, { extend: false })
-  }
-  return Object.assign(run, { trials: async (batch: readonly Trial[]): Promise<TrialResult[]> => runTrialsHere(batch) })
-}
-
 /** Throws an InputError if nothing in the file can be checked. */
 async function reportOf(file: string, { readOptions, checkOptions, terminal, isAlone }: Job): Promise<Report> {
-  const [stream, source] = inputOf(file, terminal)
+  const [stream, source] = openInput(file, terminal)
   const text = await readText(stream, source, 'Kafka settings', { keepBom: true })
   if (readLog(text).occurrences.length > 0)
     terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)

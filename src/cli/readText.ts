@@ -49,7 +49,7 @@ export async function readText(
 }
 
 /** The bytes of a file, or of stdin for `-`, and their name in messages. */
-export const inputOf = (file: string, terminal: Terminal): [stream: AsyncIterable<Uint8Array>, source: string] =>
+export const openInput = (file: string, terminal: Terminal): [stream: AsyncIterable<Uint8Array>, source: string] =>
   file === '-' ? [terminal.stdin(), STDIN] : [createReadStream(file), `The file '${file}'`]
 
 /** The text in parts, from UTF-8 or UTF-16. Throws an InputError if it is unreadable or compressed. */

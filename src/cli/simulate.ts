@@ -2,13 +2,14 @@
 
 import { analysisOf } from '../analysis/analyze.ts'
 import { formatCount } from '../core/text/grammar.ts'
+import type { Runner } from '../doctor/check.ts'
 import type { Analysis } from '../results/analysis.ts'
 import { formatStop } from '../results/instants.ts'
 import { comparedOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
-import { type Experiment, performWith } from '../results/trial.ts'
+import { type Experiment, performWith, type Trial, type TrialResult } from '../results/trial.ts'
 import { variantName } from '../results/variantNames.ts'
-import { stepsOf } from '../runs/runScenario.ts'
+import { runScenario, runTrialsHere, stepsOf } from '../runs/runScenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Terminal } from './command.ts'
 import { createTrialRunner } from './threads.ts'
@@ -54,4 +55,13 @@ export async function performWithProgress<Result>(
   } finally {
     trials.close()
   }
+}
+
+/** Runs the scenarios of a check or a diagnosis in this thread. */
+export function runnerOf(terminal: Terminal): Runner {
+  const run = async (scenario: Scenario): Promise<Run> => {
+    terminal.progress(`Simulating: ${scenario.title}`)
+    return runScenario(scenario, { extend: false })
+  }
+  return Object.assign(run, { trials: async (batch: readonly Trial[]): Promise<TrialResult[]> => runTrialsHere(batch) })
 }

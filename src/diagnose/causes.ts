@@ -1,5 +1,7 @@
 // The usual causes of Kafka's timeouts: how to confirm each on a real cluster, and the faults that simulate it.
 
+import { DEFAULT_IDLE_LIMIT } from '../scenario/faults.ts'
+
 /** The times of a run, in ms. */
 export type Times = {
   /** When a fault starts. It is 0 if the client has only just started. */
@@ -53,9 +55,6 @@ const IF_LONGER = 'A longer timeout helps if it outlasts'
 const fault = (kind: string, fields: object = {}): Setup => ({ faults: [{ kind, node: 0, ...fields }] })
 const ofAll = (kind: string, fields: object = {}): Setup => ({ faults: [{ kind, ...fields }] })
 
-/** A common limit of cloud load balancers. */
-const IDLE_LIMIT = 240_000
-
 const twoOfTwo: Setup = { needsAcksAll: true, workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
 
 const healthy = [{ world: { latency: 25 } }]
@@ -71,6 +70,7 @@ export const causes = {
   bootstrap: {
     text: 'bootstrap.servers is wrong, or the brokers are down',
     confirm: `On the client’s host, ${API_VERSIONS} fails for each bootstrap server.`,
+    longer: 'A longer timeout helps only if the brokers are back in time.',
     setups: () => ({ requests: [fault('refuse')] }),
   },
   'no-topic': {
@@ -110,6 +110,7 @@ export const causes = {
   firewall: {
     text: 'A firewall or a failed host drops packets',
     confirm: 'On the client’s host, `nc -vz HOST PORT` hangs instead of failing at once.',
+    longer: 'A longer timeout helps only if the host is back in time.',
     setups: ({ at }) => ({ requests: [fault('black hole', { at })] }),
   },
   backlog: {
@@ -128,11 +129,11 @@ export const causes = {
     confirm:
       'It happens only to the first request after quiet minutes, and the producer’s `record-send-rate` was 0. The usual fix is a `connections.max.idle.ms` below the limit of the network.',
     setups: () => {
-      const sendAt = IDLE_LIMIT + 20_000
-      const reset = fault('forget connections', { at: IDLE_LIMIT, resets: true })
+      const sendAt = DEFAULT_IDLE_LIMIT + 20_000
+      const reset = fault('forget connections', { at: DEFAULT_IDLE_LIMIT, resets: true })
       return {
         requests: [
-          { ...fault('drop idle', { idleFor: IDLE_LIMIT }), sendAt },
+          { ...fault('drop idle'), sendAt },
           { ...reset, sendAt },
         ],
       }
@@ -298,10 +299,10 @@ export const causes = {
   },
   zookeeper: {
     text: 'ZooKeeper is down, slow or cut off',
-    confirm: 'On the broker’s host, `zookeeper-shell.sh HOST:PORT ls /brokers/ids` fails or takes long.',
+    confirm: 'On the broker’s host, `zookeeper-shell.sh HOST:PORT ls /brokers/ids` fails or is slow.',
   },
   'slow-sink': {
-    text: 'The connector takes long to write to its target',
+    text: 'The connector writes to its target slowly',
     confirm: 'The task’s `put-batch-max-time-ms` is above the timeout.',
     longer: 'A longer timeout helps, and so does a smaller max.poll.records.',
   },

@@ -58,6 +58,8 @@ const CLUE = new RegExp([...byClue.keys()].map((clue) => clue.replace(/[.()]/g, 
 const TIME = /(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/
 const EPOCH = /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})\b|"epochSecond": ?(\d{10})\b/
 const ANY_TIMEOUT = /imed out|TimeoutException/
+/** The configuration check also takes source code, which names exceptions. */
+const SOURCE_CODE = /^\s*(?:import |(?:\} ?)?catch ?\()/
 const HEADER = /\b(Producer|Consumer|AdminClient|Kafka)Config values:/
 const SETTING = /(?:^|\s)([a-z][\w.]{0,99}) =(?: (.*))?$/
 const PREFIX =
@@ -140,7 +142,7 @@ export class LogReader {
     const isOpen = this.inEntry.size > 0 || this.unknownLine !== undefined
     if (isOpen && (time || !(this.time && STACK_LINE.test(line.slice(0, 200))))) this.endEntry()
     for (const part of line.includes('\\') ? unescaped(line) : [line]) {
-      if (this.readSetting(part.trimEnd())) continue
+      if (this.readSetting(part.trimEnd()) || SOURCE_CODE.test(part)) continue
       if (part.includes('Kafka version') || part.includes('kafka-clients-')) this.kafka ??= namedReleaseIn(part)
       if (this.unknownLine === undefined && ANY_TIMEOUT.test(part)) this.unknownLine = this.line
       CLUE.lastIndex = 0

@@ -98,6 +98,8 @@ test.each([
   'Client session timed out, have not heard from server in 6666ms',
   'WARN [pool] Redis node 3 disconnected.',
   'request.timeout.ms=30000',
+  'import org.apache.kafka.clients.consumer.CommitFailedException;',
+  '    } catch (NotEnoughReplicasException e) {',
 ])('"%s" matches nothing', (text) => expect(idsIn(text)).toEqual([]))
 
 test('the result does not depend on where the text is split', () => {

@@ -9,14 +9,14 @@ import { useHasLabTabs } from './screenSize.ts'
 export function LabTabs() {
   const isLearning = usePanels(({ learn }) => learn !== undefined)
   const now = useAppState(({ draft }) => (isLearning ? '' : draft.scenario.lab))
-  const isNarrow = !useHasLabTabs()
+  const hasTabs = useHasLabTabs()
   return (
     <>
       <nav className="tabs" aria-label="Labs">
         <button type="button" aria-current={isLearning ? 'page' : undefined} onClick={() => navigateToCourse('learn')}>
           Learn
         </button>
-        {(isNarrow ? [] : labs).map(({ name, title }) => (
+        {(hasTabs ? labs : []).map(({ name, title }) => (
           <button
             key={name}
             type="button"
@@ -27,7 +27,7 @@ export function LabTabs() {
           </button>
         ))}
       </nav>
-      {isNarrow && (
+      {!hasTabs && (
         <select
           className="lab-select"
           aria-label="Lab"

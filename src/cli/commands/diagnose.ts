@@ -2,10 +2,10 @@ import { diagnosisOf, withRuns } from '../../diagnose/diagnosis.ts'
 import { toJson, toMarkdown, toText } from '../../diagnose/formats.ts'
 import { LogReader } from '../../diagnose/readLog.ts'
 import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
-import { runnerOf } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
-import { inputOf, streamText } from '../readText.ts'
+import { openInput, streamText } from '../readText.ts'
+import { runnerOf } from '../simulate.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson }))
 
@@ -31,7 +31,7 @@ Exit codes: 0 the input was read, with or without a match, 2 wrong usage or unre
     if (positionals.length !== 1) throw new UsageError('Specify 1 log file, or - for standard input.')
     const format = choiceOf('--format', values.format ?? 'text', formats)
     const reader = new LogReader()
-    for await (const text of streamText(...inputOf(positionals[0], terminal))) reader.add(text)
+    for await (const text of streamText(...openInput(positionals[0], terminal))) reader.add(text)
     const diagnosis = await withRuns(diagnosisOf(reader.end()), runnerOf(terminal))
     terminal.write(format(diagnosis, pageAddress(values.base)))
     return EXIT.fine
