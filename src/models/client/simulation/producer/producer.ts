@@ -1,10 +1,9 @@
-// Models      an application's scheduled send(), partitionsFor(), flush() and close() calls, and their results.
-//             Each call runs on its own thread, or all run on one.
+// Models      a producer's send(), partitionsFor(), flush() and close(), and their results. callThreads.ts calls them.
 // Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; the exit condition of Sender.run.
 // Leaves out  interceptors, serializers, the partitioner.
 
-import { type Engine, RANK_CALLS, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, later, NEVER, plus, START } from '../../../../core/time.ts'
+import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
+import { type Instant, NEVER, plus, START } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
 import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/world.ts'
@@ -28,6 +27,7 @@ import type { ChannelWrite } from '../network/selector.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
+import { type CallThreads, singleThread, threadPerCall } from './callThreads.ts'
 import { type PendingSend, ProducerMemory } from './memory.ts'
 import { ProducerIdRequest } from './producerId.ts'
 import { Sender } from './sender.ts'
@@ -72,11 +72,7 @@ export class Producer implements Caller {
   /** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
   private readonly blockRule: number
   private readonly timeoutRule: number
-  /** With one thread: the index of its next call, and its state. */
-  private nextCall = 0
-  private isInCall = false
-  private isCalling = false
-  private readonly onNextCall: number
+  private readonly threads: CallThreads
   private readonly onMaxBlock: number
   private readonly onForce: number
 
@@ -99,44 +95,16 @@ export class Producer implements Caller {
     this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
     if (producer.config.idempotent && producer.isNew && client instanceof NetworkClient)
       this.idRequest = new ProducerIdRequest(client, producer.behavior)
-    const onCall = engine.on((nth, _, cause) => this.call(producer.calls[nth] as ProducerCall, cause))
     this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
     this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
-    this.onNextCall = engine.on((_a, _b, cause) => this.makeDueCalls(cause))
-    if (producer.oneThread) return
-    producer.calls.forEach(({ at }, nth) => {
-      if (at > engine.now) engine.schedule(at, RANK_CALLS, onCall, nth, 0, 0)
-    })
+    const createThreads = producer.oneThread ? singleThread : threadPerCall
+    this.threads = createThreads(producer.calls, engine, (call, cause) => this.call(call, cause))
   }
 
   begins(cause: number): void {
     this.topic.start()
     for (const node of this.producer.connected ?? []) this.client.ready(node, cause)
-    if (this.producer.oneThread) this.makeDueCalls(cause)
-    else for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
-  }
-
-  /** The only thread makes its calls until one blocks or is not due yet. */
-  private makeDueCalls(cause: number): void {
-    const { calls } = this.producer
-    this.isCalling = true
-    while (!this.isInCall && calls[this.nextCall]?.at <= this.engine.now) {
-      this.isInCall = true
-      this.call(calls[this.nextCall++], cause)
-    }
-    this.isCalling = false
-    if (!this.isInCall) this.scheduleNextCall()
-  }
-
-  private callReturned(): void {
-    if (!this.isInCall) return
-    this.isInCall = false
-    if (!this.isCalling) this.scheduleNextCall()
-  }
-
-  private scheduleNextCall(): void {
-    const at = this.producer.calls[this.nextCall]?.at ?? NEVER
-    this.engine.schedule(later(at, this.engine.now), RANK_CALLS, this.onNextCall, 0, 0, 0)
+    this.threads.start(cause)
   }
 
   /** Called after a metadata response is handled. */
@@ -289,7 +257,7 @@ export class Producer implements Caller {
     if (this.idRequest && this.accumulator.firstBatches.includes(batch))
       this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
     if (wakes) this.client.wakeup(row)
-    this.callReturned()
+    this.threads.callReturned()
   }
 
   private handleMetadataTimeout(nth: number, cause: number): void {
@@ -402,7 +370,7 @@ export class Producer implements Caller {
   /** Ends a send() whose record is in no batch. */
   tell(kind: number, why: number, cause: number, record: number, outcome: Word): void {
     this.recordOutcome(kind, why, cause, record, outcome)
-    this.callReturned()
+    this.threads.callReturned()
   }
 
   private recordOutcome(kind: number, why: number, cause: number, record: number, outcome: Word): void {
@@ -413,7 +381,7 @@ export class Producer implements Caller {
 
   /** Records the end of a call other than send(), or that close() is forced. */
   private recordEvent(kind: number, why: number, cause: number): number {
-    if (kind !== FORCE) this.callReturned()
+    if (kind !== FORCE) this.threads.callReturned()
     return this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
   }
 }
