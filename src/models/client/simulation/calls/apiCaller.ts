@@ -5,15 +5,14 @@
 // Leaves out  concurrent calls, response contents.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
-import { jittered } from '../../../../core/engine/randomSource.ts'
-import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
+import { type Instant, type Ms, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { BLOCKED, UNBLOCKED } from '../../trace/events.ts'
-import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
+import { type Backoff, createBackoff } from '../client/backoff.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 
@@ -93,12 +92,7 @@ export class ApiCaller {
 
   /** The backoff after `failures` earlier failed attempts. It has jitter since 3.7 (KIP-580). */
   retryBackoff(failures: number): Ms {
-    const { backoff: b, client, engine } = this
-    if (b.exponentMax === 0) return ms(b.initial)
-    const argument = nominalBackoff(b, failures)
-    const value = client.random.draw(engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
-    client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
-    return ms(value)
+    return this.client.drawBackoff('retry', NONE, failures, this.backoff)
   }
 }
 

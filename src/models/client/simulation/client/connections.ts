@@ -2,15 +2,14 @@
 // Kafka       clients/ClusterConnectionStates: its map of states and its set of connecting nodes.
 // Leaves out  nothing. The transitions are in connection.ts.
 
-import { jittered } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
-import { type Instant, type Ms, ms } from '../../../../core/time.ts'
+import type { Instant } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { STATE } from '../../trace/events.ts'
-import { type Backoff, createBackoff, nominalBackoff } from './backoff.ts'
+import { createBackoff } from './backoff.ts'
 import type { Connection, ConnectionContext, ConnectionEvent, ConnectionState } from './connection.ts'
 import * as machine from './connection.ts'
 import type { FinalConnectionState, PollingClient } from './pollingClient.ts'
@@ -50,7 +49,7 @@ export class Connections {
       behavior,
       reconnect: createBackoff(config.reconnectBackoff, reconnectMax, behavior.backoff),
       setup: createBackoff(config.setupTimeout, setupMax, behavior.backoff),
-      draw: (name, node, failures, b) => this.draw(name, node, failures, b),
+      draw: (name, node, failures, b) => client.drawBackoff(name, node, failures, b),
       became: (c, from) => this.onStateChange(c, from),
     }
   }
@@ -123,15 +122,6 @@ export class Connections {
     if (machine.isDisconnected(c)) return c.attemptAt + c.reconnectBackoff
     if (c.state === 'CONNECTING' && this.behavior.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
     return Number.POSITIVE_INFINITY
-  }
-
-  private draw(name: 'reconnect' | 'setup', node: number, failures: number, b: Backoff): Ms {
-    if (b.exponentMax === 0) return ms(b.initial)
-    const { random, engine } = this.client
-    const argument = nominalBackoff(b, failures)
-    const value = random.draw(engine.now, word(name), node, failures, argument, jittered, b.cap)
-    this.client.recordDraw(name, node, failures, Math.floor(argument), value)
-    return ms(value)
   }
 }
 

@@ -2,7 +2,7 @@
 // Kafka       clients/NetworkClient.DefaultMetadataUpdater; Metadata.rebootstrap (KIP-899, KIP-1102).
 // Leaves out  the admin client's own updater (see calls/adminCall.ts).
 
-import { jittered, uniformIntBelow } from '../../../../core/engine/randomSource.ts'
+import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
@@ -11,7 +11,7 @@ import { CHOSEN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import { CLIENT_SUBJECT } from '../subjects.ts'
-import { type Backoff, createBackoff, nominalBackoff } from './backoff.ts'
+import { type Backoff, createBackoff } from './backoff.ts'
 import { canConnect } from './connection.ts'
 import type { Connections } from './connections.ts'
 import type { Api } from './inFlightRequests.ts'
@@ -60,7 +60,7 @@ export class MetadataUpdater {
   private readonly context: MetadataContext & { now: Instant }
   private readonly nextUpdate: UpdateWait = { wait: ZERO, owner: 'retry' }
   /** Backoffs drawn since the last refresh, by failure count. */
-  private readonly cachedDraws = new Map<number, number>()
+  private readonly cachedDraws = new Map<number, Ms>()
   private cachedSince = Number.NaN
 
   constructor(private readonly client: UpdatingClient) {
@@ -327,11 +327,8 @@ export class MetadataUpdater {
     if (lastRefreshAt !== this.cachedSince) this.cachedDraws.clear()
     this.cachedSince = lastRefreshAt
     const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
-    if (kept !== undefined) return ms(kept)
-    const argument = nominalBackoff(b, failures)
-    const value = client.random.draw(client.engine.now, word('metadata'), 0, failures, argument, jittered, b.cap)
-    client.recordDraw('metadata', NONE, failures, Math.floor(argument), value)
+    const value = kept ?? client.drawBackoff('metadata', NONE, failures, b)
     this.cachedDraws.set(failures, value)
-    return ms(value)
+    return value
   }
 }

@@ -4,7 +4,7 @@
 // Leaves out  the release-specific steps of poll, which subclasses implement.
 
 import { type Engine, RANK_PROCESS } from '../../../../core/engine/engine.ts'
-import type { RandomSource } from '../../../../core/engine/randomSource.ts'
+import { jittered, type RandomSource } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -18,6 +18,7 @@ import { apiWord } from '../network/requestName.ts'
 import { type ChannelWrite, Selector } from '../network/selector.ts'
 import type { TopicMetadata } from '../producer/topicMetadata.ts'
 import { CLIENT_SUBJECT, type TraceContext } from '../subjects.ts'
+import { type Backoff, nominalBackoff } from './backoff.ts'
 import type { Api, InFlightRequest, ProducePayload } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 
@@ -343,17 +344,21 @@ export abstract class PollingClient {
     return row
   }
 
+  /** Draws the length of a backoff after `failures` earlier failures. It has no jitter if it does not grow. */
+  drawBackoff(name: Word, node: number, failures: number, backoff: Backoff): Ms {
+    if (backoff.exponentMax === 0) return ms(backoff.initial)
+    const nominal = nominalBackoff(backoff, failures)
+    const key = node === NONE ? 0 : node
+    const value = this.random.draw(this.engine.now, word(name), key, failures, nominal, jittered, backoff.cap)
+    this.recordDraw(name, node, failures, Math.floor(nominal), value)
+    return ms(value)
+  }
+
   /** Writes a DRAW row. `node` is NONE if the draw is not for a specific node. */
-  recordDraw(name: Word, node: number, k: number, argument: number, value: number): void {
+  private recordDraw(name: Word, node: number, k: number, argument: number, value: number): void {
     const { writer } = this.tracing
-    writer.row(
-      this.engine.now,
-      node === NONE ? CLIENT_SUBJECT : this.tracing.connection(node),
-      DRAW,
-      rule.NO_RULE,
-      this.pollRow,
-      -1,
-    )
+    const subject = node === NONE ? CLIENT_SUBJECT : this.tracing.connection(node)
+    writer.row(this.engine.now, subject, DRAW, rule.NO_RULE, this.pollRow, -1)
     writer.field(word(name))
     writer.field(node)
     writer.field(k)

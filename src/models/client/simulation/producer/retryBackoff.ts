@@ -5,7 +5,6 @@
 import { jittered } from '../../../../core/engine/randomSource.ts'
 import { FOREVER, type Ms, ms } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
@@ -14,7 +13,7 @@ import { type Batch, waitedTimeMs } from './batch.ts'
 export class RetryBackoff {
   private readonly backoff: Backoff
   /** Backoffs cached until the next retry. Used only if `world.metadata.draws` is `once`. */
-  private readonly cachedDraws = new Map<number, number>()
+  private readonly cachedDraws = new Map<number, Ms>()
 
   constructor(
     private readonly client: PollingClient,
@@ -37,12 +36,9 @@ export class RetryBackoff {
     if (b.exponentMax === 0) return ms(b.initial)
     const failures = attempts - 1
     const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
-    if (kept !== undefined) return ms(kept)
-    const argument = this.nominal(attempts)
-    const value = client.random.draw(client.engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
-    client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
+    const value = kept ?? client.drawBackoff('retry', NONE, failures, b)
     this.cachedDraws.set(failures, value)
-    return ms(value)
+    return value
   }
 
   /** Called at each retry. */
