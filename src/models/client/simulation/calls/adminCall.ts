@@ -8,7 +8,7 @@ import type { Word } from '../../../../core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import { type Caller, type Completion, type PollingClient, shortestOf, type Wait } from '../client/pollingClient.ts'
 import type { TraceContext } from '../subjects.ts'
 import { ApiCaller, connectionFailed } from './apiCaller.ts'
 
@@ -86,7 +86,7 @@ export class AdminCall implements Caller {
     if (delay > 0) waits.push({ wait: ms(delay), rule: rule.WAIT_AGE, armedBy: this.metadataRow })
     if (this.calls.some(({ place }) => place === 'pending'))
       waits.push({ wait: this.world.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row })
-    return waits.reduce((least, each) => (each.wait < least.wait ? each : least))
+    return shortestOf(waits)
   }
 
   completed(completion: Completion, row: number): void {

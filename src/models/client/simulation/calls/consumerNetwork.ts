@@ -8,7 +8,7 @@ import type { Word } from '../../../../core/trace/words.ts'
 import type { ApiCall } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import { type Completion, type PollingClient, shortestOf, type Wait } from '../client/pollingClient.ts'
 import { type ApiCaller, connectionFailed } from './apiCaller.ts'
 
 /** Blocking code of the application's thread. It yields the timeout of each poll, or undefined to sleep. */
@@ -97,7 +97,7 @@ export class ConsumerNetwork {
   *awaitMetadataUpdate(): Blocking {
     const { updates } = this
     this.client.askForUpdate(false, rule.UPDATE_REQUESTED, this.cause)
-    do yield shortest(this.pollLimits())
+    do yield shortestOf(this.pollLimits())
     while (this.updates === updates && !this.isLate)
   }
 
@@ -147,7 +147,7 @@ export class ConsumerNetwork {
     const inFlight = client.inFlight.values().some(({ length }) => length > 0)
     if (!inFlight && call.longestPoll < Number.POSITIVE_INFINITY)
       waits.push({ wait: client.world.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: attempt.row })
-    return shortest(waits)
+    return shortestOf(waits)
   }
 
   /** Handles disconnects, tries to send again and expires an unsent request. */
@@ -184,6 +184,3 @@ export class ConsumerNetwork {
 }
 
 const isOver = ({ state }: Attempt): boolean => state === 'succeeded' || state === 'failed'
-
-const shortest = (waits: readonly Wait[]): Wait =>
-  waits.reduce((least, each) => (each.wait < least.wait ? each : least))

@@ -4,7 +4,7 @@
 // Leaves out  records and batches.
 
 import { type Engine, RANK_CALLER } from '../../../../core/engine/engine.ts'
-import { FOREVER, type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
+import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { Call, ClientWorld } from '../../compile/world.ts'
@@ -14,6 +14,12 @@ import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import type { PollingClient, Wait } from './pollingClient.ts'
 
 type QueuedRequest = { readonly request: number; readonly node: number; readonly timeout: Ms }
+
+/** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
+export const metadataWaitRulesOf = ({ caller }: ClientWorld): { readonly blocks: number; readonly timedOut: number } =>
+  caller.boundBy === 'metadata.fetch.timeout.ms'
+    ? { blocks: rule.SEND_BLOCKS_FETCH, timedOut: rule.SEND_TIMED_OUT_FETCH }
+    : { blocks: rule.SEND_BLOCKS, timedOut: rule.SEND_TIMED_OUT }
 
 export class Application {
   private nextCall = 0
@@ -35,9 +41,7 @@ export class Application {
     if (maxBlock === undefined) return
     const { engine, tracing } = this
     this.blockedAt = engine.now
-    const byFetch = this.world.caller.boundBy === 'metadata.fetch.timeout.ms'
-    const blocks = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
-    const timedOut = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
+    const { blocks, timedOut } = metadataWaitRulesOf(this.world)
     this.blockedRow = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
     tracing.writer.field(word('send()'))
     tracing.writer.field(plus(engine.now, maxBlock))
@@ -120,7 +124,7 @@ export class Application {
       const delay = this.client.pollDelay(node)
       if (delay.wait < least.wait) least = delay
     }
-    return least.wait === FOREVER ? { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 } : least
+    return least
   }
 
   private unblock(outcome: number, why: number, cause: number, armedBy: number): void {

@@ -43,6 +43,10 @@ export type Completion = {
 /** A candidate poll timeout, with its rule and the row that armed it. `once`: a zero timeout is no busy loop. */
 export type Wait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number; readonly once?: true }
 
+/** The first of the shortest candidates. */
+export const shortestOf = (waits: readonly Wait[]): Wait =>
+  waits.reduce((least, each) => (each.wait < least.wait ? each : least))
+
 /**
  * The code that polls the client. `turn` runs one iteration and returns the poll timeout, or undefined if the loop has
  * ended or it sleeps. `nextCallAt` is when its next call wakes up the client.

@@ -20,6 +20,7 @@ import {
   type ExpiryConfig,
   expiresAt,
   isBatchExpired,
+  isDone,
   isFull,
   leaderChanged,
   newBatch,
@@ -335,7 +336,7 @@ export class Accumulator {
     const { engine, tracing } = this.client
     const { rule: why, cause, armedBy } = this.reason
     const { linger } = this.producer.config
-    const done = batch.state !== 'OPEN' && batch.state !== 'IN_FLIGHT' && batch.state !== 'RETRYING'
+    const done = isDone(batch)
     this.heldBy.delete(batch)
     batch.row = tracing.writer.row(engine.now, tracing.partition(batch.partition), BATCH, why, cause, armedBy)
     tracing.writer.field(batch.number)

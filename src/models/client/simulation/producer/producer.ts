@@ -20,6 +20,7 @@ import {
 } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import { metadataWaitRulesOf } from '../client/application.ts'
 import { NetworkClient } from '../client/networkClient.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
 import type { Brokers } from '../network/brokers.ts'
@@ -69,9 +70,6 @@ export class Producer implements Caller {
   private stopped = false
   private closeRow = -1
   private records = 0
-  /** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
-  private readonly blockRule: number
-  private readonly timeoutRule: number
   private readonly threads: CallThreads
   private readonly onMaxBlock: number
   private readonly onForce: number
@@ -84,9 +82,6 @@ export class Producer implements Caller {
     private readonly client: PollingClient,
     brokers: Brokers,
   ) {
-    const byFetch = world.caller.boundBy === 'metadata.fetch.timeout.ms'
-    this.blockRule = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
-    this.timeoutRule = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
     client.network.exchange.brokers = brokers
     this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
@@ -192,7 +187,8 @@ export class Producer implements Caller {
     if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
     else if (this.topic.current) this.append(send, row)
     else {
-      const awaits = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, this.blockRule, row, -1)
+      const { blocks } = metadataWaitRulesOf(this.client.world)
+      const awaits = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, blocks, row, -1)
       this.tracing.writer.field(record)
       this.tracing.writer.field(deadline)
       this.waitOnMetadata({ send, row: awaits }, deadline)
@@ -265,7 +261,8 @@ export class Producer implements Caller {
     const call = this.waiting.get(nth)
     if (!call) return
     this.waiting.delete(nth)
-    const why = this.topic.isMissing && this.producer.reportsTopicError ? rule.SEND_TIMED_OUT_TOPIC : this.timeoutRule
+    const { timedOut } = metadataWaitRulesOf(this.client.world)
+    const why = this.topic.isMissing && this.producer.reportsTopicError ? rule.SEND_TIMED_OUT_TOPIC : timedOut
     if (call.send) this.tell(CALLBACK, why, cause, call.send.record, 'TimeoutException')
     else this.completePartitionsFor(cause, 'TimeoutException', why)
   }
