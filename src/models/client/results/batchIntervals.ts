@@ -1,6 +1,8 @@
 // Builds the intervals in which a record or call waits for a connection or a response. Each has a kind, a deciding rule
 // and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
+import { countUpTo } from '../../../core/binarySearch.ts'
+import { groupBy } from '../../../core/groupBy.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
@@ -247,16 +249,8 @@ const isContinued = (last: WaitInterval, tile: IntervalDetails): boolean =>
 export const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
 /** The index of the last attempt that started at or before `at`, or -1. `attempts` must be in order. */
-function lastStartedIndex(attempts: readonly ConnectionAttempt[], at: number): number {
-  let low = 0
-  let high = attempts.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((attempts[middle] as ConnectionAttempt).at <= at) low = middle + 1
-    else high = middle
-  }
-  return low - 1
-}
+const lastStartedIndex = (attempts: readonly ConnectionAttempt[], at: number): number =>
+  countUpTo(attempts, at, (attempt) => attempt.at) - 1
 
 const attemptCache = new WeakMap<Trace, ReadonlyMap<number, readonly ConnectionAttempt[]>>()
 
@@ -264,13 +258,7 @@ const attemptCache = new WeakMap<Trace, ReadonlyMap<number, readonly ConnectionA
 function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly ConnectionAttempt[]> {
   const found = attemptCache.get(trace)
   if (found) return found
-  const bySubject = new Map<number, ConnectionAttempt[]>()
-  for (const attempt of connectionAttemptsIn(trace, trace.rows)) {
-    const subject = subjectOf(trace, attempt.row)
-    const others = bySubject.get(subject)
-    if (others) others.push(attempt)
-    else bySubject.set(subject, [attempt])
-  }
+  const bySubject = groupBy(connectionAttemptsIn(trace, trace.rows), ({ row }) => subjectOf(trace, row))
   attemptCache.set(trace, bySubject)
   return bySubject
 }

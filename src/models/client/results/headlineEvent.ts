@@ -50,7 +50,7 @@ export function lastRecordEndRow(trace: Trace): number {
 }
 
 /** A send() that failed or threw before its record was in a batch. `waited` is the time since the call, in ms. */
-export type FailedSend = { readonly row: number; readonly record: number; readonly waited: number }
+type FailedSend = { readonly row: number; readonly record: number; readonly waited: number }
 
 /** The failed send() calls of a run, in order of failure. */
 export function failedSends(trace: Trace): FailedSend[] {

@@ -1,6 +1,7 @@
 // Splits a record's lifetime into intervals, from its send() to its callback or the end of the run. Each has a kind, a
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
+import { countUpTo } from '../../../core/binarySearch.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import {
   causeOf,
@@ -181,13 +182,5 @@ function holdingRule(trace: Trace, row: number): Rule {
 }
 
 /** The index of the last row at or before `at`, or 0 if there is none. `rows` must be ascending. */
-function lastIndexAtOrBefore(trace: Trace, rows: readonly number[], at: number): number {
-  let low = 0
-  let high = rows.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (timeOfRow(trace, rows[middle] as number) <= at) low = middle + 1
-    else high = middle
-  }
-  return Math.max(low - 1, 0)
-}
+const lastIndexAtOrBefore = (trace: Trace, rows: readonly number[], at: number): number =>
+  Math.max(countUpTo(rows, at, (row) => timeOfRow(trace, row)) - 1, 0)

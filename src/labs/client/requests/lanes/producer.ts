@@ -1,6 +1,7 @@
 // The lanes that only a producer's run has: the application and the batches. Each batch gets its own lane. If there are
 // too many, they share one lane per partition.
 
+import { groupBy } from '../../../../core/groupBy.ts'
 import { innerLanesOf, MAX_INNER_LANES } from '../../../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../../../core/lanes/lane.ts'
 import { rules } from '../../../../core/trace/rules.ts'
@@ -136,13 +137,9 @@ class ProducerLanePass implements ProducerLanes {
     this.finishCalls()
     const lives = [...this.batches, ...this.unbatchedTimelines(until)]
     for (const life of lives) if (!life.isOver) life.finish(FOREVER)
-    const partitions = new Map<number, BatchTimeline[]>()
     const order = lives.filter(({ phases, ends }) => phases.length + ends.length > 0)
-    for (const life of order.sort((a, b) => a.from - b.from || a.number - b.number)) {
-      const known = partitions.get(life.partition)
-      if (known) known.push(life)
-      else partitions.set(life.partition, [life])
-    }
+    order.sort((a, b) => a.from - b.from || a.number - b.number)
+    const partitions = groupBy(order, ({ partition }) => partition)
     const lanes = [...partitions]
       .sort(([a], [b]) => a - b)
       .map(([partition, own]) => partitionLane(partition, own, until, partitions.size > 1))

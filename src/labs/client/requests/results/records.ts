@@ -1,10 +1,10 @@
 // The result of a producer's run: the outcomes of its records, flush() and close(), and what ended the last record.
 
+import { groupBy } from '../../../../core/groupBy.ts'
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../core/text/richText.ts'
 import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { Word } from '../../../../core/trace/words.ts'
 import { lastRecordEndRow } from '../../../../models/client/results/headlineEvent.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
@@ -66,15 +66,12 @@ function describeManyRecords(trace: Trace): RichTextPart[][] {
 /** How many records got each exception, the most frequent first. */
 function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichTextPart[][] {
   const { ended } = recordIndexOf(trace)
-  const counts = new Map<Word, { count: number; row: number }>()
-  for (const record of failed) {
-    const row = ended[record] ?? -1
-    const name = wordAt(trace, row, 'outcome')
-    counts.set(name, { count: (counts.get(name)?.count ?? 0) + 1, row: counts.get(name)?.row ?? row })
-  }
-  return [...counts]
-    .sort(([, a], [, b]) => b.count - a.count)
-    .map(([name, { count, row }]) => [linkedNumber(counts.size === 1 ? name : formatCount(count, name), row)])
+  const groups = groupBy(failed, (record) => wordAt(trace, ended[record], 'outcome'))
+  return [...groups]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([name, records]) => [
+      linkedNumber(groups.size === 1 ? name : formatCount(records.length, name), ended[records[0]]),
+    ])
 }
 
 /** Where the only record is at the end of the run. */

@@ -1,11 +1,12 @@
 // The result of send() itself in scenarios where records can fill buffer.memory: when it first fails, which setting
 // decides that, and which calls wait.
 
+import { groupBy } from '../../../../core/groupBy.ts'
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import { type FailedSend, failedSends, sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
+import { failedSends, sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import { joinSentences } from './phrases.ts'
@@ -48,13 +49,9 @@ function describeSends(trace: Trace): RichTextPart[] {
 
 /** Describes the failures, grouped by exception and by whether the call waited first. */
 function describeFailures(trace: Trace): RichTextPart[][] {
-  const kinds = new Map<string, FailedSend[]>()
-  for (const failed of failedSends(trace)) {
-    const like = `${wordAt(trace, failed.row, 'outcome')} ${failed.waited > 0}`
-    kinds.set(like, [...(kinds.get(like) ?? []), failed])
-  }
+  const kinds = groupBy(failedSends(trace), ({ row, waited }) => `${wordAt(trace, row, 'outcome')} ${waited > 0}`)
   return [...kinds.values()].map((all): RichTextPart[] => {
-    const [{ row, waited }] = all as [FailedSend]
+    const [{ row, waited }] = all
     const exception = withArticle(wordAt(trace, row, 'outcome'))
     const same = all.every((each) => each.waited === waited)
     const after = waited === 0 ? ' immediately' : `${same ? '' : ', the first'} after ${formatDuration(waited)}`
