@@ -9,8 +9,8 @@ import {
   attemptsToLeader,
   type ConnectionAttempt,
   connectionAttemptsIn,
+  firstEndedAttempt,
   setupDeadlineOf,
-  wasRefusedOrUnreachable,
 } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../models/client/results/producerId.ts'
@@ -97,10 +97,6 @@ function describeArrival(attempts: readonly ConnectionAttempt[]): Sentence[] {
   const others = attempts.filter(({ readyAt }) => readyAt === undefined)
   return [[lead], counted(others.length, 'other attempt', passive('in progress'))]
 }
-
-/** The first attempt that the leader accepted or ignored and that has ended. */
-export const firstEndedAttempt = (toLeader: readonly ConnectionAttempt[]): ConnectionAttempt | undefined =>
-  toLeader.find((attempt) => !isOpen(attempt) && !wasRefusedOrUnreachable(attempt))
 
 /** The result of connecting to the leader: the first attempt failed, became ready and was lost, or stayed ready. */
 function leaderResult(trace: Trace, leader: string): VariantResult {

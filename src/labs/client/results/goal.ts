@@ -1,8 +1,11 @@
 // What the result of a run with a leader measures, and the attempts that belong to it.
 
 import type { Trace } from '../../../core/trace/trace.ts'
-import { attemptsToLeader, type ConnectionAttempt } from '../../../models/client/results/connectionAttempts.ts'
-import { firstEndedAttempt } from './connections.ts'
+import {
+  attemptsToLeader,
+  type ConnectionAttempt,
+  firstEndedAttempt,
+} from '../../../models/client/results/connectionAttempts.ts'
 
 /** What the result measures. With a leader, that depends on what happens to the first connection. */
 export type Goal = 'metadata' | 'connect' | 'detect' | 'reconnect'

@@ -1,10 +1,10 @@
 // Chooses the event that best explains the headline of the Connections lab.
 
 import { causeOf, type Trace } from '../../../core/trace/trace.ts'
+import { firstEndedAttempt } from '../../../models/client/results/connectionAttempts.ts'
 import type { Compared } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { analyzeRun, type RunAnalysis } from './analysis.ts'
-import { firstEndedAttempt } from './connections.ts'
 
 /** In order of preference. Each returns a negative row or undefined if the run has no such event. */
 const candidates: readonly ((run: RunAnalysis) => number | undefined)[] = [

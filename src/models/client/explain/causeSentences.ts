@@ -18,6 +18,7 @@ import {
 import type { Word } from '../../../core/trace/words.ts'
 import type { LabEvents } from '../../../labs/model.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -95,7 +96,7 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
 }
 
 function describeSyn(trace: Trace, row: number): CauseText {
-  if (!isLost(trace, row)) return describeDeliveredSyn(trace, row)
+  if (!isSynLost(trace, row)) return describeDeliveredSyn(trace, row)
   const count = fieldOf(trace, row, 'nth') + 1
   const peer = peerOf(trace, row)
   const isIgnored = wordAt(trace, row, 'fate') === 'ignored'
@@ -114,13 +115,10 @@ function describeDeliveredSyn(trace: Trace, row: number): CauseText {
   const which = `SYN ${fieldOf(trace, row, 'nth') + 1}`
   const peer = peerOf(trace, row)
   const before = armedByOf(trace, row)
-  if (before >= 0 && kindOf(trace, before) === kind.SYN && !isLost(trace, before))
+  if (before >= 0 && kindOf(trace, before) === kind.SYN && !isSynLost(trace, before))
     return explained(`${which} also reaches ${peer}.`, 'The response to an earlier SYN is still in transit.')
   return explained(`${which} is the first to reach ${peer}.`, 'An attempt can succeed only when a SYN is sent.')
 }
-
-/** Whether a SYN was lost or was ignored by the listener's kernel. */
-export const isLost = (trace: Trace, syn: number): boolean => ['lost', 'ignored'].includes(wordAt(trace, syn, 'fate'))
 
 /** Whether this is the last SYN of its attempt: no other was scheduled, or the attempt moved on before it was sent. */
 function isLastSyn(trace: Trace, row: number): boolean {

@@ -16,6 +16,7 @@ import {
 } from '../../../core/trace/trace.ts'
 import type { LabEvents } from '../../../labs/model.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import { isSynLost } from '../results/connectionAttempts.ts'
 import { ATTEMPTED } from '../trace/callEvents.ts'
 import { POLL_EMPTY } from '../trace/callRules.ts'
 import * as kind from '../trace/events.ts'
@@ -30,7 +31,6 @@ import {
   describeEvent,
   describeExpiredMetadata,
   describePollDelay,
-  isLost,
   isMetadata,
 } from './causeSentences.ts'
 import { faultBefore } from './faultSentences.ts'
@@ -123,7 +123,7 @@ function lastFailureBefore(trace: Trace, row: number): number {
     if (leaderless && fieldOf(trace, leaderless, 'until') > timeOfRow(trace, r)) return leaderless
     if (what === kind.LOST || isMetadata(trace, r, 'failed')) return r
     if (what === kind.QUEUED && wordAt(trace, r, 'api') === 'METADATA') return r
-    if (what === kind.SYN && isLost(trace, r)) return r
+    if (what === kind.SYN && isSynLost(trace, r)) return r
     if (what === kind.RETRANSMIT && wordAt(trace, r, 'fate') === 'lost') return r
     if (what === kind.REACHED && wordAt(trace, r, 'fate') !== 'answers') return r
   }
@@ -145,7 +145,7 @@ function isPassThrough(trace: Trace, row: number): boolean {
     case kind.REACHED:
       return wordAt(trace, row, 'fate') === 'answers'
     case kind.SYN:
-      return fieldOf(trace, row, 'nth') === 0 && !isLost(trace, row)
+      return fieldOf(trace, row, 'nth') === 0 && !isSynLost(trace, row)
     default:
       return false
   }

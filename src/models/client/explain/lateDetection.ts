@@ -6,11 +6,8 @@ import { code, linkedNumber, type RichTextParts } from '../../../core/text/richT
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { CLOSE, CONNECT, SEND } from '../trace/events.ts'
-import { previousPoll } from './previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS, previousPoll } from './previousPoll.ts'
 import { settingInForce } from './settingValue.ts'
-
-/** A strict comparison (`>`) detects a timeout no sooner than 1 ms after its deadline. */
-const MIN_DETECTION_DELAY_MS = 1
 
 /**
  * Describes how late a timeout was detected and which setting caused the delay. Undefined if it was detected

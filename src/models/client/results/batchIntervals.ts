@@ -15,10 +15,10 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
-import { previousPoll } from '../explain/previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS, previousPoll } from '../explain/previousPoll.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
+import { attemptDeadlineOf, type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import { closingRowOf } from './recordIndex.ts'
 import { expectedEndRule } from './waits.ts'
 
@@ -62,12 +62,6 @@ export type WaitInterval = {
   /** Set if the interval belongs to an attempt to fetch the metadata that the call needs first. */
   readonly forMetadata?: true
 }
-
-/**
- * With a strict comparison (`>`) or a select that returns late, a timeout is detected no sooner than 1 ms after its
- * deadline.
- */
-const MIN_DETECTION_DELAY_MS = 1
 
 export type IntervalDetails = Omit<WaitInterval, 'from' | 'to'>
 
@@ -137,13 +131,13 @@ export class IntervalBuilder {
       this.add(Math.min(readyAt, to), by(ruleByNumber(rule.LATENCY), attempt.readyRow))
     } else if (end === 'setup timeout' || end === 'request timeout') {
       const timeout = by(ruleOf(trace, endRow), endRow)
-      this.addTimeout(deadlineOf(trace, attempt), Math.min(endAt, to), timeout, previousPoll(trace, endRow))
+      this.addTimeout(attemptDeadlineOf(trace, attempt), Math.min(endAt, to), timeout, previousPoll(trace, endRow))
     } else if (end === 'open') {
       const ender = expectedEndRule(attempt, rule.SETUP_TIMED_OUT)
       if (ender === rule.NO_RULE) this.addUnboundedAttempt(attempt, to, by)
       else
         this.addTimeout(
-          deadlineOf(trace, attempt),
+          attemptDeadlineOf(trace, attempt),
           to,
           by(ruleByNumber(ender), attempt.row),
           previousPoll(trace, trace.rows),
@@ -261,12 +255,6 @@ function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly Connectio
   const bySubject = groupBy(connectionAttemptsIn(trace, trace.rows), ({ row }) => subjectOf(trace, row))
   attemptCache.set(trace, bySubject)
   return bySubject
-}
-
-/** The deadline of the timeout that ended an attempt, or would end it. */
-function deadlineOf(trace: Trace, { end, endRow, asking, expiresAt, at, setupTimeout }: ConnectionAttempt): number {
-  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 'expiresAt')
-  return end === 'open' && asking ? expiresAt : at + Math.max(setupTimeout, 0)
 }
 
 /** The CONNECTED row of an attempt, or -1. */

@@ -150,8 +150,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
     attempt.syns++
     attempt.synAt = timeOfRow(trace, row)
     attempt.synRow = row
-    // A SYN ignored because of a full backlog counts as lost.
-    if (['lost', 'ignored'].includes(wordAt(trace, row, 'fate'))) attempt.synsLost++
+    if (isSynLost(trace, row)) attempt.synsLost++
     return false
   }
   if (what === kind.STATE) {
@@ -204,16 +203,27 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
 const isKernelTimeout = (trace: Trace, row: number): boolean =>
   [rules[DATA_GAVE_UP], rules[KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
 
-/** Whether the attempt failed with an error instead of timing out. */
-export const wasRefusedOrUnreachable = ({ end }: ConnectionAttempt): boolean =>
-  end === 'refused' || end === 'unreachable'
-
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
   attempt.setupTimeout < attempt.kernelGivesUpAfter
 
 /** When the setup timeout of an attempt expires. A negative timeout expires immediately. */
 export const setupDeadlineOf = ({ at, setupTimeout }: ConnectionAttempt): number => at + Math.max(setupTimeout, 0)
+
+/** The deadline of the setup timeout or request timeout that ended an attempt, or would end it. */
+export function attemptDeadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
+  const { end, endRow, asking, expiresAt } = attempt
+  if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 'expiresAt')
+  return end === 'open' && asking ? expiresAt : setupDeadlineOf(attempt)
+}
+
+/** The first attempt that has ended, unless it was refused or its host was unreachable. */
+export const firstEndedAttempt = (attempts: readonly ConnectionAttempt[]): ConnectionAttempt | undefined =>
+  attempts.find(({ end }) => end !== 'open' && end !== 'refused' && end !== 'unreachable')
+
+/** Whether a SYN was lost, or was ignored because of a full backlog. */
+export const isSynLost = (trace: Trace, syn: number): boolean =>
+  ['lost', 'ignored'].includes(wordAt(trace, syn, 'fate'))
 
 /** Selects the attempts to the leader. If it advertises a wrong address, its bootstrap connection does not count. */
 export function attemptsToLeader(trace: Trace, all: readonly ConnectionAttempt[], leader: string): ConnectionAttempt[] {

@@ -4,7 +4,7 @@ import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/tr
 import type { VariantResult } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
-import { attemptsToLeader, connectionAttemptsIn, wasRefusedOrUnreachable } from './connectionAttempts.ts'
+import { attemptsToLeader, connectionAttemptsIn, firstEndedAttempt } from './connectionAttempts.ts'
 
 /** The first row of a kind at or after `from`, or -1. */
 export function firstRowOfKind(trace: Trace, what: number, from = 0): number {
@@ -26,7 +26,7 @@ export function firstMetadataRow(trace: Trace): number {
  */
 export function leaderHeadlineRow(trace: Trace, leader: string): number {
   const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
-  const lost = attempts.find((attempt) => attempt.end !== 'open' && !wasRefusedOrUnreachable(attempt))
+  const lost = firstEndedAttempt(attempts)
   if (!lost) return attempts.find(({ readyAt }) => readyAt !== undefined)?.readyRow ?? -1
   if (lost.readyAt === undefined) return lost.endRow
   return attempts.find(({ at, readyAt }) => at >= lost.endAt && readyAt !== undefined)?.readyRow ?? -1

@@ -2,12 +2,13 @@
 // attempt. The rest is attributed to the rule that set the poll timeout.
 
 import { type DecidedBy, LATENCY, NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
-import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, WAIT_RECONNECT } from '../trace/rules.ts'
 import {
+  attemptDeadlineOf,
   type ConnectionAttempt,
   connectionAttemptsIn,
   isSetupTimeoutFirst,
@@ -158,7 +159,7 @@ function addAttempt(totals: WaitAccumulator, trace: Trace, attempt: ConnectionAt
     addTimeout(
       totals,
       ruleOf(trace, endRow),
-      deadlineOf(trace, attempt),
+      attemptDeadlineOf(trace, attempt),
       attempt,
       ruleOf(trace, previousPoll(trace, endRow)),
     )
@@ -194,12 +195,6 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
   if (attempt.checking) return NO_RULE
   if (setupRule !== undefined && isSetupTimeoutFirst(attempt)) return setupRule
   return attempt.tcpUp || !Number.isFinite(attempt.kernelGivesUpAfter) ? NO_RULE : KERNEL_GAVE_UP
-}
-
-/** The deadline of the setup timeout or request timeout that ended an attempt. */
-function deadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
-  if (attempt.end === 'setup timeout') return setupDeadlineOf(attempt)
-  return fieldOf(trace, armedByOf(trace, attempt.endRow), 'expiresAt')
 }
 
 /** The time up to the deadline is attributed to the timeout. The detection delay is attributed to the poll's rule. */

@@ -12,6 +12,7 @@ import {
   wordAt,
 } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
+import { isSynLost } from '../../results/connectionAttempts.ts'
 import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
@@ -156,7 +157,7 @@ const failureKinds: readonly number[] = [
 
 function isConnectionFailure(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
-  if (what === kind.SYN) return wordAt(trace, row, 'fate') === 'lost' || wordAt(trace, row, 'fate') === 'ignored'
+  if (what === kind.SYN) return isSynLost(trace, row)
   if (what === kind.REACHED) return wordAt(trace, row, 'fate') !== 'answers'
   return failureKinds.includes(what)
 }
