@@ -275,3 +275,15 @@ export const lastSendRow = (trace: Trace, batch: number, before: number): number
   recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => row < before && kindOf(trace, row) === kind.SEND) ?? -1
+
+/** The last BATCH row of a batch before a row, or undefined if it has none. */
+export const lastBatchRow = (trace: Trace, batch: number, before: number = trace.rows): number | undefined =>
+  recordIndexOf(trace)
+    .rowsOf(batch)
+    .findLast((row) => row < before && kindOf(trace, row) === producerKind.BATCH)
+
+/** Whether a batch had failed or was aborted before a row. */
+export function hasBatchFailed(trace: Trace, batch: number, before: number = trace.rows): boolean {
+  const last = lastBatchRow(trace, batch, before)
+  return last !== undefined && ['FAILED', 'ABORTED'].includes(wordAt(trace, last, 'to'))
+}

@@ -16,9 +16,8 @@ import {
 import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../../models/client/results/producerId.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
-import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
@@ -136,9 +135,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
 
 /** The deadline of a batch that is queued at the end of the run. Undefined if it is in flight. */
 function queueDeadlineOf(trace: Trace, batch: number): number | undefined {
-  const last = recordIndexOf(trace)
-    .rowsOf(batch)
-    .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
+  const last = lastBatchRow(trace, batch)
   if (last === undefined || wordAt(trace, last, 'to') === 'IN_FLIGHT') return undefined
   return fieldOf(trace, last, 'expiresAt')
 }

@@ -4,12 +4,11 @@ import { groupBy } from '../../../../core/groupBy.ts'
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../core/text/richText.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import { lastRecordEndRow } from '../../../../models/client/results/headlineEvent.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { hasBatchFailed, recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { waitTexts } from '../../../../models/client/results/recordTime.ts'
-import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
 import { formatRecords, joinSentences } from './phrases.ts'
@@ -96,18 +95,10 @@ function describeLogCopies(trace: Trace): RichTextPart[][] {
     rows.length === 0 ? [] : [linkedText(`${formatCount(rows.length, one, many)} ${rest}`, rows.at(-1) ?? -1)]
   const duplicated = written.filter((_, batch) => copies[batch] > 1)
   const deduplicated = knownAgain.filter((row) => row >= 0)
-  const failed = written.filter((row, batch) => row >= 0 && hasFailed(trace, batch))
+  const failed = written.filter((row, batch) => row >= 0 && hasBatchFailed(trace, batch))
   return [
     clause(duplicated, 'batch is', 'batches are', 'in the log more than once'),
     clause(deduplicated, 'retried batch is', 'retried batches are', 'deduplicated by the broker'),
     clause(failed, 'batch that failed in the producer is', 'batches that failed in the producer are', 'in the log'),
   ]
-}
-
-function hasFailed(trace: Trace, batch: number): boolean {
-  const last = recordIndexOf(trace)
-    .rowsOf(batch)
-    .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
-  const state = last === undefined ? undefined : wordAt(trace, last, 'to')
-  return state === 'FAILED' || state === 'ABORTED'
 }

@@ -14,7 +14,7 @@ import {
 import type { Word } from '../../../../core/trace/words.ts'
 import { isSynLost } from '../../results/connectionAttempts.ts'
 import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
-import { lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
+import { lastBatchRow, lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
@@ -86,9 +86,7 @@ function memoryShortageCause(trace: Trace, row: number): number | undefined {
   const awaits = recordIndexOf(trace).memory[fieldOf(trace, row, 'record')] ?? -1
   const batch = awaits < 0 ? -1 : fieldOf(trace, awaits, 'batch')
   if (batch < 0) return undefined
-  const last = recordIndexOf(trace)
-    .rowsOf(batch)
-    .findLast((each) => each < row && kindOf(trace, each) === producerKind.BATCH)
+  const last = lastBatchRow(trace, batch, row)
   if (last === undefined || isDone(wordAt(trace, last, 'to'))) return undefined
   if (wordAt(trace, last, 'to') === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, last), row)

@@ -15,10 +15,10 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../core/trace/trace.ts'
-import { type Word, words } from '../../../../core/trace/words.ts'
+import { words } from '../../../../core/trace/words.ts'
 import { subjectAt } from '../../../../results/names.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
-import { closingRowOf, recordIndexOf } from '../../results/recordIndex.ts'
+import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
@@ -207,21 +207,11 @@ function describeLogAppend(trace: Trace, row: number): string {
   const where = `partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}`
   const times = fieldOf(trace, row, 'times')
   const again = times > 1 ? ` for the ${formatOrdinal(times)} time. The duplicate is in ${where}` : ` to ${where}`
-  return `${what}${again}${hasFailed(trace, number, row) ? '. The batch has already failed in the producer' : ''}.`
+  return `${what}${again}${hasBatchFailed(trace, number, row) ? '. The batch has already failed in the producer' : ''}.`
 }
 
 const describeDeduplication: RowDescriber = (trace, row) =>
   `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 'batch')} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 'partition')}, offset ${fieldOf(trace, row, 'offset')}.`
-
-/** Whether a batch had failed before `row`. */
-function hasFailed(trace: Trace, number: number, row: number): boolean {
-  const changes = recordIndexOf(trace).rowsOf(number)
-  return changes.some(
-    (each) => each < row && kindOf(trace, each) === producerKind.BATCH && isFailure(wordAt(trace, each, 'to')),
-  )
-}
-
-const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABORTED'
 
 function describeProduceOutcome(trace: Trace, row: number): string {
   const api = producerIdRowsOf(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
