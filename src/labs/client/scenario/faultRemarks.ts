@@ -3,7 +3,7 @@
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { faultPrecedence } from '../../../models/client/compile/hostConditions.ts'
+import { drops, faultPrecedence, takesPrecedence } from '../../../models/client/compile/hostConditions.ts'
 import { faultHasDuration, faultLabel } from '../../../scenario/faultFields.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import { type Fault, linkDirections } from '../../../scenario/faults.ts'
@@ -103,15 +103,6 @@ const covers = (a: IndexedFault, b: IndexedFault): boolean =>
   b.end <= a.end &&
   (a.address === undefined || a.address === b.address) &&
   b.variants.every((variant) => a.variants.includes(variant))
-
-/** Whether `a` takes precedence over `b`, by the same order as in compile/hostConditions.ts. */
-const takesPrecedence = (a: IndexedFault, b: IndexedFault): boolean =>
-  (a.weight - b.weight || a.at - b.at || a.index - b.index) < 0
-
-type Direction = (typeof linkDirections)[number]
-
-const drops = ({ kind, way }: Fault, on: Direction): boolean =>
-  kind === 'black hole' || (kind === 'cut link' && (way === undefined || way === on))
 
 /** Describes how a fault blocks the path or the listener. Undefined if it blocks neither. */
 function describeBlocking(fault: Fault): string | undefined {

@@ -18,7 +18,7 @@ const isActiveAt = (fault: IndexedFault, at: number): boolean => fault.at <= at 
 
 const affectsDirection = (fault: Fault, way: 'to broker' | 'from broker'): boolean =>
   fault.way === undefined || fault.way === way
-const drops = (fault: Fault, way: 'to broker' | 'from broker'): boolean =>
+export const drops = (fault: Fault, way: 'to broker' | 'from broker'): boolean =>
   fault.kind === 'black hole' || (fault.kind === 'cut link' && affectsDirection(fault, way))
 /** Combines concurrent `mute` faults. A request gets no response if any of them applies to it. */
 function servedRequests(mute: readonly Fault[]): HostCondition['answers'] {
@@ -52,9 +52,13 @@ export function faultPrecedence(fault: Fault): number {
   return place < 0 ? Number.POSITIVE_INFINITY : place + 2
 }
 
-/** The fault that takes precedence. On a tie, it is the one that started earlier. */
-const dominantFault = (a: IndexedFault, b: IndexedFault): IndexedFault =>
-  (a.weight - b.weight || a.at - b.at || a.index - b.index) <= 0 ? a : b
+type RankedFault = Pick<IndexedFault, 'weight' | 'at' | 'index'>
+
+/** Whether `a` takes precedence over `b`. On a tie, the one that started earlier does, then the one listed first. */
+export const takesPrecedence = (a: RankedFault, b: RankedFault): boolean =>
+  (a.weight - b.weight || a.at - b.at || a.index - b.index) < 0
+
+const dominantFault = (a: IndexedFault, b: IndexedFault): IndexedFault => (takesPrecedence(b, a) ? b : a)
 
 /** Whether the fault can apply to a client's broker. */
 const isClientFault = (fault: Fault): fault is ClientFault =>
