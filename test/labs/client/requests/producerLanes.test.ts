@@ -244,6 +244,16 @@ describe('records without a batch', () => {
     expect(marks(group, 'record 3', 'dot')).toEqual(['3060 failed TimeoutException · max.block.ms'])
   })
 
+  test('name metadata.fetch.timeout.ms in 0.8.2, which has no max.block.ms', async () => {
+    const early = { kafka: '0.8.2', until: 5_000, topicKnown: false, producer: { maxBlock: ms(3_000) } }
+    const { group } = await drawn(producerOrder({ ...early, faults: [fault(1, 'black hole')] }))
+    expect((['span', 'bracket', 'dot'] as const).flatMap((mark) => marks(group, 'record 0', mark))).toEqual([
+      '0-3000 setting waits for metadata · metadata.fetch.timeout.ms',
+      '0-3000 setting metadata.fetch.timeout.ms 3 s',
+      '3000 failed TimeoutException · metadata.fetch.timeout.ms',
+    ])
+  })
+
   test('are blocked calls that end in an exception', async () => {
     const { group } = await drawn(input)
     expect(marks(group, 'caller', 'span')).toEqual(['0-3000 setting send() ×3 blocks', '60-3060 setting send() blocks'])

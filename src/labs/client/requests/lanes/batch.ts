@@ -41,6 +41,7 @@ const failureReasons = new Map<number, string>([
   [producerRule.NOT_RETRIABLE, 'not retriable'],
   [producerRule.CLOSE_FORCED, 'close() timed out'],
   [rule.SEND_TIMED_OUT, 'max.block.ms'],
+  [rule.SEND_TIMED_OUT_FETCH, 'metadata.fetch.timeout.ms'],
   [rule.SEND_TIMED_OUT_TOPIC, 'max.block.ms'],
   [producerRule.MEMORY_TIMED_OUT, 'max.block.ms'],
   [producerRule.MEMORY_CLOSED, 'closed'],
@@ -58,6 +59,7 @@ const none: readonly TimelineEntry[] = []
 /** A wait inside send(). `began` is the row that started it, and `ended` is the row that its span links to. */
 export type SendWait = {
   readonly what: 'metadata' | 'memory'
+  readonly limitedBy: keyof typeof blockPhrases
   readonly from: number
   readonly to: number
   readonly deadline: number
@@ -97,12 +99,12 @@ export class BatchTimeline {
   }
 
   /** Prepends a wait for metadata or memory from before the batch existed. Add the waits in reverse order. */
-  prependSendWait({ what, from, to, deadline, began, ended: row }: SendWait): void {
-    const label = what === 'metadata' ? 'waits for metadata · max.block.ms' : 'waits for memory · buffer.memory'
+  prependSendWait({ what, limitedBy, from, to, deadline, began, ended: row }: SendWait): void {
+    const label = what === 'metadata' ? `waits for metadata · ${limitedBy}` : 'waits for memory · buffer.memory'
     this.phases.unshift({ from, to, tone: 'setting', stacked: 'plain', label, row })
     if (Number.isFinite(deadline))
       this.brackets.unshift({
-        ...bracket(from, deadline, blockPhrase.of(deadline - from), began),
+        ...bracket(from, deadline, blockPhrases[limitedBy].of(deadline - from), began),
         to,
       })
   }
@@ -214,7 +216,10 @@ const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? formatDurat
 
 const attemptPhrase = new MemoizedLabel((nth) => `attempt ${nth}`)
 const requestPhrase = new MemoizedLabel((ms) => `request.timeout.ms ${formatTimeout(ms)}`)
-const blockPhrase = new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`)
+const blockPhrases = {
+  'max.block.ms': new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`),
+  'metadata.fetch.timeout.ms': new MemoizedLabel((ms) => `metadata.fetch.timeout.ms ${formatTimeout(ms)}`),
+}
 /** Labels for the limit on a batch's total time (since 2.1) and on its time unsent (before 2.1). */
 export const deliveryPhrase = new MemoizedLabel((ms) => `delivery.timeout.ms ${formatTimeout(ms)}`)
 export const unsentPhrase = new MemoizedLabel((ms) => `must be sent within ${formatTimeout(ms)} · request.timeout.ms`)

@@ -51,7 +51,7 @@ type SentRecord = {
   endRow: number
 }
 
-type StartedWait = Pick<SendWait, 'what' | 'from' | 'deadline' | 'began'>
+type StartedWait = Pick<SendWait, 'what' | 'limitedBy' | 'from' | 'deadline' | 'began'>
 
 const noWaits: readonly StartedWait[] = []
 
@@ -169,7 +169,8 @@ class ProducerLanePass implements ProducerLanes {
   private onSendWait(what: StartedWait['what'], at: number, row: number): void {
     const record = this.records[this.field(row, 'record')]
     if (!record) return
-    record.waits = [...record.waits, { what, from: at, deadline: this.field(row, 'deadline'), began: row }]
+    const limitedBy = this.rule(row) === rule.SEND_BLOCKS_FETCH ? 'metadata.fetch.timeout.ms' : 'max.block.ms'
+    record.waits = [...record.waits, { what, limitedBy, from: at, deadline: this.field(row, 'deadline'), began: row }]
   }
 
   private onAppend(at: number, row: number): void {
