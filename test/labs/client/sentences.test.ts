@@ -6,7 +6,7 @@ import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { sentence } from '../../support/results.ts'
-import { traceOf } from '../../support/run.ts'
+import { presetScenario, traceOf } from '../../support/run.ts'
 
 const sentences = (scenario: Scenario): string[] => {
   const trace = traceOf(scenario)
@@ -23,6 +23,11 @@ describe('every event has a sentence', () => {
     for (const each of sentences(meets({ ...fault(1, kind, 1), ...ends })))
       expect(each).toMatch(/^([A-Z]|send\(\)).*[^.]\.$/)
   })
+})
+
+test('the retry backoff of a consumer is that of a call, not of a batch', () => {
+  const draws = sentences(presetScenario('no-coordinator')).filter((each) => each.startsWith('The retry backoff'))
+  expect(draws[0]).toMatch(/^The retry backoff of a call is /)
 })
 
 describe('TCP and kernel events', () => {

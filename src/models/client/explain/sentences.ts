@@ -23,7 +23,7 @@ import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
 import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
-import { nodeName, peerOf } from './peers.ts'
+import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -144,7 +144,6 @@ const drawTexts: { readonly [what in Word]?: string } = {
   reconnect: 'reconnect backoff',
   setup: 'setup timeout',
   metadata: 'metadata retry backoff',
-  retry: 'retry backoff of a batch',
 }
 
 function describeDraw(trace: Trace, row: number): string {
@@ -157,7 +156,8 @@ function describeDraw(trace: Trace, row: number): string {
   const [base, value] = [fieldOf(trace, row, 'argument'), fieldOf(trace, row, 'value')]
   if (what === 'offset') return `The node scan starts at random offset ${formatNumber(value)} of ${formatNumber(base)}.`
   const whose = node === kind.NONE ? '' : ` for ${nodeName(trace, node)}`
-  return `The ${drawTexts[what] ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
+  const name = what === 'retry' ? `retry backoff of a ${isProducerTrace(trace) ? 'batch' : 'call'}` : drawTexts[what]
+  return `The ${name ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
 }
 
 const describeThrow: RowDescriber = (trace, row) =>
