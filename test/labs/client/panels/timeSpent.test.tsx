@@ -182,6 +182,13 @@ test('the worst case of a call names its timeout and that of each attempt', asyn
   expect(selectedRow()).toMatchObject({ variant: 3, kind: UNBLOCKED })
 })
 
+test('the worst case of a call without a timeout is about the call, not a record', () => {
+  open(setWorld(calls, { workload: { kind: 'consumer', known: false, calls: [{ at: 0, what: 'position' }] } }))
+  expect(of('Kafka 1.1').getByText(/^No setting limits/)).toHaveTextContent(
+    'No setting limits how long a call can take.',
+  )
+})
+
 test('a call that gets a response is shown as returned', async () => {
   const user = userEvent.setup()
   open(setWorld(calls, { faults: [] }))

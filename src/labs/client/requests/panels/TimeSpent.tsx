@@ -83,7 +83,13 @@ function useLifetimes(run: Run): readonly RunLifetimes[] {
 function WorstCaseLine({ run, variant, lives }: VariantProps) {
   const { terms, total, ends, alone, each, needsProducerId } = worstCaseOf(run.scenario, variant)
   const why = needsProducerId && ' No record expires until the producer has its ID.'
-  if (terms.length === 0) return <p className="worst">No setting limits how long a record can take.{why}</p>
+  const subject = run.scenario.world.workload.kind === 'produce' ? 'record' : 'call'
+  if (terms.length === 0)
+    return (
+      <p className="worst">
+        No setting limits how long a {subject} can take.{why}
+      </p>
+    )
   return (
     <p className="worst">
       {ends ? 'Worst case: ' : 'The limit for send() is '}
