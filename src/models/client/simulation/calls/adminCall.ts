@@ -279,7 +279,7 @@ export class AdminCall implements Caller {
     this.fetch = 'quiescent'
     if (this.ready) metadata.order = client.shuffled(world.hosts.flatMap(({ boot }) => boot ?? []))
     this.ready = false
-    metadata.row = client.tellMetadata('rebootstrap', rule.REBOOTSTRAPPED, cause, NEVER, metadata.order)
+    metadata.row = client.recordMetadata('rebootstrap', rule.REBOOTSTRAPPED, cause, NEVER, metadata.order)
     this.metadataRow = metadata.row
   }
 

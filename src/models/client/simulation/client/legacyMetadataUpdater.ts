@@ -16,7 +16,7 @@ import type { FinalMetadataState, PollingClient, Wait } from './pollingClient.ts
 const INT_MAX = 2_147_483_647
 
 /** What the updater needs from its network client. */
-interface EarlyUpdatingClient extends PollingClient {
+interface LegacyUpdatingClient extends PollingClient {
   readonly behavior: LegacyBehavior
   connection(node: number): LegacyConnection
   sendable(node: number): boolean
@@ -25,7 +25,7 @@ interface EarlyUpdatingClient extends PollingClient {
   elapsedPollRow(): number
 }
 
-export class EarlyMetadataUpdater {
+export class LegacyMetadataUpdater {
   fetchInProgress = false
   metadataRow = 0
   fetchRow = -1
@@ -39,7 +39,7 @@ export class EarlyMetadataUpdater {
   private scans = 0
   private scanOffset = 0
 
-  constructor(private readonly client: EarlyUpdatingClient) {}
+  constructor(private readonly client: LegacyUpdatingClient) {}
 
   start(): void {
     const { apiCall, metadata } = this.client.world
@@ -63,7 +63,7 @@ export class EarlyMetadataUpdater {
     this.requested = false
     this.order = this.client.shuffled(answer.brokers)
     this.client.topic?.applyLeaders(answer.leaders)
-    this.metadataRow = this.client.tellMetadata(
+    this.metadataRow = this.client.recordMetadata(
       'updated',
       this.client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
       answer.row,
@@ -112,13 +112,13 @@ export class EarlyMetadataUpdater {
     const node = this.leastLoadedNode()
     if (node !== undefined && this.client.sendable(node)) {
       this.fetchInProgress = true
-      this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.tellChoice(node))
+      this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.recordChoice(node))
     } else if (
       node !== undefined &&
       canConnect(this.client.connection(node), now, this.client.world.config.reconnectBackoff)
     ) {
       const c = this.client.connection(node)
-      this.client.connect(c, rule.CONNECT_METADATA, this.tellChoice(node), -1)
+      this.client.connect(c, rule.CONNECT_METADATA, this.recordChoice(node), -1)
     } else {
       this.noNodeAvailableAt = now
     }
@@ -156,7 +156,7 @@ export class EarlyMetadataUpdater {
   }
 
   /** Writes a CHOSEN row. It is armed by the last select if that select used its full timeout. */
-  private tellChoice(node: number): number {
+  private recordChoice(node: number): number {
     const { writer } = this.client.tracing
     const why = this.client.behavior.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
     const row = writer.row(
@@ -180,13 +180,13 @@ export class EarlyMetadataUpdater {
   request(why: number, cause: number): void {
     if (this.requested) return
     this.requested = true
-    this.metadataRow = this.client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+    this.metadataRow = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
   }
 
   private fail(cause: number): void {
     if (this.lastRefreshAt === this.client.callbackClock()) return
     this.lastRefreshAt = this.client.callbackClock()
-    this.metadataRow = this.client.tellMetadata(
+    this.metadataRow = this.client.recordMetadata(
       'failed',
       rule.UPDATE_FAILED,
       cause,

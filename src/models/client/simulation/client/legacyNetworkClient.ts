@@ -33,7 +33,7 @@ import {
   type LegacyState,
   rules,
 } from './legacyConnection.ts'
-import { EarlyMetadataUpdater } from './legacyMetadataUpdater.ts'
+import { LegacyMetadataUpdater } from './legacyMetadataUpdater.ts'
 import {
   type Caller,
   type FinalConnectionState,
@@ -55,7 +55,7 @@ export class LegacyNetworkClient extends PollingClient {
   private readonly connections = new Map<number, LegacyConnection>()
   /** Requests to pass to the next poll (0.8). */
   private readonly outgoing: { readonly sending: OutgoingRequest; readonly correlation: number }[] = []
-  private readonly updater: EarlyMetadataUpdater = new EarlyMetadataUpdater(this)
+  private readonly updater: LegacyMetadataUpdater = new LegacyMetadataUpdater(this)
   /** The timestamp that poll's handlers use. */
   private clock = 0 as Instant
   /** What the last select waited for. Undefined if it was woken up early or did not wait. */

@@ -180,7 +180,7 @@ export class MetadataUpdater {
     const { client, metadata } = this
     metadata.order = client.shuffled(nodes)
     const age = client.engine.now + client.world.config.metadataMaxAge
-    metadata.row = client.tellMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
+    metadata.row = client.recordMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
   }
 
   private choose(now: Instant, mayBeFirst = true): { choice: NodeSelection; offset: number } {
@@ -234,7 +234,7 @@ export class MetadataUpdater {
       machine.applyUpdate(metadata, now, client.shuffled(answer.brokers), client.topic?.isPartialUpdate ?? false)
       if (client.topic?.applyLeaders(answer.leaders)) metadata.equivalent = 0
       this.attemptsSince = undefined
-      metadata.row = client.tellMetadata(
+      metadata.row = client.recordMetadata(
         'updated',
         client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
         answer.row,
@@ -270,7 +270,7 @@ export class MetadataUpdater {
     }
     if (this.isUpdateDue(client.engine.now)) this.handleFailedRequest(rule.UPDATE_FAILED_DUE, cause)
     if (rejected && client.behavior.tellsFatal)
-      client.tellMetadata('fatal', rule.AUTHENTICATION, cause, Number.POSITIVE_INFINITY, [])
+      client.recordMetadata('fatal', rule.AUTHENTICATION, cause, Number.POSITIVE_INFINITY, [])
     this.requestUpdate(false, rule.UPDATE_ON_DISCONNECT, cause)
   }
 
@@ -287,7 +287,7 @@ export class MetadataUpdater {
   /** Metadata.requestUpdate. */
   requestUpdate(byCaller: boolean, why: number, cause: number): void {
     machine.requestUpdate(this.metadata, byCaller)
-    const row = this.client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+    const row = this.client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
     // A failed update remains the reason for the wait.
     if (this.delayedBy < 0) this.metadata.row = row
   }
@@ -295,7 +295,7 @@ export class MetadataUpdater {
   private failUpdate(why: number, cause: number): void {
     const { client, metadata } = this
     machine.failedUpdate(metadata, client.engine.now)
-    metadata.row = client.tellMetadata('failed', why, cause, machine.retryAt(metadata, this.context), [])
+    metadata.row = client.recordMetadata('failed', why, cause, machine.retryAt(metadata, this.context), [])
     this.delayedBy = metadata.row
   }
 
@@ -310,7 +310,7 @@ export class MetadataUpdater {
     machine.applyRebootstrap(metadata, client.shuffled(this.bootstrapNodes))
     client.topic?.clear()
     if (client.behavior.rebootstrap === 'trigger') this.attemptsSince = client.engine.now
-    metadata.row = client.tellMetadata('rebootstrap', why, cause, Number.POSITIVE_INFINITY, metadata.order)
+    metadata.row = client.recordMetadata('rebootstrap', why, cause, Number.POSITIVE_INFINITY, metadata.order)
   }
 
   private isRebootstrapEnabled(): boolean {

@@ -339,7 +339,7 @@ export abstract class PollingClient {
   }
 
   /** Writes a METADATA row. `order` is the node list of a new cluster. */
-  tellMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number {
+  recordMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number {
     const { writer } = this.tracing
     const row = writer.row(this.engine.now, CLIENT_SUBJECT, METADATA, why, cause, -1)
     writer.field(word(what))

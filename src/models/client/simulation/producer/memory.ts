@@ -19,7 +19,7 @@ export type PendingSend = { readonly record: number; readonly partition: number;
 /** Callbacks for send() calls that get their memory or fail. */
 export type MemoryListener = {
   granted(send: PendingSend, cause: number): void
-  tell(kind: number, why: number, cause: number, record: number, outcome: Word): void
+  failSend(kind: number, why: number, cause: number, record: number, outcome: Word): void
 }
 
 export class ProducerMemory {
@@ -60,7 +60,7 @@ export class ProducerMemory {
   reserve(send: PendingSend, opensBatch: boolean, cause: number): boolean {
     const { plan, size } = this
     const fails = (kind: number, why: number, exception: Word): boolean => {
-      this.senders.tell(kind, why, cause, send.record, exception)
+      this.senders.failSend(kind, why, cause, send.record, exception)
       return false
     }
     if (this.singleRecordBatchSize > plan.total)
@@ -105,7 +105,7 @@ export class ProducerMemory {
     const { waiting } = this
     for (const record of waiting) removeWaiter(this.pool, record)
     this.blocked.clear()
-    for (const record of waiting) this.senders.tell(THREW, producing.MEMORY_CLOSED, cause, record, 'KafkaException')
+    for (const record of waiting) this.senders.failSend(THREW, producing.MEMORY_CLOSED, cause, record, 'KafkaException')
   }
 
   /** The size of a batch with one record, in bytes. */
@@ -142,7 +142,7 @@ export class ProducerMemory {
     this.blocked.delete(record)
     const { memoryFull } = this.behavior
     const exception = memoryFull === 'TimeoutException' ? memoryFull : 'BufferExhaustedException'
-    this.senders.tell(CALLBACK, producing.MEMORY_TIMED_OUT, send.row, record, exception)
+    this.senders.failSend(CALLBACK, producing.MEMORY_TIMED_OUT, send.row, record, exception)
     this.grant(removeWaiter(this.pool, record), send.row)
   }
 }

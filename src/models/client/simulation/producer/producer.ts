@@ -184,7 +184,7 @@ export class Producer implements Caller {
     const send = { record: this.records++, partition, deadline: this.blockDeadline() }
     const { record, deadline } = send
     const row = this.recordCall('send', record, partition, deadline, cause)
-    if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
+    if (this.closing) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
     else if (this.topic.current) this.append(send, row)
     else {
       const { blocks } = metadataWaitRulesOf(this.client.world)
@@ -228,7 +228,7 @@ export class Producer implements Caller {
   private append(send: PendingSend, cause: number): void {
     const { record, partition } = send
     if (this.producer.behavior.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
-      this.tell(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
+      this.failSend(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
       return
     }
     const opensBatch = this.accumulator.appendableBatch(partition) === undefined
@@ -239,7 +239,7 @@ export class Producer implements Caller {
   granted(send: PendingSend, cause: number): void {
     const isSpare = this.closing || this.accumulator.appendableBatch(send.partition) !== undefined
     const { aborted } = this.producer.behavior
-    if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
+    if (this.closing) this.failSend(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
     else this.appendToBatch(send, cause)
     if (isSpare) this.memory?.releaseUnused(cause)
   }
@@ -263,7 +263,7 @@ export class Producer implements Caller {
     this.waiting.delete(nth)
     const { timedOut } = metadataWaitRulesOf(this.client.world)
     const why = this.topic.isMissing && this.producer.reportsTopicError ? rule.SEND_TIMED_OUT_TOPIC : timedOut
-    if (call.send) this.tell(CALLBACK, why, cause, call.send.record, 'TimeoutException')
+    if (call.send) this.failSend(CALLBACK, why, cause, call.send.record, 'TimeoutException')
     else this.completePartitionsFor(cause, 'TimeoutException', why)
   }
 
@@ -318,7 +318,7 @@ export class Producer implements Caller {
     const { aborted } = this.producer.behavior
     if (aborted === 'IllegalStateException') return
     for (const { send, row } of this.waiting.values())
-      if (send) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, send.record, aborted)
+      if (send) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, send.record, aborted)
       else this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
     this.waiting.clear()
   }
@@ -365,7 +365,7 @@ export class Producer implements Caller {
   }
 
   /** Ends a send() whose record is in no batch. */
-  tell(kind: number, why: number, cause: number, record: number, outcome: Word): void {
+  failSend(kind: number, why: number, cause: number, record: number, outcome: Word): void {
     this.recordOutcome(kind, why, cause, record, outcome)
     this.threads.callReturned()
   }

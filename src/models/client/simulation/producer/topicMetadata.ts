@@ -15,7 +15,7 @@ type MetadataClient = {
   metadata(): Metadata | undefined
   lastMetadataRow(): number
   askForUpdate(byCaller: boolean, why: number, cause: number): void
-  tellMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number
+  recordMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number
 }
 
 export class TopicMetadata {
@@ -76,7 +76,7 @@ export class TopicMetadata {
     metadata.equivalent = 0
     metadata[this.hasPartialUpdates ? 'partial' : 'requested'] = true
     if (this.checksResponse) this.requestVersion++
-    client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+    client.recordMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
   }
 
   /** Called when the client sends a metadata request. */
@@ -139,7 +139,7 @@ export class TopicMetadata {
     const isOutdated = this.requestVersion > this.sentRequestVersion
     if (isOutdated) metadata[this.hasPartialUpdates ? 'partial' : 'requested'] = true
     if (isOutdated || metadata.requested)
-      client.tellMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.row, Number.POSITIVE_INFINITY, [])
+      client.recordMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.row, Number.POSITIVE_INFINITY, [])
     else if (this.needsLeaderUpdate()) client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataRow())
   }
 
