@@ -76,28 +76,28 @@ export class IntervalBuilder {
   ) {}
 
   /** Adds an interval up to `to`. Does nothing if that time is already covered. */
-  add(to: number, tile: IntervalDetails): void {
+  add(to: number, details: IntervalDetails): void {
     const until = Math.min(to, this.end)
     if (until <= this.at) return
     const last = this.intervals.at(-1)
-    if (last && isContinued(last, tile)) this.intervals[this.intervals.length - 1] = { ...last, to: until }
-    else this.intervals.push({ from: this.at, to: until, ...tile })
+    if (last && isContinued(last, details)) this.intervals[this.intervals.length - 1] = { ...last, to: until }
+    else this.intervals.push({ from: this.at, to: until, ...details })
     this.at = until
   }
 
   /**
-   * Adds the wait up to a deadline, then a `late` interval until the timeout is detected. `look` is the POLL row that
+   * Adds the wait up to a deadline, then a `late` interval until the timeout is detected. `poll` is the POLL row that
    * detected it, or -1.
    */
-  addTimeout(deadline: number, to: number, tile: IntervalDetails, look: number): void {
-    this.add(to - deadline <= MIN_DETECTION_DELAY_MS ? to : deadline, tile)
-    if (look >= 0) this.add(to, { ...tile, what: 'late', rule: this.pollRule(look), row: look })
-    else this.add(to, tile)
+  addTimeout(deadline: number, to: number, details: IntervalDetails, poll: number): void {
+    this.add(to - deadline <= MIN_DETECTION_DELAY_MS ? to : deadline, details)
+    if (poll >= 0) this.add(to, { ...details, what: 'late', rule: this.pollRule(poll), row: poll })
+    else this.add(to, details)
   }
 
   /** The rule that set a poll's timeout and so kept the loop from waking sooner. */
-  protected pollRule(look: number): Rule {
-    return ruleOf(this.trace, look)
+  protected pollRule(poll: number): Rule {
+    return ruleOf(this.trace, poll)
   }
 
   finish(): WaitInterval[] {
@@ -183,23 +183,23 @@ export class IntervalBuilder {
     }
   }
 
-  /** Adds a request that has no response yet. If the request has a timeout, the rule in `tile` would end it. */
-  addPendingRequest(sent: number, to: number, tile: IntervalDetails): void {
+  /** Adds a request that has no response yet. If the request has a timeout, the rule in `details` would end it. */
+  addPendingRequest(sent: number, to: number, details: IntervalDetails): void {
     const { trace } = this
     const expiresAt = fieldOf(trace, sent, 'expiresAt')
-    if (!Number.isFinite(expiresAt)) this.add(to, { ...tile, rule: ruleByNumber(rule.UNBOUNDED_WAIT) })
-    else this.addTimeout(expiresAt, to, tile, previousPoll(trace, trace.rows))
+    if (!Number.isFinite(expiresAt)) this.add(to, { ...details, rule: ruleByNumber(rule.UNBOUNDED_WAIT) })
+    else this.addTimeout(expiresAt, to, details, previousPoll(trace, trace.rows))
   }
 
   /** Adds the time from a request to its response, or to whatever else ended the wait. */
-  addCompletedRequest(sent: number, completed: number, to: number, tile: IntervalDetails): void {
+  addCompletedRequest(sent: number, completed: number, to: number, details: IntervalDetails): void {
     const { trace } = this
     if (wordAt(trace, completed, 'outcome') === 'response') {
       const received = causeOf(trace, completed)
-      const response = { ...tile, rule: responseWaitRule(trace, sent, received, to), row: received }
+      const response = { ...details, rule: responseWaitRule(trace, sent, received, to), row: received }
       this.addWaitAtBroker(sent, response)
       this.add(to, response)
-    } else this.addCanceledRequest(tile, sent, closingRowOf(trace, completed), to)
+    } else this.addCanceledRequest(details, sent, closingRowOf(trace, completed), to)
   }
 
   /** If the request waited at the broker for earlier ones, adds its way there and that wait. */
@@ -217,11 +217,11 @@ export class IntervalBuilder {
    * Adds a request that ended without a response, because of its own timeout, another request's timeout, or a
    * connection failure.
    */
-  private addCanceledRequest(tile: IntervalDetails, sent: number, closing: number, to: number): void {
+  private addCanceledRequest(details: IntervalDetails, sent: number, closing: number, to: number): void {
     const { trace } = this
     const by = ruleOf(trace, closing)
     const expired = armedByOf(trace, closing)
-    const own: IntervalDetails = { ...tile, rule: by, row: closing }
+    const own: IntervalDetails = { ...details, rule: by, row: closing }
     if (kindOf(trace, closing) === kind.EXPIRED)
       this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
     else if (by !== rules[rule.REQUEST_TIMED_OUT] || expired < 0) this.add(to, own)
@@ -231,14 +231,14 @@ export class IntervalBuilder {
   }
 }
 
-/** Whether `tile` continues the same wait as the last interval. */
-const isContinued = (last: WaitInterval, tile: IntervalDetails): boolean =>
-  last.rule === tile.rule &&
-  last.row === tile.row &&
-  last.what === tile.what &&
-  last.attempt === tile.attempt &&
-  last.forMetadata === tile.forMetadata &&
-  last.behind === tile.behind
+/** Whether `details` continues the same wait as the last interval. */
+const isContinued = (last: WaitInterval, details: IntervalDetails): boolean =>
+  last.rule === details.rule &&
+  last.row === details.row &&
+  last.what === details.what &&
+  last.attempt === details.attempt &&
+  last.forMetadata === details.forMetadata &&
+  last.behind === details.behind
 
 export const ruleByNumber = (number: number): Rule => rules[number] as Rule
 

@@ -35,21 +35,21 @@ export function recordIntervalsOf(trace: Trace, record: number): WaitInterval[] 
   const appendedRow = appended[record] ?? -1
   const appendedAt = appendedRow < 0 ? to : timeOfRow(trace, appendedRow)
   const [metadataRow = -1, memoryRow = -1] = [awaits[record], memory[record]]
-  const tiles = new BatchIntervalBuilder(trace, from, to)
+  const builder = new BatchIntervalBuilder(trace, from, to)
   const blocked = (what: IntervalKind, row: number, until: number) =>
-    tiles.add(until, { what, rule: ruleOf(trace, row), row, batch: -1, attempt: 0 })
+    builder.add(until, { what, rule: ruleOf(trace, row), row, batch: -1, attempt: 0 })
   if (metadataRow >= 0) blocked('metadata', metadataRow, memoryRow < 0 ? appendedAt : timeOfRow(trace, memoryRow))
   if (memoryRow >= 0) blocked('memory', memoryRow, appendedAt)
-  if (appendedRow >= 0) tiles.addBatch(batch[record] ?? 0)
-  return tiles.finish()
+  if (appendedRow >= 0) builder.addBatch(batch[record] ?? 0)
+  return builder.finish()
 }
 
 /** The intervals of a batch, from its creation to its completion or the end of the run. */
 export function batchIntervalsOf(trace: Trace, batch: number): WaitInterval[] {
   const { opened } = recordIndexOf(trace)
-  const tiles = new BatchIntervalBuilder(trace, timeOfRow(trace, opened[batch] ?? 0), trace.until)
-  tiles.addBatch(batch)
-  return tiles.finish()
+  const builder = new BatchIntervalBuilder(trace, timeOfRow(trace, opened[batch] ?? 0), trace.until)
+  builder.addBatch(batch)
+  return builder.finish()
 }
 
 /** The total time and count of the intervals with one kind and deciding rule. `row` belongs to the longest of them. */
@@ -113,15 +113,15 @@ class BatchIntervalBuilder extends IntervalBuilder {
       const until = next === undefined ? to : Math.min(timeOfRow(trace, next), to)
       const first = front.batches[i] ?? batch
       const why = front.why[i] ?? -1
-      const tile = { batch, attempt, ...(first !== batch && first >= 0 && { behind: first }) }
-      if (why < 0) this.add(until, { ...tile, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row })
+      const details = { batch, attempt, ...(first !== batch && first >= 0 && { behind: first }) }
+      if (why < 0) this.add(until, { ...details, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row })
       else if (ruleOf(trace, why) === rules[producerRule.HELD_WITHOUT_PRODUCER_ID])
-        this.addProducerIdWait(until, { ...tile, what: 'producer ID', rule: ruleOf(trace, why), row: why })
+        this.addProducerIdWait(until, { ...details, what: 'producer ID', rule: ruleOf(trace, why), row: why })
       else if (ruleOf(trace, why) === rules[producerRule.HELD_BY_CONNECTION]) {
         const cause = causeOf(trace, why)
-        const held: IntervalDetails = { ...tile, what: 'connection', rule: ruleOf(trace, why), row: why }
+        const held: IntervalDetails = { ...details, what: 'connection', rule: ruleOf(trace, why), row: why }
         this.addConnectionWait(cause < 0 ? -1 : subjectOf(trace, cause), until, held)
-      } else this.add(until, { ...tile, what: 'queued', rule: holdingRule(trace, why), row: why })
+      } else this.add(until, { ...details, what: 'queued', rule: holdingRule(trace, why), row: why })
     }
     this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row, batch, attempt })
   }
@@ -154,12 +154,12 @@ class BatchIntervalBuilder extends IntervalBuilder {
       .rowsOf(batch)
       .find((each) => each > row && kindOf(trace, each) === kind.SEND)
     if (sent === undefined) return
-    const tile = { what: 'in flight', batch, attempt, row: sent, rule: ruleByNumber(expiryRule(trace)) } as const
+    const details = { what: 'in flight', batch, attempt, row: sent, rule: ruleByNumber(expiryRule(trace)) } as const
     const completed = next < 0 ? -1 : causeOf(trace, next)
-    if (next < 0) this.addPendingRequest(sent, to, tile)
+    if (next < 0) this.addPendingRequest(sent, to, details)
     else if (completed < 0 || kindOf(trace, completed) !== kind.COMPLETED)
-      this.add(to, { ...tile, rule: ruleOf(trace, next), row: next })
-    else this.addCompletedRequest(sent, completed, to, tile)
+      this.add(to, { ...details, rule: ruleOf(trace, next), row: next })
+    else this.addCompletedRequest(sent, completed, to, details)
   }
 }
 

@@ -108,13 +108,13 @@ class CallIntervalBuilder extends IntervalBuilder {
    */
   private addAttempt(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
-    const tile = { batch: -1, attempt: fieldOf(trace, row, 'attempt'), ...whatFor }
+    const details = { batch: -1, attempt: fieldOf(trace, row, 'attempt'), ...whatFor }
     const node = fieldOf(trace, row, 'node')
     const subject = trace.subjects.findIndex((each) => each.kind === 'connection' && each.node === node)
     const sent = this.sendRowOf(row, next, subject)
-    this.addWaitUntilSent(subject, row, sent < 0 ? to : Math.min(timeOfRow(trace, sent), to), tile)
+    this.addWaitUntilSent(subject, row, sent < 0 ? to : Math.min(timeOfRow(trace, sent), to), details)
     if (sent >= 0)
-      this.addRequest(sent, next, to, { ...tile, what: 'in flight', row: sent, rule: this.requestTimeoutRule })
+      this.addRequest(sent, next, to, { ...details, what: 'in flight', row: sent, rule: this.requestTimeoutRule })
   }
 
   /** The SEND row of an attempt: the caller's next request on its connection. Returns -1 if none was sent. */
@@ -130,31 +130,31 @@ class CallIntervalBuilder extends IntervalBuilder {
     subject: number,
     row: number,
     to: number,
-    tile: Pick<IntervalDetails, 'batch' | 'attempt'>,
+    details: Pick<IntervalDetails, 'batch' | 'attempt'>,
   ): void {
     const { trace } = this
     let ahead = row
     while (ahead > this.call.row && !(isCallerRequest(trace, ahead) && subjectOf(trace, ahead) === subject)) ahead--
     const behind = ahead > this.call.row
     const held = { row: behind ? ahead : row, rule: behind ? this.requestTimeoutRule : ruleOf(trace, row) }
-    this.addConnectionWait(subject, to, { ...tile, ...held, what: 'connection' })
+    this.addConnectionWait(subject, to, { ...details, ...held, what: 'connection' })
   }
 
-  private addRequest(sent: number, next: number, to: number, tile: IntervalDetails): void {
+  private addRequest(sent: number, next: number, to: number, details: IntervalDetails): void {
     const { trace, call } = this
     const expiresAt = fieldOf(trace, sent, 'expiresAt')
     const completed = next < 0 ? -1 : causeOf(trace, next)
     const isCompleted = completed >= 0 && kindOf(trace, completed) === kind.COMPLETED
     const isAnswered = isCompleted && wordAt(trace, completed, 'outcome') === 'response'
-    if (isAnswered || (isCompleted && expiresAt < this.deadline)) this.addCompletedRequest(sent, completed, to, tile)
-    else if (next < 0 && call.end < 0) this.addPendingRequest(sent, to, tile)
+    if (isAnswered || (isCompleted && expiresAt < this.deadline)) this.addCompletedRequest(sent, completed, to, details)
+    else if (next < 0 && call.end < 0) this.addPendingRequest(sent, to, details)
     else if (expiresAt < Math.min(to, this.deadline))
-      this.addTimeout(expiresAt, to, tile, previousPoll(trace, call.end))
+      this.addTimeout(expiresAt, to, details, previousPoll(trace, call.end))
     else
       this.addTimeout(
         this.deadline,
         to,
-        { ...tile, rule: this.callTimeoutRule, row: call.end },
+        { ...details, rule: this.callTimeoutRule, row: call.end },
         previousPoll(trace, call.end),
       )
   }
@@ -164,19 +164,24 @@ class CallIntervalBuilder extends IntervalBuilder {
     const { trace } = this
     const retryAt = fieldOf(trace, row, 'retryAt')
     if (!Number.isFinite(retryAt) || retryAt <= timeOfRow(trace, row)) return
-    const look = previousPoll(trace, next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next)
-    const tile = {
+    const poll = previousPoll(trace, next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next)
+    const details = {
       batch: -1,
       attempt: fieldOf(trace, row, 'attempt') + 1,
       ...whatFor,
     }
-    this.addTimeout(retryAt, to, { ...tile, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row }, look)
+    this.addTimeout(
+      retryAt,
+      to,
+      { ...details, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row },
+      poll,
+    )
   }
 
   /** Adds time in which the call has no node and is not backing off. It is attributed to the poll timeout. */
   private addIdleTime(row: number, to: number, whatFor: AttemptPurpose): void {
-    const look = previousPoll(this.trace, row)
-    const by = look < 0 ? { rule: ruleByNumber(rule.WAIT_NOTHING), row } : { rule: this.pollRule(look), row: look }
+    const poll = previousPoll(this.trace, row)
+    const by = poll < 0 ? { rule: ruleByNumber(rule.WAIT_NOTHING), row } : { rule: this.pollRule(poll), row: poll }
     this.add(to, { ...by, ...whatFor, what: 'no node', batch: -1, attempt: 0 })
   }
 
@@ -184,13 +189,13 @@ class CallIntervalBuilder extends IntervalBuilder {
    * A poll that waits for the call's deadline is attributed to the call's timeout. A poll that would spin uses the rule
    * of the previous poll.
    */
-  protected override pollRule(look: number): Rule {
+  protected override pollRule(poll: number): Rule {
     const { trace } = this
-    const by = ruleOf(trace, look)
-    const before = by === rules[rule.WAIT_SPIN] ? previousPoll(trace, look) : -1
+    const by = ruleOf(trace, poll)
+    const before = by === rules[rule.WAIT_SPIN] ? previousPoll(trace, poll) : -1
     if (before >= 0) return this.pollRule(before)
     if (by !== rules[callRule.WAIT_API]) return by
-    const armed = armedByOf(trace, look)
+    const armed = armedByOf(trace, poll)
     return armed >= 0 && this.isForMetadata(armed) ? ruleByNumber(rule.WAIT_REQUEST) : this.callTimeoutRule
   }
 
