@@ -3,7 +3,6 @@
 
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
-import { formatNumber } from '../../../core/text/number.ts'
 import {
   armedByOf,
   fieldOf,
@@ -41,7 +40,6 @@ export const textByRule = (
 
 const callTexts: { readonly [what in Word]?: (node: string) => string } = {
   ready: (node) => `The caller checks whether ${node} is ready.`,
-  send: (node) => `The caller has a request for ${node}.`,
   disconnect: (node) => `The caller disconnects from ${node}.`,
   close: (node) => `The caller closes the connection to ${node}. The client discards its state.`,
   update: () => 'The caller requests a metadata update.',
@@ -154,7 +152,6 @@ function describeDraw(trace: Trace, row: number): string {
     return `The shuffled node list ${first === kind.NONE ? 'is empty' : `starts with ${nodeName(trace, first)}`}.`
   }
   const [base, value] = [fieldOf(trace, row, 'argument'), fieldOf(trace, row, 'value')]
-  if (what === 'offset') return `The node scan starts at random offset ${formatNumber(value)} of ${formatNumber(base)}.`
   const whose = node === kind.NONE ? '' : ` for ${nodeName(trace, node)}`
   const name = what === 'retry' ? `retry backoff of a ${isProducerTrace(trace) ? 'batch' : 'call'}` : drawTexts[what]
   return `The ${name ?? what}${whose} is ${formatMillis(value)} (${formatMillis(base)} before jitter).`
