@@ -44,7 +44,7 @@ export type ProducerLanes = {
 /**
  * The lanes of one run, top to bottom.
  * @param network the one-way latency in ms, for the arrow of a lost packet, and the number of addresses by host
- * @param producer the extra lanes of a producer's run (see producer.ts)
+ * @param producer the extra lanes of a producer's run (see requests/lanes/producer.ts)
  */
 export const clientLanes = (
   trace: Trace,

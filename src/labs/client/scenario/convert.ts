@@ -10,7 +10,7 @@ const clientLabNames: readonly string[] = ['client', 'requests']
 
 /**
  * Converts a scenario to the other lab. Brokers, faults and variants are kept, and the workload is replaced. A client
- * lab scenario becomes one record to each broker, or one record to its leader. Quorum and partition scenarios are
+ * lab scenario becomes one record to each broker, or one record to its leader. Scenarios of other labs are
  * returned unchanged.
  */
 export function convertToLab(scenario: Scenario, lab: string): Scenario {

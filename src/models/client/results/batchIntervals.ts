@@ -150,7 +150,7 @@ export class IntervalBuilder {
 
   /**
    * Adds an unfinished attempt that nothing would end. The time until TCP connects is attributed to the kernel and the
-   * network, and the rest to NOTHING_ENDS.
+   * network, and the rest to UNBOUNDED_WAIT.
    */
   private addUnboundedAttempt(
     attempt: ConnectionAttempt,

@@ -1,4 +1,4 @@
-// Finds the headline event of a run: the event at which the workload reached its goal.
+// Finds the events that results are about: the first metadata, the leader's connection, failed sends and API calls.
 
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { VariantResult } from '../../../results/result.ts'

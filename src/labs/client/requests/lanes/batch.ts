@@ -69,7 +69,7 @@ export type SendWait = {
 
 export class BatchTimeline {
   readonly phases: Phase[] = []
-  /** brackets: `brackets` belong to single phases, and `expiryBrackets` to the batch as a whole. */
+  /** `brackets` belong to single phases, and `expiryBrackets` to the batch as a whole. */
   readonly brackets: TimelineEntry[] = []
   readonly expiryBrackets: TimelineEntry[] = []
   /**
