@@ -135,7 +135,7 @@ describe('TCP is up, and TLS never ends (G12)', () => {
     ])
   })
 
-  test('3.1 does as 3.9', () =>
+  test('3.1 also closes it after its setup timeout', () =>
     expect(firstMetadata(edit.setKafkaRelease(scenario, 0, '3.1'))).toEqual([10_156, 10_156]))
 })
 
@@ -157,7 +157,7 @@ describe('a stale connecting node (G7)', () => {
     expect(firstMetadata(scenario)).toEqual([131_006, 131_107, 10_053, 10_154])
   })
 
-  test('with so few SYNs that the kernel is first, it is so in every variant', () => {
+  test('with few SYNs, the kernel ends the attempt in every variant', () => {
     const fewer = ofWorld('stale-connecting-node', { kernel: { release: '6.5', synRetries: 2, linearTimeouts: 4 } })
     expect(firstMetadata(fewer)).toEqual([7006, 7107, 7107, 7107])
   })
@@ -224,7 +224,7 @@ describe('the draft against what shipped (G23)', () => {
   })
 })
 
-describe('0.8.2 starves (G1)', () => {
+describe('0.8.2 never tries another server (G1)', () => {
   const scenario = of('starved')
 
   test('it retries the unreachable server, while 0.9 and 2.7 try another', () => {
@@ -239,7 +239,7 @@ describe('0.8.2 starves (G1)', () => {
     expect([1, 2].map((variant) => tried(scenario, variant)[0])).toEqual(['1', '1'])
   })
 
-  test('a closed port starves it as well, every 100 ms', () => {
+  test('it also retries a closed port, every 100 ms', () => {
     const refusing = edit.setUntil(edit.updateFault(scenario, 0, { kind: 'refuse' }), 1000)
     expect(firstMetadata(refusing)[0]).toBeUndefined()
     expect(rowTexts(traceOf(refusing, 0), [CONNECT]).slice(0, 3)).toEqual([
@@ -288,7 +288,7 @@ describe('every known broker has gone (G16)', () => {
     ])
   })
 
-  test('with a backoff of 1 s both are in it after one refusal each', () => {
+  test('with a backoff of 1 s, both brokers are in backoff after one refusal each', () => {
     const longer = edit.setSetting(scenario, 1, 'reconnect.backoff.ms', 1000)
     expect(rebootstraps(longer, 1)).toEqual(['306 METADATA client rebootstrap'])
     expect(rowTexts(traceOf(longer, 1), [CONNECT]).slice(0, 3)).toEqual([
@@ -298,7 +298,7 @@ describe('every known broker has gone (G16)', () => {
     ])
   })
 
-  test('with the default backoff some broker is always out of it, and 3.9 never goes back', () => {
+  test('with the default backoff, some broker is always available, so 3.9 never rebootstraps', () => {
     expect(rebootstraps(edit.setSetting(scenario, 1, 'reconnect.backoff.max.ms', undefined), 1)).toEqual([])
   })
 })

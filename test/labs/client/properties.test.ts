@@ -126,7 +126,7 @@ function rowsOf(trace: Trace): number[] {
   return Array.from({ length: trace.rows }, (_, row) => row)
 }
 
-test('the same question twice gives the same bytes', () => {
+test('the same scenario gives the same trace twice', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
       for (const input of runInputsOf(scenario, ROWS)) expect(run(input).trace.digest).toBe(run(input).trace.digest)
@@ -264,7 +264,7 @@ test('an answer comes once, after its request reached the broker, and a request 
   )
 })
 
-test('what is lost is there only after it was sent again', () => {
+test('a lost message arrives only after a retransmission', () => {
   onWire((trace) => {
     const again = new Set<string>()
     socketRows(trace, ({ halves }, what, row) => {
@@ -320,7 +320,7 @@ test('a connection that a firewall forgot delivers nothing any more', () => {
   })
 })
 
-test('what is lost is blamed on a fault', () => {
+test('each loss has a fault as its cause', () => {
   onWire((trace) =>
     socketRows(trace, (_, what, row) => {
       if (what === LOST) expect(kindOf(trace, causeOf(trace, row)), `row ${row}`).toBe(FAULT)
@@ -328,7 +328,7 @@ test('what is lost is blamed on a fault', () => {
   )
 })
 
-test('so many of each thing cross that the laws of the wire mean something', () => {
+test('the random runs have enough network events of each kind to test the properties', () => {
   const counts = new Map<number, number>()
   onWire((trace) => socketRows(trace, (_, what) => void counts.set(what, (counts.get(what) ?? 0) + 1)))
   for (const what of [...wire, SYN, DROPPED]) expect(counts.get(what) ?? 0, kinds[what]?.name).toBeGreaterThan(50)

@@ -64,7 +64,7 @@ describe('partitionsFor() of a consumer', () => {
     expect([end, tries.slice(0, attempts.length), tries.length]).toEqual([how, attempts, attempts.length])
   })
 
-  test('a request that waits for a dark node is never sent, and the next attempt asks another', () => {
+  test('a request for an unreachable node is never sent, and the next attempt goes to another', () => {
     const trace = run('2.0', { ...consumer }, [darkBroker, { ...darkBroker, node: 1, on: false }], {}, 2)
     const unsent = rowsOf(trace, ATTEMPTED).filter((row) => wordAt(trace, row, 'outcome') === 'unsent')
     const nodes = rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 'node'))

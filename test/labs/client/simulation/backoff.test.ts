@@ -27,7 +27,7 @@ test('a maximum of 0 or less above a negative base gives 0, as Java’s logarith
   for (const max of [0, -5]) expect(Math.abs(nominalBackoff(createBackoff(-10, max, 'exponential'), 3))).toBe(0)
 })
 
-test('a backoff without end doubles for as long as anybody looks', () => {
+test('a backoff without a maximum keeps doubling', () => {
   const b = createBackoff(1_000, Number.POSITIVE_INFINITY, 'exponential')
   expect(nominalBackoff(b, 20)).toBe(1_000 * 2 ** 20)
 })

@@ -93,7 +93,7 @@ describe('the draft of KIP-601, which never shipped', () => {
     return rowTexts(runClient(world, random).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
   }
 
-  test('G23: each late attempt is closed and the next begun in the same look', () => {
+  test('G23: each late attempt is closed and the next one starts in the same poll', () => {
     expect(draft(5, 4, 4, {})).toEqual([
       '0 CONNECT -4',
       '10050 CLOSE -4',
@@ -222,7 +222,7 @@ describe('what the caller of send() sees', () => {
 })
 
 describe('limits', () => {
-  test('a loop that would spin looks again a millisecond later', () => {
+  test('a loop that would spin polls again 1 ms later', () => {
     const scenario = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
       faults: [fault(1, 'black hole')],
     })

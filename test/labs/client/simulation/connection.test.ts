@@ -126,7 +126,7 @@ describe('which address an attempt takes', () => {
   })
 })
 
-describe('what a look finds', () => {
+describe('the timers that a poll checks', () => {
   const at = (elapsed: number) => instant(elapsed)
 
   test.each<[string, number, boolean]>([

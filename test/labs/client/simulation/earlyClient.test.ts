@@ -102,7 +102,7 @@ describe('golden scenarios', () => {
   ])('%s', (_, lines, expected) => expect(lines).toEqual(expected))
 })
 
-describe('what sets the two apart', () => {
+describe('differences between 0.8.2 and 0.9', () => {
   type Row = [name: string, lines: string[], expected: string[]]
   const leader: Workload = { kind: 'leader', node: 0 }
 
@@ -150,7 +150,7 @@ describe('what sets the two apart', () => {
   ])('%s', (_, lines, expected) => expect(lines).toEqual(expected))
 })
 
-describe('a knob of its own', () => {
+describe('a single changed switch', () => {
   type Row = [name: string, lines: string[], expected: string[]]
 
   test.each<Row>([
@@ -180,7 +180,7 @@ describe('a knob of its own', () => {
   ])('%s', (_, lines, expected) => expect(lines).toEqual(expected))
 })
 
-test('a loop that would spin, without a retry backoff, looks again a millisecond later', () => {
+test('without a retry backoff, a loop that would spin polls again 1 ms later', () => {
   const scenario = clientScenario(1, 50, [['0.8.2', { 'retry.backoff.ms': 0 }]], {
     selectOvershootMs: 0,
     faults: dead(1),

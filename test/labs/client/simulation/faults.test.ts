@@ -134,7 +134,7 @@ describe('the kinds of faults', () => {
   )
 })
 
-describe('what was sent meets the world as it is when it is sent again', () => {
+describe('a retransmission is subject to the faults at its own time', () => {
   test('a request lost in a black hole gets through at the first retransmission after it', () =>
     expect(wire([{ at: 25, until: 500 }]).slice(2)).toEqual([
       '30 LOST API_VERSIONS 0 request 20',
@@ -160,7 +160,7 @@ describe('what was sent meets the world as it is when it is sent again', () => {
     ]))
 })
 
-describe('what crosses just when the world turns', () => {
+describe('packets in transit when a fault starts or ends', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Partial<Fault>[], string[]]>([
     ['a black hole drops a SYN-ACK that is on its way', [{ at: 15, until: 500 }], ['0 SYN 0 lost 1000', '1000 SYN 1 answered 2000', '1020 CONNECTED']],
@@ -175,7 +175,7 @@ describe('what crosses just when the world turns', () => {
     ['a firewall that forgets the flow while a retransmission crosses lets it not pass', [{ at: 25, until: 30 + 1 }, { at: 245, kind: 'forget connections' }], [...requestLost]],
   ])('%s', (_, faults, expected) => expect(wire(faults, { until: 2000 }).slice(0, expected.length)).toEqual(expected))
 
-  test('what is slower than its timer is sent again, as long as its acknowledgement is not back', () =>
+  test('data on a slow link is retransmitted until it is acknowledged', () =>
     expect(wire([{ at: 35, kind: 'slow link', slower: 300 }]).slice(3, 10)).toEqual([
       '260 RETRANSMIT API_VERSIONS 0 answer 1 answered 480',
       '350 RECEIVE API_VERSIONS 0',
@@ -302,7 +302,7 @@ describe('a kernel that gives up', () => {
   })
 })
 
-describe('nobody has the address', () => {
+describe('an address without an ARP response', () => {
   const arp = { kind: 'unreachable', by: 'ARP' } as const
   const kernel = (linearTimeouts: 0 | 4): World['kernel'] => ({
     release: linearTimeouts ? '6.5' : '3.7',
@@ -335,13 +335,13 @@ describe('nobody has the address', () => {
     expect(Number.parseInt(failed, 10) - Number.parseInt(syn, 10)).toBe(after)
   })
 
-  test('who comes back in time is met by the next SYN', () =>
+  test('the next SYN reaches a host that recovers in time', () =>
     expect(wire([{ ...arp, until: 1500 }], { until: 3000, asked: ['2.6'], kinds: [CONNECTED, UNREACHABLE] })).toEqual([
       '2020 CONNECTED',
     ]))
 })
 
-test('one address of a name can be dark while the others are well', () => {
+test('one address of a name can drop packets while the others work', () => {
   const nodes = [{ name: 'broker 1', bootstrap: true, addresses: 3 }]
   const rows = wire([{ address: 1 }], { until: 20_000, world: { nodes }, kinds: [CLOSE, CONNECTED] })
   expect(rows).toEqual(['10047 CLOSE', '10168 CONNECTED'])

@@ -38,7 +38,7 @@ describe('what arrives twice', () => {
     expect(rowTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok'])
   })
 
-  test('another partition, another sequence: only what was written is known', () => {
+  test('each partition has its own sequence, and only written batches are deduplicated', () => {
     const trace = ran(['3.9'], [{ ...fault(1, 'answer error', 50, 700), error: 'NOT_ENOUGH_REPLICAS' }])
     expect(counts(trace)).toEqual([2, 0])
   })

@@ -110,7 +110,7 @@ describe('where the budget goes', () => {
 })
 
 describe('when memory comes back', () => {
-  test('when a batch is done, to who has waited longest', () => {
+  test('a completed batch gives it to the send() that has waited longest', () => {
     const trace = ran(['3.9'], 100, { calls: [send(0, 4)] })
     const [first, second, third, fourth] = appends(trace).map((line) => Number(line.split(' ')[0]))
     expect([first, second]).toEqual([0, 0])
@@ -190,7 +190,7 @@ describe('batches', () => {
   })
 })
 
-test('the stretches tile each life, and no more than buffer.memory is ever taken', () => {
+test('the intervals of each record are contiguous, and memory use never exceeds buffer.memory', () => {
   const kafka = fc.constantFrom('0.8.2', '0.9', '1.1', '2.1', '2.5', '3.8', '3.9', '4.4')
   const calls = fc.array(fc.record({ at: fc.nat({ max: 3_000 }), count: fc.integer({ min: 1, max: 6 }) }), {
     minLength: 1,

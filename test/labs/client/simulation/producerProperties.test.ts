@@ -88,7 +88,7 @@ describe('laws', () => {
       }
     }))
 
-  test('whenever the Sender goes to sleep, the first batch of each partition has said what holds it', () =>
+  test('whenever the Sender waits, the trace has the reason why the first batch of each partition is held', () =>
     always((trace) => {
       const queues = new Map<number, number[]>()
       const said = new Set<number>()
@@ -111,7 +111,7 @@ describe('laws', () => {
       }
     }))
 
-  test('a send() that waits for metadata is told of, with its deadline', () =>
+  test('a send() that waits for metadata has an event with its deadline', () =>
     always((trace) => {
       for (const row of rowsOf(trace, AWAITS))
         expect(fieldOf(trace, row, 'deadline')).toBe(timeOfRow(trace, row) + 2_000)
