@@ -19,13 +19,13 @@ import { fieldOf, kindOf, wordAt } from '../../core/trace/trace.ts'
 import type { SequenceMessage } from '../../results/sequence.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import type { QuorumBehavior } from './behavior/behavior.ts'
-import { raftNodeName } from './explain/events.ts'
 import { quorumTimersAt } from './explain/timers.ts'
 import { roleTones } from './lanes/node.ts'
 import { outageAt, quorumHistory } from './results/history.ts'
 import { quorumWorldOf } from './results/variantRuns.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
+import { raftNodeName } from './trace/rows.ts'
 
 /** Kafka: raft/QuorumState. Any node follows the leader of a higher epoch, or becomes Unattached in that epoch. */
 function diagramOf({ preVote, votedState }: QuorumBehavior): Diagram {

@@ -5,7 +5,7 @@ import { NONE } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf } from './events.ts'
+import { nodeOf } from '../trace/rows.ts'
 
 export type BusyLoop = {
   /**

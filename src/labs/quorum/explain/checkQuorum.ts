@@ -7,7 +7,7 @@ import type { Word } from '../../../core/trace/words.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf } from './events.ts'
+import { nodeOf } from '../trace/rows.ts'
 
 /**
  * A voter that did not fetch in time. `heard` is the row of its last received Fetch. `lost` is the row of the first

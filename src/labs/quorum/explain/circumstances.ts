@@ -11,11 +11,18 @@ import { quorumHistory, stateBefore } from '../results/history.ts'
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT, SPIN } from '../trace/events.ts'
+import {
+  expiredTimerOf,
+  isReceivedMessage,
+  nodeNames,
+  numberedMessage,
+  raftNodeName,
+  shortenedBy,
+} from '../trace/rows.ts'
 import { busyLoopOf } from './busyLoop.ts'
 import { checkQuorumFailureOf, type MissingVoter } from './checkQuorum.ts'
 import { epochOriginOf } from './epochOrigin.ts'
 import { eventLink } from './eventLink.ts'
-import { expiredTimerOf, isReceivedMessage, nodeNames, numberedMessage, raftNodeName, shortenedBy } from './events.ts'
 import { faultOfLoss } from './faultEffect.ts'
 import { heldSlot } from './heldRequestSlot.ts'
 import { resetBlockerOf } from './missingReset.ts'

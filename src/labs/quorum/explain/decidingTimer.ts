@@ -19,11 +19,11 @@ import { subjectAt } from '../../../results/names.ts'
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { expiredTimerOf, messageName, nodeOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'
-import { expiredTimerOf, messageName, nodeOf, raftNodeName, type StateTimer, shortenedBy } from './events.ts'
 import { sentRowOf } from './messageSentences.ts'
 
 /** What decided an event, and by which rule. `lead` overrides the default text for `owner`. */

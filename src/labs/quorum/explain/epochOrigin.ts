@@ -4,7 +4,7 @@
 import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isReceivedMessage, nodeOf } from './events.ts'
+import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 
 /** The row of the message that raised a node's epoch at the ROLE event `row`, or -1 if no message did. */
 export function epochRaisedBy(trace: Trace, row: number): number {

@@ -4,7 +4,7 @@ import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { MISSED } from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
-import { isLostOnCutLink, nodeOf } from './events.ts'
+import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'
 
 /**
  * The FAULT row that caused a lost message, or -1. The trace names the cut that began last on the link. If that cut has

@@ -3,7 +3,7 @@
 import { kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
-import { isLostOnCutLink } from './events.ts'
+import { isLostOnCutLink } from '../trace/rows.ts'
 
 /** `row` is the SENT event of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
 export type HeldSlot = { readonly row: number; readonly until: number }

@@ -21,9 +21,9 @@ import { type Word, words } from '../../../core/trace/words.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
+import { type EventText, nodeNames, numberedMessage, raftNodeName } from '../trace/rows.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { type EventText, nodeNames, numberedMessage, raftNodeName } from './events.ts'
 import { rejectionReason } from './votes.ts'
 
 const isResponse = (message: Word): boolean => message.endsWith(' answer')

@@ -6,7 +6,7 @@ import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } 
 import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isLostOnCutLink, messageName, nodeOf, raftNodeName } from './events.ts'
+import { isLostOnCutLink, messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {

@@ -21,9 +21,6 @@ import { messageLabel } from '../../../scenario/faults.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
 import { type FaultTarget, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'
-import { VOTE_STORED } from '../trace/rules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import {
   type EventText,
   expiredTimerOf,
@@ -33,7 +30,10 @@ import {
   numberedMessage,
   raftNodeName,
   shortenedBy,
-} from './events.ts'
+} from '../trace/rows.ts'
+import { VOTE_STORED } from '../trace/rules.ts'
+import { textOf } from '../trace/ruleTexts.ts'
+import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import * as message from './messageSentences.ts'
 import { preVoteRejections } from './votes.ts'
 

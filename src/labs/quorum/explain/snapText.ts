@@ -3,7 +3,7 @@
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
-import { messageName } from './events.ts'
+import { messageName } from '../trace/rows.ts'
 
 type EventLabeler = (trace: Trace, row: number) => string
 

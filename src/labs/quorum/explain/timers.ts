@@ -5,7 +5,7 @@ import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../..
 import { subjectAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
-import { raftNodeName } from './events.ts'
+import { raftNodeName } from '../trace/rows.ts'
 
 /** A timer runs from the row that set it until it expires, is reset or is canceled. */
 type Timer = Pick<ArmedTimer, 'row' | 'armedAt' | 'deadline'> & { readonly until: number }

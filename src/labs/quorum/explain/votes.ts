@@ -15,7 +15,7 @@ import {
 import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf, raftNodeName } from './events.ts'
+import { nodeOf, raftNodeName } from '../trace/rows.ts'
 
 /** Whether a SENT row is a response that rejects a vote or pre-vote. */
 const isRejection = (trace: Trace, sent: number): boolean =>

@@ -1,9 +1,9 @@
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { raftNodeName } from '../explain/events.ts'
 import { describeElectionReason, type Election, electionsOf, type Trigger } from '../results/elections.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
+import { raftNodeName } from '../trace/rows.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 

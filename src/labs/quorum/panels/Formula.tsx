@@ -4,10 +4,10 @@ import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
-import { nodeNames, raftNodeName } from '../explain/events.ts'
 import { type Condition, conditionsOf, sumOf, type Term } from '../results/formula.ts'
 import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
+import { nodeNames, raftNodeName } from '../trace/rows.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../core/text/grammar.ts'
-import { raftNodeName } from '../explain/events.ts'
+import { raftNodeName } from '../trace/rows.ts'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
 import { type Run, useAppState } from '../../../app/state/state.ts'

@@ -1,8 +1,8 @@
 import { fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { nodeOf } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { nodeOf } from '../trace/rows.ts'
 
 function firstRow(trace: Trace, isSuch: (row: number) => boolean, from = 0): number {
   for (let row = from; row < trace.rows; row++) if (isSuch(row)) return row

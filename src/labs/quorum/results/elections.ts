@@ -4,9 +4,9 @@ import { lowerBound } from '../../../core/binarySearch.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
 import { ROLE_AT_START } from '../trace/rules.ts'
 import {
   leadershipsOf,

@@ -4,8 +4,8 @@ import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { isReceivedMessage, isShortened, nodeOf } from '../explain/events.ts'
 import * as kind from '../trace/events.ts'
+import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 

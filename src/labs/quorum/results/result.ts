@@ -16,12 +16,12 @@ import type { Word } from '../../../core/trace/words.ts'
 import { formatStop } from '../../../results/instants.ts'
 import type { VariantResult } from '../../../results/result.ts'
 import { epochRaisedBy } from '../explain/epochOrigin.ts'
-import { messageName, nodeOf, raftNodeName } from '../explain/events.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { describeResetBlocker, lostEarlier, resetBlockerOf } from '../explain/missingReset.ts'
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
+import { messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
 import {
   describeResignation,
   type Election,

@@ -15,8 +15,8 @@ import {
 } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
-import * as kind from '../trace/events.ts'
-import * as rule from '../trace/rules.ts'
+import * as kind from './events.ts'
+import * as rule from './rules.ts'
 
 /** The id of the node that an event belongs to. */
 export const nodeOf = (trace: Trace, row: number): number => subjectAt(trace, row).node as number
