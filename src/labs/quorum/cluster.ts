@@ -25,7 +25,7 @@ import { outageAt, quorumHistory } from './results/history.ts'
 import { quorumWorldOf } from './results/variantRuns.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
-import { raftNodeName } from './trace/rows.ts'
+import { isSent, raftNodeName } from './trace/rows.ts'
 
 /** Kafka: raft/QuorumState. Any node follows the leader of a higher epoch, or becomes Unattached in that epoch. */
 function diagramOf({ preVote, votedState }: QuorumBehavior): Diagram {
@@ -52,9 +52,7 @@ export const clusterOf: ClusterBuilder = (source) => {
     node === undefined || host === undefined ? [] : [{ name, node, host, subject }],
   )
   const lastRow = indexLastRows(trace, [kind.ROLE, kind.LOG, kind.HIGH_WATERMARK])
-  const isFetch = (row: number): boolean =>
-    kindOf(trace, row) === kind.PARKED ||
-    (kindOf(trace, row) === kind.SENT && wordAt(trace, row, 'message') === 'Fetch')
+  const isFetch = (row: number): boolean => kindOf(trace, row) === kind.PARKED || isSent(trace, row, 'Fetch')
   return {
     nodes: members.map((member) => nodeOf(source, world, member, members, lastRow)),
     links: members.flatMap((a, n) => members.slice(n + 1).map((b) => linkOf(source, a, b))),

@@ -2,7 +2,7 @@
 
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { subjectAt } from '../../results/names.ts'
 import { notableRows } from '../../results/notableEvents.ts'
 import type { LabEvents, LabModel } from '../model.ts'
@@ -22,7 +22,8 @@ import { proposedBoundMarks, quorumFaultRemarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
 import { verification } from './scenario/verification.ts'
 import type { QuorumWorld } from './scenario/world.ts'
-import { HAPPENED, SENT, SPIN } from './trace/events.ts'
+import { HAPPENED, SPIN } from './trace/events.ts'
+import { isSent } from './trace/rows.ts'
 import { AT_START, ROLE_AT_START } from './trace/rules.ts'
 import { textOf } from './trace/ruleTexts.ts'
 
@@ -60,9 +61,7 @@ const events: LabEvents = {
  * The fields of a Fetch to compare. Omits the high watermark: only newer releases send it, so every Fetch would differ.
  */
 function comparedFetchFields(trace: Trace, row: number): readonly number[] | undefined {
-  return kindOf(trace, row) === SENT && wordAt(trace, row, 'message') === 'Fetch'
-    ? restFieldsOf(trace, row).slice(0, 2)
-    : undefined
+  return isSent(trace, row, 'Fetch') ? restFieldsOf(trace, row).slice(0, 2) : undefined
 }
 
 export const model: LabModel = {

@@ -11,7 +11,7 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { electionsOf, fetchTimeouts } from '../results/elections.ts'
 import { quorumVariantRuns } from '../results/variantRuns.ts'
-import { leaderlessTime, withoutWorkingLeader } from '../results/workingLeader.ts'
+import { endsWithoutLeader, leaderlessTime } from '../results/workingLeader.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { worldWithQuorum } from '../scenario/presetParts.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
@@ -64,7 +64,7 @@ export function measureQuorum(trace: Trace, scenario: Scenario): QuorumMeasure {
     timeouts: fetchTimeouts(trace).length,
     elections: electionsOf(trace, run.world).length,
     leaderless: leaderlessTime(trace, run.world),
-    isOngoing: withoutWorkingLeader(run.trace, run.world).at(-1)?.to === run.trace.until,
+    isOngoing: endsWithoutLeader(trace, run.world),
   }
 }
 

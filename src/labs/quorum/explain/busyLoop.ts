@@ -4,8 +4,9 @@
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
+import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf } from '../trace/rows.ts'
+import { nodeOf, startsOutage } from '../trace/rows.ts'
 
 export type BusyLoop = {
   /**
@@ -38,10 +39,7 @@ export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
 function busyLoopEnd(trace: Trace, spin: number): number | undefined {
   for (let row = spin + 1; row < trace.rows; row++) {
     if (subjectOf(trace, row) !== subjectOf(trace, spin)) continue
-    const what = kindOf(trace, row)
-    if (what === kind.WAIT) return timeOfRow(trace, row)
-    if (what === kind.HAPPENED && ['stop', 'left', 'pause'].includes(wordAt(trace, row, 'what')))
-      return timeOfRow(trace, row)
+    if (kindOf(trace, row) === kind.WAIT || startsOutage(trace, row)) return timeOfRow(trace, row)
   }
   return undefined
 }
@@ -57,7 +55,7 @@ function lastTimer(trace: Trace, row: number, began: number): number {
 function requestBefore(trace: Trace, row: number): number {
   for (let at = row - 1; at >= 0; at--) {
     const isOwn = kindOf(trace, at) === kind.SENT && subjectOf(trace, at) === subjectOf(trace, row)
-    if (isOwn && !wordAt(trace, at, 'message').endsWith(' answer')) return at
+    if (isOwn && !isResponse(wordAt(trace, at, 'message'))) return at
   }
   return -1
 }

@@ -13,11 +13,11 @@ import type { QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT, SPIN } from '../trace/events.ts'
 import {
   expiredTimerOf,
+  isFetchTimeout,
   isReceivedMessage,
   nodeNames,
   numberedMessage,
   raftNodeName,
-  shortenedBy,
 } from '../trace/rows.ts'
 import { busyLoopOf } from './busyLoop.ts'
 import { checkQuorumFailureOf, type MissingVoter } from './checkQuorum.ts'
@@ -44,10 +44,6 @@ export const contributingReasons = (trace: Trace, row: number, world: QuorumWorl
   ...busyLoopReasons(trace, row, world),
   ...epochReason(trace, row),
 ]
-
-/** Whether a fetch timer expired that EndQuorumEpoch had not shortened. */
-const isFetchTimeout = (trace: Trace, row: number): boolean =>
-  expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
 
 /** Points out a BeginQuorumEpoch that arrived but did not reset the fetch timer. */
 export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {

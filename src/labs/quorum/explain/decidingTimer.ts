@@ -9,6 +9,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
@@ -94,11 +95,11 @@ function timerDecision(trace: Trace, row: number, world: QuorumWorld | undefined
     case kind.REQUEST_TIMEOUT:
       return by.setting === undefined ? undefined : { owner: by.owner, rule: by }
     case kind.UNPARKED:
-      return by === rules[rule.FETCH_WAIT_EXPIRED] ? maximumWait(trace, row) : undefined
+      return hasRule(trace, row, rule.FETCH_WAIT_EXPIRED) ? maximumWait(trace, row) : undefined
     case kind.SPIN:
       return busyLoopDecision(trace, row)
     case kind.FETCH_TIMER:
-      if (by === rules[rule.FETCH_TIMER_SHORTENED] && world)
+      if (hasRule(trace, row, rule.FETCH_TIMER_SHORTENED) && world)
         return endQuorumEpochDecision(trace, nodeOf(trace, row), causeOf(trace, row), world)
       return { owner: by.owner, rule: by }
     case kind.ROLE: {
@@ -179,16 +180,8 @@ function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: 
  * maximum.
  */
 function successorBackoff(place: number, count: number, { config }: QuorumWorld): number {
-  if (place === 0) return 0
-  let wait = Math.floor(config.electionBackoffMax / powerOfTwo(count - 1))
-  wait *= powerOfTwo(place - 1)
-  return Math.min(config.electionBackoffMax, wait)
-}
-
-function powerOfTwo(exponent: number): number {
-  let power = 1
-  for (let i = 0; i < exponent; i++) power *= 2
-  return power
+  const max = config.electionBackoffMax
+  return place === 0 ? 0 : Math.min(max, (max >> (count - 1)) << (place - 1))
 }
 
 /** Describes the expired timer that indirectly caused an event. */

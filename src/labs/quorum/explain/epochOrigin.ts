@@ -3,6 +3,7 @@
 
 import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
+import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 
@@ -17,7 +18,7 @@ export function epochRaisedBy(trace: Trace, row: number): number {
 /** The row at which the sender of the response entered the epoch, or -1 if no response raised the epoch. */
 export function epochOriginOf(trace: Trace, row: number): number {
   const cause = epochRaisedBy(trace, row)
-  if (cause < 0 || !wordAt(trace, cause, 'message').endsWith(' answer')) return -1
+  if (cause < 0 || !isResponse(wordAt(trace, cause, 'message'))) return -1
   const epoch = fieldOf(trace, row, 'epoch')
   const { stays } = quorumHistory(trace).of(fieldOf(trace, cause, 'from'))
   return stays.find((stay) => stay.epoch === epoch && stay.row < row)?.row ?? -1

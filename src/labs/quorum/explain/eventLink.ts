@@ -1,6 +1,7 @@
 // Describes one event as a link in a chain of causes.
 
 import { formatMillis } from '../../../core/text/duration.ts'
+import { lowerFirst } from '../../../core/text/grammar.ts'
 import { joinRichText, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, NONE } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -24,7 +25,7 @@ export function eventLink(trace: Trace, row: number): CauseLink {
   return {
     row,
     at: timeOfRow(trace, row),
-    description: [isInjected(trace, row) ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    description: [isInjected(trace, row) ? `Fault: ${lowerFirst(brief)}` : brief],
     details: joinSentences([...rest.map((text) => (text ? [text] : [])), describeTimerStart(trace, row)]),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,

@@ -1,7 +1,16 @@
 // Which fault dropped a message, and whether a fault changed anything in a quorum.
 
 import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  rowsOfKind,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import { MISSED } from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'
@@ -20,11 +29,8 @@ export function faultOfLoss(trace: Trace, row: number): number {
 const cutRowCache = new WeakMap<Trace, readonly number[]>()
 
 function cutRows(trace: Trace): readonly number[] {
-  const known = cutRowCache.get(trace)
-  if (known) return known
-  const rows: number[] = []
-  for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === FAULT && wordAt(trace, row, 'what') === 'cut link') rows.push(row)
+  const rows =
+    cutRowCache.get(trace) ?? rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') === 'cut link')
   cutRowCache.set(trace, rows)
   return rows
 }

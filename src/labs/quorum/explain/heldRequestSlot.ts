@@ -1,9 +1,9 @@
 // A Raft node has at most one in-flight request per destination. While a Fetch holds that slot, no other Fetch is sent.
 
-import { kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
-import { MISSED, SENT } from '../trace/events.ts'
-import { isLostOnCutLink } from '../trace/rows.ts'
+import { MISSED } from '../trace/events.ts'
+import { isLostOnCutLink, isSent } from '../trace/rows.ts'
 
 /** `row` is the SENT event of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
 export type HeldSlot = { readonly row: number; readonly until: number }
@@ -27,6 +27,4 @@ export function heldSlot(
 }
 
 const isFetchOf = (trace: Trace, row: number, fired: number): boolean =>
-  kindOf(trace, row) === SENT &&
-  subjectOf(trace, row) === subjectOf(trace, fired) &&
-  wordAt(trace, row, 'message') === 'Fetch'
+  isSent(trace, row, 'Fetch') && subjectOf(trace, row) === subjectOf(trace, fired)

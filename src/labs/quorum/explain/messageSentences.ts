@@ -20,13 +20,13 @@ import {
 import { type Word, words } from '../../../core/trace/words.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
+import { isResponse, isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { type EventText, nodeNames, numberedMessage, raftNodeName } from '../trace/rows.ts'
+import { type EventText, isSent, nodeNames, numberedMessage, raftNodeName } from '../trace/rows.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { rejectionReason } from './votes.ts'
 
-const isResponse = (message: Word): boolean => message.endsWith(' answer')
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
 /** The SENT row of an event's message, or -1 if it was sent before the run. */
@@ -66,7 +66,6 @@ export function describeSent(trace: Trace, row: number): EventText {
     : [`${from} rejects ${request}${arrival}.`, `${from} ${rejectionReason(trace, row)}.`]
 }
 
-const isVoteResponse = (message: Word): boolean => message === 'Vote answer' || message === 'PreVote answer'
 const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
 
 function requestDetails(trace: Trace, row: number, message: Word): string {
@@ -217,8 +216,8 @@ export function describeTick(trace: Trace, row: number): EventText {
 function tickRecipients(trace: Trace, row: number): number[] {
   const found: number[] = []
   for (let r = row - 1; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r--) {
-    const isSent = kindOf(trace, r) === kind.SENT && subjectOf(trace, r) === subjectOf(trace, row)
-    if (isSent && wordAt(trace, r, 'message') === 'BeginQuorumEpoch') found.push(fieldOf(trace, r, 'to'))
+    if (isSent(trace, r, 'BeginQuorumEpoch') && subjectOf(trace, r) === subjectOf(trace, row))
+      found.push(fieldOf(trace, r, 'to'))
   }
   return found
 }

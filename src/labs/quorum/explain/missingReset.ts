@@ -6,7 +6,7 @@ import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } 
 import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isLostOnCutLink, messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isLostOnCutLink, messageName, nodeOf, raftNodeName, startsOutage } from '../trace/rows.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
@@ -70,7 +70,7 @@ function blocksReset(trace: Trace, row: number, node: number, leader: number, fi
         isLeaders && fieldOf(trace, row, 'from') === node && fieldOf(trace, row, 'until') >= timeOfRow(trace, fired)
       )
     case kind.HAPPENED:
-      return isLeaders && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))
+      return isLeaders && startsOutage(trace, row)
     default:
       return false
   }
@@ -100,7 +100,7 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--) {
     const what = kindOf(trace, row)
     if (what === kind.MISSED && (subjectOf(trace, row) === own || fieldOf(trace, row, 'to') === number)) return row
-    if (what === kind.HAPPENED && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))) return row
+    if (startsOutage(trace, row)) return row
   }
   return -1
 }

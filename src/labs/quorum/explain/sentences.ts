@@ -1,13 +1,14 @@
 // The text of each kind of quorum event, in KRaft terms.
 
 import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount, formatOrdinal } from '../../../core/text/grammar.ts'
+import { formatCount, formatOrdinal, lowerFirst } from '../../../core/text/grammar.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
+  hasRule,
   kindOf,
   ruleOf,
   subjectOf,
@@ -40,8 +41,6 @@ import { preVoteRejections } from './votes.ts'
 type EventDescriber = (trace: Trace, row: number) => EventText
 
 const subjectName = (trace: Trace, row: number): string => subjectAt(trace, row).name
-
-const isKind = (trace: Trace, row: number, what: number): boolean => row >= 0 && kindOf(trace, row) === what
 
 function wait(trace: Trace, row: number): EventText {
   const until = fieldOf(trace, row, 'wakesAt')
@@ -108,7 +107,8 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Event
   const to = wordAt(trace, row, 'to')
   const epoch = fieldOf(trace, row, 'epoch')
   const becomes = `becomes ${newStateText(trace, row)}`
-  if (to === 'Resigned' && isKind(trace, cause, kind.HAPPENED)) return [`${name} resigns on request.`, `It ${becomes}.`]
+  if (to === 'Resigned' && hasKind(trace, cause, kind.HAPPENED))
+    return [`${name} resigns on request.`, `It ${becomes}.`]
   if (to === 'Leader') return [`${name} wins a majority of votes and ${becomes}.`]
   if (from === 'Prospective' && to === 'Candidate') return [`${name} wins the pre-vote and ${becomes}.`]
   if (!isReceivedMessage(trace, cause)) return [`${name} leaves the ${from} state and ${becomes}.`]
@@ -135,7 +135,7 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Event
  */
 function transitionCause(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
-  const isSecond = ruleOf(trace, row) === rules[VOTE_STORED] && isKind(trace, cause, kind.ROLE)
+  const isSecond = hasRule(trace, row, VOTE_STORED) && hasKind(trace, cause, kind.ROLE)
   return isSecond && timeOfRow(trace, cause) === timeOfRow(trace, row) ? causeOf(trace, cause) : cause
 }
 
@@ -298,7 +298,7 @@ function describeLinkFault(
   const [links, several] = describeLinks(name, other, which)
   const are = several ? 'are' : 'is'
   const isCut = wordAt(trace, row, 'what') === 'cut link'
-  if (isOver) return [`The ${isCut ? 'cut' : 'slowdown'} of ${links.charAt(0).toLowerCase()}${links.slice(1)} ends.`]
+  if (isOver) return [`The ${isCut ? 'cut' : 'slowdown'} of ${lowerFirst(links)} ends.`]
   return isCut
     ? [`${links} ${are} cut${ends}.`, 'Messages are lost without an error.']
     : [`${links} ${are} slow${ends}.`]

@@ -4,6 +4,7 @@ import { countUpTo } from '../../../core/binarySearch.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
+import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { raftNodeName } from '../trace/rows.ts'
 
@@ -108,12 +109,12 @@ class TimerIndex {
         this.end(keyOf(PARKED, node, fieldOf(trace, row, 'from')), row)
         break
       case kind.SENT:
-        if (!isResponse(trace, row))
+        if (!isResponse(wordAt(trace, row, 'message')))
           this.arm(keyOf(REQUEST, node, fieldOf(trace, row, 'to')), row, timeOfRow(trace, row) + this.requestTimeout)
         break
       case kind.ARRIVED:
       case kind.HANDLED:
-        if (isResponse(trace, row)) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 'from')), row)
+        if (isResponse(wordAt(trace, row, 'message'))) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 'from')), row)
         break
       case kind.REQUEST_TIMEOUT:
       case kind.DISCONNECTED:
@@ -164,8 +165,6 @@ class TimerIndex {
       if (Math.floor(key / 0x10000) % TIMER_TYPE_COUNT <= sort) this.end(key, row)
   }
 }
-
-const isResponse = (trace: Trace, row: number): boolean => wordAt(trace, row, 'message').endsWith(' answer')
 
 /** The display name of the timer set at a row. */
 function nameOf(trace: Trace, row: number): string {

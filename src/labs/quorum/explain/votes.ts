@@ -5,23 +5,23 @@ import { NONE } from '../../../core/trace/eventKinds.ts'
 import {
   causeOf,
   fieldOf,
+  hasKind,
   kindOf,
   restFieldsOf,
   subjectOf,
   type Trace,
-  timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
+import { isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf, raftNodeName } from '../trace/rows.ts'
 
 /** Whether a SENT row is a response that rejects a vote or pre-vote. */
 const isRejection = (trace: Trace, sent: number): boolean =>
-  sent >= 0 &&
-  kindOf(trace, sent) === kind.SENT &&
-  (wordAt(trace, sent, 'message') === 'Vote answer' || wordAt(trace, sent, 'message') === 'PreVote answer') &&
+  hasKind(trace, sent, kind.SENT) &&
+  isVoteResponse(wordAt(trace, sent, 'message')) &&
   restFieldsOf(trace, sent)[1] !== 1
 
 /** The reason, to follow the voter's name. It is derived from the voter's state when it responded. */
@@ -40,7 +40,8 @@ export function rejectionReason(trace: Trace, sent: number): string {
       const heard = run.resets.findLast((reset) => reset.node === node && reset.row < sent && reset.row > stay.row)
       if (!isPre) return `follows ${leader}`
       if (heard) return `fetched from ${leader} at ${formatMillis(heard.at)}`
-      return hasFetched(trace, sent, stay.row) ? `has fetched from ${leader}` : longerLog
+      // A node that starts the run as a follower counts as having fetched.
+      return stay.at === 0 ? `has fetched from ${leader}` : longerLog
     }
     case 'Candidate':
       return isPre ? longerLog : 'is a candidate itself'
@@ -56,10 +57,6 @@ export function rejectionReason(trace: Trace, sent: number): string {
 }
 
 const longerLog = 'has a more recent log'
-
-/** A node that starts the run as a follower counts as having fetched. */
-const hasFetched = (trace: Trace, sent: number, began: number): boolean =>
-  timeOfRow(trace, began) === 0 && subjectOf(trace, began) === subjectOf(trace, sent)
 
 /** The candidate that the node voted for in the epoch of this response, if any. */
 function votedFor(trace: Trace, sent: number): number | undefined {

@@ -3,10 +3,10 @@
 
 import { type Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Tone } from '../../../core/lanes/lane.ts'
-import { formatNumber } from '../../../core/text/number.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-
 import { messageLabel } from '../../../scenario/faults.ts'
+import { isVoteResponse } from '../scenario/world.ts'
 
 /** The fields of a SENT row. */
 export type SentMessage = {
@@ -39,8 +39,6 @@ const tones = new Map<string, Tone>([
 
 const isFetching = (message: string): boolean => message === 'Fetch' || message === 'Fetch answer'
 
-const isVoteResponse = (message: string): boolean => message === 'Vote answer' || message === 'PreVote answer'
-
 /** Whether the second extra field of the SENT row holds a record count or a vote result. */
 export const hasResultField = (message: string): boolean => message === 'Fetch answer' || isVoteResponse(message)
 
@@ -71,10 +69,7 @@ class ArrowLabels {
         new NumberedLabel(labels, (epoch) => `${message} · epoch ${epoch}`),
       ]),
     )
-    this.records = new NumberedLabel(
-      labels,
-      (records) => `Fetch response · ${formatNumber(records)} record${records === 1 ? '' : 's'}`,
-    )
+    this.records = new NumberedLabel(labels, (records) => `Fetch response · ${formatCount(records, 'record')}`)
   }
 
   of({ message, epoch, error, result }: SentMessage): string | number {

@@ -1,6 +1,7 @@
 // The leader lane. The top track shows the working leader of the highest epoch, or that there is none. The lower tracks
 // show concurrent leaders and unavailable leaders.
 
+import { groupBy } from '../../../core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
@@ -149,12 +150,10 @@ function splitLeaderships(
   leaderships: readonly LeadershipInterval[],
   inNameOnly: readonly UnavailableLeaderSpan[],
 ): LeadershipInterval[] {
-  const stretches = new Map<number, UnavailableLeaderSpan[]>()
-  for (const stretch of [...inNameOnly].sort((a, b) => a.from - b.from)) {
-    const own = stretches.get(stretch.node)
-    if (own) own.push(stretch)
-    else stretches.set(stretch.node, [stretch])
-  }
+  const stretches = groupBy(
+    inNameOnly.toSorted((a, b) => a.from - b.from),
+    ({ node }) => node,
+  )
   const passed = new Map<number, number>()
   return leaderships.flatMap((leadership) => {
     const own = stretches.get(leadership.node) ?? []

@@ -1,5 +1,6 @@
 // Builds the leader lane and one lane per node, in a single chunked pass over the trace.
 
+import { groupBy } from '../../../core/groupBy.ts'
 import { countLane } from '../../../core/lanes/countLane.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
@@ -12,6 +13,7 @@ import { messageLabel } from '../../../scenario/faults.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
+import { stopRow } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { type Arrow, hasResultField, isBeginQuorumEpoch, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
 import { LeaderLane, type LimitStop, type RunAnalysis } from './leader.ts'
@@ -59,6 +61,7 @@ class QuorumLanePass implements RowPass {
   private readonly numbers: number[] = []
   /** Arrow numbers by `messageKey`, then by sequence number. */
   private readonly arrows = new Map<number, number[]>()
+  /** The latency overrides of each directed link, in time order. */
   private readonly latencies: ReadonlyMap<number, readonly Latency[]>
   /** The lane of each fault's peer, by fault index. */
   private readonly peers: ReadonlyMap<number, NodeLane>
@@ -79,7 +82,7 @@ class QuorumLanePass implements RowPass {
       this.byNumber.set(node, lane)
     }
     this.peers = peersOf(world, this.byNumber)
-    this.latencies = latenciesByLink(world)
+    this.latencies = groupBy(world.latencies, ({ from, to }) => messageKey(from, to, 0))
   }
 
   row(row: number, at: number, subject: number, what: number, why: number): void {
@@ -142,10 +145,9 @@ class QuorumLanePass implements RowPass {
     }
   }
 
-  /** If a limit stopped the run, the last row is a LIMIT event. */
   private stop(): LimitStop | undefined {
-    const row = this.trace.rows - 1
-    if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
+    const row = stopRow(this.trace)
+    if (row < 0) return undefined
     return {
       to: this.world.until,
       limit: `${formatNumber(this.field(row, 'limit'))} ${this.word(row, 'what').replace('rows', 'events')}`,
@@ -324,18 +326,6 @@ class QuorumLanePass implements RowPass {
   private word(row: number, name: string): Word {
     return wordAt(this.trace, row, name)
   }
-}
-
-/** The latency overrides of each directed link, in time order. */
-function latenciesByLink({ latencies }: LaneWorld): Map<number, readonly Latency[]> {
-  const ways = new Map<number, Latency[]>()
-  for (const link of latencies) {
-    const way = messageKey(link.from, link.to, 0)
-    const known = ways.get(way)
-    if (known) known.push(link)
-    else ways.set(way, [link])
-  }
-  return ways
 }
 
 /** The peer of each fault that involves exactly one other node. */

@@ -1,5 +1,6 @@
 import { focusField } from '../../../app/controls/focus.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
+import { groupBy } from '../../../core/groupBy.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
@@ -25,14 +26,9 @@ export function Formula({ variant, trace, world }: Props) {
 
 /** Groups followers whose conditions have the same values. */
 function groupFollowers(world: QuorumWorld, leader: number, followers: readonly number[]): number[][] {
-  const groups = new Map<string, number[]>()
-  for (const follower of followers) {
-    const numbers = JSON.stringify(conditionsOf(world, leader, follower).map(({ left, right }) => [left, right]))
-    const group = groups.get(numbers)
-    if (group) group.push(follower)
-    else groups.set(numbers, [follower])
-  }
-  return [...groups.values()]
+  const valuesOf = (follower: number): string =>
+    JSON.stringify(conditionsOf(world, leader, follower).map(({ left, right }) => [left, right]))
+  return [...groupBy(followers, valuesOf).values()]
 }
 
 type ConditionsProps = Props & { readonly leader: number; readonly followers: readonly number[] }

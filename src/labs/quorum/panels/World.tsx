@@ -6,6 +6,7 @@ import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
 import { OrphanedFaultsNotice } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
 import {
   addNode,
@@ -55,8 +56,7 @@ export default function WorldPanel() {
 function formatNodeCounts(nodes: readonly Node[]): string {
   const voters = voterCount(nodes)
   const observers = nodes.length - voters
-  const text = voters === 1 ? '1 voter' : `${voters} voters`
-  return observers === 0 ? text : `${text}, ${observers === 1 ? '1 observer' : `${observers} observers`}`
+  return formatCount(voters, 'voter') + (observers > 0 ? `, ${formatCount(observers, 'observer')}` : '')
 }
 
 /** A collapsed list for adding and removing nodes and making them voters or observers. */

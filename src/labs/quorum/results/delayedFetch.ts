@@ -1,8 +1,9 @@
-import { fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
+// Finds the Fetch that UpdateRaftVoter delays.
+
+import { fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf } from '../trace/rows.ts'
+import { isSent, nodeOf } from '../trace/rows.ts'
 
 function firstRow(trace: Trace, isSuch: (row: number) => boolean, from = 0): number {
   for (let row = from; row < trace.rows; row++) if (isSuch(row)) return row
@@ -26,6 +27,3 @@ export function delayedFetchOf(
   )
   return { update, next, tick: tick >= 0 && fieldOf(trace, next, 'arrivesAt') >= timeOfRow(trace, tick) ? tick : -1 }
 }
-
-const isSent = (trace: Trace, row: number, message: Word): boolean =>
-  kindOf(trace, row) === kind.SENT && wordAt(trace, row, 'message') === message

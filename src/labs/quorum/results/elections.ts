@@ -2,11 +2,10 @@
 
 import { lowerBound } from '../../../core/binarySearch.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import { expiredTimerOf, isFetchTimeout, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
 import { ROLE_AT_START } from '../trace/rules.ts'
 import {
   leadershipsOf,
@@ -130,7 +129,7 @@ function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigge
 
 /** What makes a leader resign at this row, unless it is check-quorum. A leader that restarts always resigns. */
 export const describeResignation = (trace: Trace, row: number): string =>
-  ruleOf(trace, row) === rules[ROLE_AT_START] ? 'after its restart' : 'on request'
+  hasRule(trace, row, ROLE_AT_START) ? 'after its restart' : 'on request'
 
 const isResignation = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 'to') === 'Resigned'
@@ -182,9 +181,7 @@ const timeoutCache = new WeakMap<Trace, readonly StateInterval[]>()
 
 /** The states entered because a fetch timer expired, except timers shortened by a resignation. Cached per trace. */
 export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
-  const isTimeout = ({ row }: StateInterval): boolean =>
-    expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
-  const found = timeoutCache.get(trace) ?? quorumHistory(trace).stays.filter(isTimeout)
+  const found = timeoutCache.get(trace) ?? quorumHistory(trace).stays.filter(({ row }) => isFetchTimeout(trace, row))
   timeoutCache.set(trace, found)
   return found
 }

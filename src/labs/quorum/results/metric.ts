@@ -6,7 +6,7 @@ import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { type FetchTimerReset, quorumHistory, tightestReset } from './history.ts'
-import { leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
+import { endsWithoutLeader, leaderlessTime } from './workingLeader.ts'
 
 /** The smallest margin on any voter's fetch timer, or the time without a working leader, in ms. */
 export type QuorumMetric =
@@ -28,8 +28,8 @@ export function quorumMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
 function readMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
   const tightest = tightestReset(quorumHistory(trace).resets.filter(({ node }) => world.voters.includes(node)))
   const isQuiet = fetchTimeouts(trace).length === 0 && electionsOf(trace, world).length === 0
-  const endsWithLeader = withoutWorkingLeader(trace, world).at(-1)?.to !== trace.until
-  if (isQuiet && endsWithLeader && tightest) return { of: 'margin', ms: tightest.left, reset: tightest }
+  if (isQuiet && !endsWithoutLeader(trace, world) && tightest)
+    return { of: 'margin', ms: tightest.left, reset: tightest }
   return { of: 'without a working leader', ms: leaderlessTime(trace, world) }
 }
 

@@ -89,12 +89,10 @@ function armedAt(trace: Trace, row: number): number {
 }
 
 function busyLoopHighlight(trace: Trace): Highlight | undefined {
-  for (let row = 0; row < trace.rows; row++) {
-    if (kindOf(trace, row) !== kind.SPIN) continue
-    const { inFlight = -1, until = trace.until } = busyLoopOf(trace, row) ?? {}
-    return [RANK_BUSY_LOOP, row, inFlight < 0 ? timeOfRow(trace, row) : timeOfRow(trace, inFlight), until]
-  }
-  return undefined
+  const row = quorumHistory(trace).busyLoopRow
+  if (row < 0) return undefined
+  const { inFlight = -1, until = trace.until } = busyLoopOf(trace, row) ?? {}
+  return [RANK_BUSY_LOOP, row, inFlight < 0 ? timeOfRow(trace, row) : timeOfRow(trace, inFlight), until]
 }
 
 /** Only if the delay has an effect: the leader sends an unnecessary BeginQuorumEpoch. */

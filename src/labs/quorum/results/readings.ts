@@ -9,7 +9,7 @@ import type { Election } from './elections.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { observerRecovery, outageAt, quorumHistory } from './history.ts'
 import { busyLoopDuration, quorumMetric } from './metric.ts'
-import { leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
+import { endsWithoutLeader, leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
 
 const subject = 'the quorum'
 
@@ -139,7 +139,7 @@ export function progressOf(trace: Trace, world: QuorumWorld, faultsEndAt: number
   const changes = [...quorumHistory(trace).stays, ...fetchTimeouts(trace)]
   const changedAt = changes.reduce((latest, { at }) => Math.max(latest, at), 0)
   const settledAt = Math.max(start, changedAt) + quietTime
-  const isLeaderless = withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
+  const isLeaderless = endsWithoutLeader(trace, world)
   if (!isLeaderless && settledAt <= trace.until) return { settledAt }
   const isRepeating =
     changedAt > start + 2 * quietTime ||

@@ -10,7 +10,6 @@ import {
   type RichTextPart,
   type RichTextParts,
 } from '../../../core/text/richText.ts'
-import { LIMIT } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { formatStop } from '../../../results/instants.ts'
@@ -21,7 +20,7 @@ import { describeResetBlocker, lostEarlier, resetBlockerOf } from '../explain/mi
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
-import { messageName, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { messageName, nodeOf, raftNodeName, stopRow } from '../trace/rows.ts'
 import {
   describeResignation,
   type Election,
@@ -33,7 +32,13 @@ import {
 } from './elections.ts'
 import { leadershipsOf, outageAt, quorumHistory, stateBefore, totalDuration } from './history.ts'
 import { quorumMetric } from './metric.ts'
-import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
+import {
+  concurrentLeaders,
+  endsWithoutLeader,
+  leaderlessTime,
+  unavailableLeaders,
+  withoutWorkingLeader,
+} from './workingLeader.ts'
 
 export type QuorumVariantRun = { readonly name: string; readonly trace: Trace; readonly world: QuorumWorld }
 
@@ -52,12 +57,6 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
     caller: [...describeLimitStop(trace), ...describeElections(trace, world)],
     tone: isGood(trace, world) ? 'good' : 'bad',
   }
-}
-
-/** The row at which a limit stopped the run, or -1 if the run completed. */
-export function stopRow(trace: Trace): number {
-  const last = trace.rows - 1
-  return trace.ended !== 'until' && kindOf(trace, last) === LIMIT ? last : -1
 }
 
 /** A prefix that says when a limit stopped the run. Empty if the run completed. */
@@ -238,7 +237,7 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
     describeLastWinner(trace, elections),
     describePreVoteCount(trace),
   ]
-  if (gaps.at(-1)?.to === trace.until && elections.length === 0)
+  if (endsWithoutLeader(trace, world) && elections.length === 0)
     description.push(['The run ends without a working leader'])
   if (skipped > 0) description.push([`${formatCount(skipped, 'epoch is', 'epochs are')} skipped`])
   if (gaps[0] && quorumMetric(trace, world).of === 'margin') description.push(describeLeaderlessTime(trace, world))

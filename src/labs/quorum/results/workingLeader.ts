@@ -82,6 +82,9 @@ function leaderAvailabilityOf(trace: Trace, world: QuorumWorld): LeaderAvailabil
 export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
   leaderAvailabilityOf(trace, world).none
 
+export const endsWithoutLeader = (trace: Trace, world: QuorumWorld): boolean =>
+  withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
+
 /** The intervals with more than one working leader. */
 export const concurrentLeaders = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
   leaderAvailabilityOf(trace, world).several

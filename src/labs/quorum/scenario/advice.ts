@@ -2,6 +2,7 @@
 // bound of KIP-1236 would reject and accept. A failed check does not prevent the run. See `QuorumConfig` for the
 // letters F, E, Q and W.
 
+import { groupBy } from '../../../core/groupBy.ts'
 import { formatList } from '../../../core/text/grammar.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
@@ -113,12 +114,8 @@ function checksOf(sums: AdviceInput): readonly TimeoutAdvice[] {
 
 /** Groups followers with the same latencies to and from the leader, in node order. */
 function byRoundTrip(sums: AdviceInput): (readonly number[])[] {
-  const groups = new Map<string, number[]>()
-  for (const node of sums.followers) {
-    const ways = `${oneWay(sums, node, sums.leader)} ${oneWay(sums, sums.leader, node)}`
-    groups.set(ways, [...(groups.get(ways) ?? []), node])
-  }
-  return [...groups.values()]
+  const latencies = (node: number): string => `${oneWay(sums, node, sums.leader)} ${oneWay(sums, sums.leader, node)}`
+  return [...groupBy(sums.followers, latencies).values()]
 }
 
 /**

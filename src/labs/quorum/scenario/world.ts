@@ -47,6 +47,9 @@ export type RequestKind = (typeof messageKinds)[number]
 /** A request or a response. */
 export type MessageKind = RequestKind | `${RequestKind} answer`
 
+export const isResponse = (message: string): boolean => message.endsWith(' answer')
+export const isVoteResponse = (message: string): boolean => message === 'Vote answer' || message === 'PreVote answer'
+
 /** The one-way latency of a link from `at` until the link's next entry. */
 export type Latency = { readonly from: number; readonly to: number; readonly at: Instant; readonly latency: Ms }
 

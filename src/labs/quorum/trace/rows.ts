@@ -1,18 +1,20 @@
-// Basic queries about the events of a quorum run.
+// Reads the rows of a quorum's trace.
 
 import { formatList } from '../../../core/text/grammar.ts'
-import { rules } from '../../../core/trace/rules.ts'
+import { LIMIT } from '../../../core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
+  hasRule,
   kindOf,
-  ruleOf,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
+import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import * as kind from './events.ts'
@@ -22,7 +24,20 @@ import * as rule from './rules.ts'
 export const nodeOf = (trace: Trace, row: number): number => subjectAt(trace, row).node as number
 
 export const isReceivedMessage = (trace: Trace, row: number): boolean =>
-  row >= 0 && (kindOf(trace, row) === kind.ARRIVED || kindOf(trace, row) === kind.HANDLED)
+  hasKind(trace, row, kind.ARRIVED) || hasKind(trace, row, kind.HANDLED)
+
+export const isSent = (trace: Trace, row: number, message: Word): boolean =>
+  hasKind(trace, row, kind.SENT) && wordAt(trace, row, 'message') === message
+
+/** Whether a node is paused, stops or has shut down at this row. */
+export const startsOutage = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, kind.HAPPENED) && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 'what'))
+
+/** The row at which a limit stopped the run, or -1 if the run completed. */
+export function stopRow(trace: Trace): number {
+  const last = trace.rows - 1
+  return trace.ended !== 'until' && kindOf(trace, last) === LIMIT ? last : -1
+}
 
 /** A timer whose expiry causes a state transition. */
 export type StateTimer = 'fetch timer' | 'election timer' | 'backoff' | 'check-quorum'
@@ -49,7 +64,7 @@ const timerByRule: readonly (readonly [rule: number, timer: StateTimer])[] = [
 export function expiredTimerOf(trace: Trace, role: number): StateTimer | undefined {
   const armedBy = armedByOf(trace, role)
   const armer = armedBy < 0 ? undefined : timerByKind.get(kindOf(trace, armedBy))
-  return armer ?? timerByRule.find(([number]) => rules[number] === ruleOf(trace, role))?.[1]
+  return armer ?? timerByRule.find(([number]) => hasRule(trace, role, number))?.[1]
 }
 
 const isEndQuorumEpoch = (trace: Trace, row: number): boolean =>
@@ -65,7 +80,7 @@ export const isShortened = (trace: Trace, timer: number): boolean => isEndQuorum
 export function shortenedBy(trace: Trace, fired: number): number {
   const timer = armedByOf(trace, fired)
   if (isEndQuorumEpoch(trace, timer)) return timer
-  if (timer < 0 || kindOf(trace, timer) !== kind.FETCH_TIMER) return -1
+  if (!hasKind(trace, timer, kind.FETCH_TIMER)) return -1
   if (isShortened(trace, timer)) return causeOf(trace, timer)
   if (fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, fired)) return -1
   for (let row = fired - 1; row > timer; row--)
@@ -73,8 +88,11 @@ export function shortenedBy(trace: Trace, fired: number): number {
   return -1
 }
 
-export const isLostOnCutLink = (trace: Trace, missed: number): boolean =>
-  ruleOf(trace, missed) === rules[rule.LOST_BY_CUT]
+/** Whether a fetch timer expired that EndQuorumEpoch had not shortened. */
+export const isFetchTimeout = (trace: Trace, row: number): boolean =>
+  expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
+
+export const isLostOnCutLink = (trace: Trace, missed: number): boolean => hasRule(trace, missed, rule.LOST_BY_CUT)
 
 /** The name of a node by its id. It never changes, so no events need to be read. */
 export const raftNodeName = ({ subjects }: Trace, node: number): string =>

@@ -1,15 +1,11 @@
 // The rules specific to quorum events. They are numbered consecutively, like the kinds in events.ts.
 
 import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { ELECTION, FETCH, REQUEST, settingKeys } from '../scenario/settingKeys.ts'
 
 const rule = defineRulesFrom(512)
 
-const FETCH = 'controller.quorum.fetch.timeout.ms'
-const ELECTION = 'controller.quorum.election.timeout.ms'
-const BACKOFF = 'controller.quorum.election.backoff.max.ms'
-const REQUEST = 'controller.quorum.request.timeout.ms'
-const RETRY = 'controller.quorum.retry.backoff.ms'
-const LINGER = 'controller.quorum.append.linger.ms'
+const { electionBackoffMax: BACKOFF, retryBackoff: RETRY, appendLinger: LINGER } = settingKeys
 
 // The deadline that limits a Raft thread's wait.
 export const WAIT_FETCH_TIMER = rule('wait-fetch-timer', 'setting', FETCH)
