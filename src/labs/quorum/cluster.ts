@@ -47,7 +47,7 @@ type Member = { readonly name: string; readonly node: number; readonly host: num
 
 export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
-  const world = quorumWorldOf(scenario, variant) as QuorumWorld
+  const world = quorumWorldOf(scenario, variant)
   const members = trace.subjects.flatMap(({ name, node, host }, subject): Member[] =>
     node === undefined || host === undefined ? [] : [{ name, node, host, subject }],
   )

@@ -17,11 +17,10 @@ import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
 import { remarks, statements } from './results/statements.ts'
-import { quorumVariantRuns, quorumWorldOf } from './results/variantRuns.ts'
+import { quorumWorldOf } from './results/variantRuns.ts'
 import { proposedBoundMarks, quorumFaultRemarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
 import { verification } from './scenario/verification.ts'
-import type { QuorumWorld } from './scenario/world.ts'
 import { HAPPENED, SPIN } from './trace/events.ts'
 import { isSent } from './trace/rows.ts'
 import { AT_START, ROLE_AT_START } from './trace/rules.ts'
@@ -70,14 +69,13 @@ export const model: LabModel = {
   settingMarks: proposedBoundMarks,
   faultRemarks: quorumFaultRemarks,
   releaseNotes,
-  resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
+  resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
   statements,
   remarks,
   verification,
   // Each run suggests its own first event, so this is only needed for a single variant.
   firstEvent({ scenario, traces }, _, [{ index }]) {
-    const { trace, world } = quorumVariantRuns(scenario, traces)[index]
-    return { variant: index, row: openingViewOf(trace, world).row }
+    return { variant: index, row: openingViewOf(traces[index], quorumWorldOf(scenario, index)).row }
   },
   events,
   legend: [

@@ -8,6 +8,7 @@ import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
+import { worldWithVoters } from '../../support/quorum/worlds.ts'
 import { sentence } from '../../support/results.ts'
 
 /** A sentence with ordinary spaces. */
@@ -283,11 +284,11 @@ describe('a timer', () => {
 })
 
 describe('why a timer expired', () => {
-  /** The event kinds in the chain of causes of a story's last event. */
+  /** The sentences in the chain of causes of a story's last event. */
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
     const row = tell(story)
-    return quorumCauses(story.finish(), row, undefined).map(({ description }) =>
+    return quorumCauses(story.finish(), row, worldWithVoters(3)).map(({ description }) =>
       plainly(description.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
     )
   }
@@ -306,8 +307,8 @@ describe('why a timer expired', () => {
     })
     expect(chain).toEqual([
       expect.stringMatching(/^n2 has no successful Fetch/),
+      'BeginQuorumEpoch does not reset the fetch timer.',
       'n1’s Fetch response 1 to n2 is lost.',
-
       'Fault: the next Fetch response from n1 to n2 is lost.',
     ])
   })

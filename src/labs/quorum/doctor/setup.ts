@@ -10,7 +10,7 @@ import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { electionsOf, fetchTimeouts } from '../results/elections.ts'
-import { quorumVariantRuns } from '../results/variantRuns.ts'
+import { quorumWorldOf } from '../results/variantRuns.ts'
 import { endsWithoutLeader, leaderlessTime } from '../results/workingLeader.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { worldWithQuorum } from '../scenario/presetParts.ts'
@@ -59,12 +59,12 @@ export type QuorumMeasure = {
 }
 
 export function measureQuorum(trace: Trace, scenario: Scenario): QuorumMeasure {
-  const [run] = quorumVariantRuns(scenario, [trace])
+  const world = quorumWorldOf(scenario, 0)
   return {
     timeouts: fetchTimeouts(trace).length,
-    elections: electionsOf(trace, run.world).length,
-    leaderless: leaderlessTime(trace, run.world),
-    isOngoing: endsWithoutLeader(trace, run.world),
+    elections: electionsOf(trace, world).length,
+    leaderless: leaderlessTime(trace, world),
+    isOngoing: endsWithoutLeader(trace, world),
   }
 }
 

@@ -27,13 +27,10 @@ import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
 /** A longer chain is cut here and ends with its root cause. */
 const MAX_CHAIN_LENGTH = 40
 
-/**
- * The chain of causes of an event, starting with the event itself. Without `world`, the reasons that depend on settings
- * are omitted.
- */
-export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): CauseLink[] {
+/** The chain of causes of an event, starting with the event itself. */
+export function quorumCauses(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
   // Only the first reason for each row is kept, so the detailed reasons go before the generic ones.
-  const chain = [eventLink(trace, row), ...(world ? contributingReasons(trace, row, world) : [])]
+  const chain = [eventLink(trace, row), ...contributingReasons(trace, row, world)]
   let bottom = row
   for (let at = nextCause(trace, row, world); at >= 0; at = nextCause(trace, at, world)) {
     if (isIntermediate(trace, at)) continue
@@ -47,7 +44,7 @@ export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): Ca
   const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
   const [first, ...rest] = once
   const inOrder = rest.sort((a, b) => place(b) - place(a))
-  const necessity = world ? describeNecessity(trace, row, world) : []
+  const necessity = describeNecessity(trace, row, world)
   return [{ ...first, details: joinSentences([first.details ?? [], necessity]) }, ...inOrder]
 }
 
@@ -71,7 +68,7 @@ function isIntermediate(trace: Trace, row: number): boolean {
  * The next cause in the chain, or -1 at the root. An event without a direct cause is attributed to the state of its
  * node.
  */
-export function nextCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+export function nextCause(trace: Trace, row: number, world: QuorumWorld): number {
   const cause = directCause(trace, row, world)
   if (cause >= 0 || rootKinds.has(kindOf(trace, row))) return cause
   const state = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
@@ -81,7 +78,7 @@ export function nextCause(trace: Trace, row: number, world: QuorumWorld | undefi
 /** Injected faults, the start of the run and run limits have no cause. */
 const rootKinds = new Set([FAULT, RUN, LIMIT, kind.HAPPENED])
 
-function directCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+function directCause(trace: Trace, row: number, world: QuorumWorld): number {
   switch (kindOf(trace, row)) {
     case kind.ROLE:
       return causeOfTransition(trace, row, world)
@@ -99,7 +96,7 @@ function directCause(trace: Trace, row: number, world: QuorumWorld | undefined):
 }
 
 /** If a timer triggered the transition, the cause is whatever prevented its reset. */
-function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+function causeOfTransition(trace: Trace, row: number, world: QuorumWorld): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy < 0) return previousStateRow(trace, row) ?? causeOf(trace, row)
   switch (kindOf(trace, armedBy)) {
@@ -108,7 +105,7 @@ function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undef
       return end >= 0 ? end : orStart(trace, resetBlockerOf(trace, row))
     }
     case kind.QUORUM_TIMER:
-      return orStart(trace, world ? checkQuorumFailureOf(trace, row, world).lost : lastLoss(trace, row, armedBy))
+      return orStart(trace, checkQuorumFailureOf(trace, row, world).lost)
     default: {
       // Prefer the loss that kept the node from reaching a leader or a majority. Otherwise, use the state that set the
       // timer.

@@ -37,7 +37,7 @@ export type TimerDecision = {
 
 const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
-export function decidedBy(trace: Trace, row: number, world: QuorumWorld | undefined): TimerDecision {
+export function decidedBy(trace: Trace, row: number, world: QuorumWorld): TimerDecision {
   const own = directDecision(trace, row) ?? timerDecision(trace, row, world)
   if (own) return own
   for (let at = precedingCause(trace, row, world); at >= 0; at = precedingCause(trace, at, world)) {
@@ -54,7 +54,7 @@ export function decidedBy(trace: Trace, row: number, world: QuorumWorld | undefi
  * The cause of an event. If a response raised the node's epoch, this is the event at which the sender entered that
  * epoch.
  */
-function precedingCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+function precedingCause(trace: Trace, row: number, world: QuorumWorld): number {
   const origin = epochOriginOf(trace, row)
   return origin >= 0 ? origin : nextCause(trace, row, world)
 }
@@ -87,7 +87,7 @@ function directDecision(trace: Trace, row: number): TimerDecision | undefined {
 }
 
 /** For an event that a timer triggered directly. Returns undefined for other events. */
-function timerDecision(trace: Trace, row: number, world: QuorumWorld | undefined): TimerDecision | undefined {
+function timerDecision(trace: Trace, row: number, world: QuorumWorld): TimerDecision | undefined {
   const by = ruleOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.SENT:
@@ -99,12 +99,12 @@ function timerDecision(trace: Trace, row: number, world: QuorumWorld | undefined
     case kind.SPIN:
       return busyLoopDecision(trace, row)
     case kind.FETCH_TIMER:
-      if (hasRule(trace, row, rule.FETCH_TIMER_SHORTENED) && world)
+      if (hasRule(trace, row, rule.FETCH_TIMER_SHORTENED))
         return endQuorumEpochDecision(trace, nodeOf(trace, row), causeOf(trace, row), world)
       return { owner: by.owner, rule: by }
     case kind.ROLE: {
       const end = shortenedBy(trace, row)
-      if (end >= 0 && world) return endQuorumEpochDecision(trace, nodeOf(trace, row), end, world)
+      if (end >= 0) return endQuorumEpochDecision(trace, nodeOf(trace, row), end, world)
       const timer = expiredTimerOf(trace, row)
       return timer === undefined
         ? undefined

@@ -33,7 +33,7 @@ export const decided: LabEvents['decided'] = (trace, row, scenario, variant) => 
     details ? [details] : [],
     describeTimerStart(trace, row),
     ...omitted.map((link) => [linkedText(toPlainText(link.description), link.row)]),
-    world ? describeNecessity(trace, row, world) : [],
+    describeNecessity(trace, row, world),
   ])
   return description.length > 0 ? { ...factor, description } : factor
 }

@@ -10,10 +10,10 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { variantNamesOf } from '../../../results/variantNames.ts'
 import { fetchTimeouts } from '../results/elections.ts'
 import { type FetchTimerReset, leadershipsOf, marginsOf, type NodeMargins, quorumHistory } from '../results/history.ts'
+import { quorumWorldOf } from '../results/variantRuns.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { Elections, ElectionTerms } from './Elections.tsx'
 import { Formula } from './Formula.tsx'
-import { worldsOf } from './worlds.ts'
 
 /** Shows how close each fetch timer came to expiring, the conditions that explain it, and the elections. */
 export default function MarginsPanel() {
@@ -24,7 +24,6 @@ export default function MarginsPanel() {
 
 function RunMargins({ run }: { readonly run: Run }) {
   const [table, setTable] = useState(false)
-  const worlds = worldsOf(run)
   return (
     <div className="margins">
       <div className="margins-intro">
@@ -35,8 +34,8 @@ function RunMargins({ run }: { readonly run: Run }) {
       </div>
       {variantNamesOf(run.scenario).map((name, variant) => {
         const trace = run.traces[variant]
-        const world = worlds[variant]
-        if (!trace || !world) return null
+        if (!trace) return null
+        const world = quorumWorldOf(run.scenario, variant)
         return (
           <section key={variant} className="margins-of" aria-label={`Margins and elections, ${name}`}>
             <h3>{name}</h3>

@@ -40,8 +40,6 @@ import {
   withoutWorkingLeader,
 } from './workingLeader.ts'
 
-export type QuorumVariantRun = { readonly name: string; readonly trace: Trace; readonly world: QuorumWorld }
-
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   const headline = quorumMetric(trace, world)
   const row =

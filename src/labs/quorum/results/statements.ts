@@ -24,7 +24,7 @@ import { quorumWorldOf } from './variantRuns.ts'
 import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
-  const world = quorumWorldOf(scenario, 0) as QuorumWorld
+  const world = quorumWorldOf(scenario, 0)
   const value = (name: SettingName): RichTextPart => settingCode(world.config, name)
   const ofMeasure: { readonly [measure: string]: readonly Statement[] | undefined } = {
     observer: [

@@ -47,8 +47,7 @@ export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: nu
   return { quorum: compileQuorum(scenario, variant, quorum, rowLimit), seed: seedOf(scenario, variant) }
 }
 
-/** The scenario must have passed `parse` and have a quorum workload. */
-export function compileQuorum(
+function compileQuorum(
   scenario: Scenario,
   variant: number,
   quorum: Quorum,

@@ -42,7 +42,6 @@ test.each<[string, number, number, boolean]>([
     variants: quiet.variants.slice(0, 1),
   }
   const world = quorumWorldOf(scenario, 0)
-  if (!world) throw new Error('no quorum')
   const { trace } = run(runInputOf(scenario, 0))
   expect(wasFaultEncountered(modelOf({ lab: 'quorum' }).events, trace, 0)).toBe(isCost)
   expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
