@@ -16,7 +16,7 @@ export const engine: LabEngine = {
   measure: (trace, { quorum }: QuorumInput) => readingsOf(trace, quorum),
   progress: (trace, { quorum }: QuorumInput, faultsEndAt) => progressOf(trace, quorum, faultsEndAt),
   lanes(trace: Trace, { quorum }: QuorumInput) {
-    const judged = analyzeRun(trace, quorum)
-    return { builder: quorumLanes(trace, quorum, judged), opens: judged.opens }
+    const analysis = analyzeRun(trace, quorum)
+    return { builder: quorumLanes(trace, quorum, analysis), opens: analysis.opens }
   },
 }

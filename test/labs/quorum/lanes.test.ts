@@ -20,8 +20,8 @@ type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly grou
 function drawn(scenario: Scenario, variant = 0): Drawn {
   const input = runInputOf(scenario, variant) as QuorumInput
   const { trace } = run(input)
-  const judged = analyzeRun(trace, input.quorum)
-  return { trace, world: input.quorum, group: buildLanes(quorumLanes(trace, input.quorum, judged)) }
+  const analysis = analyzeRun(trace, input.quorum)
+  return { trace, world: input.quorum, group: buildLanes(quorumLanes(trace, input.quorum, analysis)) }
 }
 
 /** A preset's scenario for one release, with optional changes to its world. */
@@ -202,7 +202,7 @@ test('a paused or stopped node says so in place of its role', () => {
 test('an unnecessary election is shown below the leader', () => {
   const { trace, world } = drawn(asked('one-lost-answer', '3.9.0'))
   const group = buildLanes(
-    quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], elections: [], inNameOnly: [] }),
+    quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], elections: [], unavailable: [] }),
   )
   expect(marks(group, 'leader', 'span', true)).toEqual(['2000-2020 failed unnecessary election'])
 })

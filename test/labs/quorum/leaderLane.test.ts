@@ -7,7 +7,7 @@ test('a leader that resigns in the millisecond in which it was elected is no lea
     lane.startLeadership(epoch * 10, epoch, 0, 'n1', epoch)
     lane.endLeadership(epoch * 10, epoch, 0)
   }
-  const { tracks, labels } = lane.finish(100, { unnecessary: [], inNameOnly: [] })
+  const { tracks, labels } = lane.finish(100, { unnecessary: [], unavailable: [] })
   expect(tracks).toHaveLength(1)
   expect(tracks[0]?.from).toHaveLength(1)
   expect([tracks[0].from[0], tracks[0].to[0]]).toEqual([0, 100])

@@ -29,7 +29,7 @@ export type RunAnalysis = {
   readonly unnecessary: readonly UnnecessaryElection[]
   /** The rows at which elections start. */
   readonly elections: readonly number[]
-  readonly inNameOnly: readonly UnavailableLeaderSpan[]
+  readonly unavailable: readonly UnavailableLeaderSpan[]
 }
 
 /** A limit stopped the run before its planned end, `to`. */
@@ -69,9 +69,9 @@ export class LeaderLane {
   }
 
   /** `stop` is set if a limit ended the run early. */
-  finish(until: number, { unnecessary, inNameOnly }: RunAnalysis, stop?: LimitStop): Lane {
+  finish(until: number, { unnecessary, unavailable }: RunAnalysis, stop?: LimitStop): Lane {
     for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
-    this.showAll(splitLeaderships(this.leaderships, inNameOnly))
+    this.showAll(splitLeaderships(this.leaderships, unavailable))
     for (const { track, now } of this.ranks) if (now) this.close(track, now, until)
     const wrong = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
     for (const { from, to, row } of unnecessary) wrong.push(from, to, 'failed', 'unnecessary election', row)
@@ -148,10 +148,10 @@ export class LeaderLane {
 /** Splits each leadership where the leader was unavailable. The leaderships of each node must be in time order. */
 function splitLeaderships(
   leaderships: readonly LeadershipInterval[],
-  inNameOnly: readonly UnavailableLeaderSpan[],
+  unavailable: readonly UnavailableLeaderSpan[],
 ): LeadershipInterval[] {
   const stretches = groupBy(
-    inNameOnly.toSorted((a, b) => a.from - b.from),
+    unavailable.toSorted((a, b) => a.from - b.from),
     ({ node }) => node,
   )
   const passed = new Map<number, number>()

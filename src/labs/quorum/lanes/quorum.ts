@@ -27,13 +27,13 @@ export type LaneWorld = Pick<
 
 /**
  * The lanes of one run, top to bottom.
- * @param judged the unnecessary elections and unavailable leaders
+ * @param analysis the unnecessary elections and unavailable leaders
  */
 export const quorumLanes = (
   trace: Trace,
   world: LaneWorld,
-  judged: RunAnalysis = { unnecessary: [], elections: [], inNameOnly: [] },
-): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, judged), trace)
+  analysis: RunAnalysis = { unnecessary: [], elections: [], unavailable: [] },
+): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, analysis), trace)
 
 /** The timers, by the kind of row that sets them. */
 const timers = new Map<number, Timer>([
@@ -69,7 +69,7 @@ class QuorumLanePass implements RowPass {
   constructor(
     private readonly trace: Trace,
     private readonly world: LaneWorld,
-    private readonly judged: RunAnalysis,
+    private readonly analysis: RunAnalysis,
   ) {
     for (const [subject, { name, node, host }] of trace.subjects.entries()) {
       if (node === undefined || host === undefined) continue
@@ -138,9 +138,9 @@ class QuorumLanePass implements RowPass {
       expired.length > 0 ? expired : [...this.nodes].sort((a, b) => a.smallestMargin - b.smallestMargin).slice(0, 1)
     return {
       lanes: [
-        this.leader.finish(until, this.judged, this.stop()),
+        this.leader.finish(until, this.analysis, this.stop()),
         ...this.nodes.map((lane) => lane.finish(until, timed.includes(lane))),
-        countLane(this.trace, 'election', this.judged.elections),
+        countLane(this.trace, 'election', this.analysis.elections),
       ],
     }
   }

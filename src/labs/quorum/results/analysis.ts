@@ -17,7 +17,7 @@ export function analyzeRun(
   world: QuorumWorld,
 ): {
   readonly unnecessary: readonly TimelineSpan[]
-  readonly inNameOnly: readonly UnavailableLeader[]
+  readonly unavailable: readonly UnavailableLeader[]
   readonly elections: readonly number[]
   readonly opens: InitialView
 } {
@@ -27,5 +27,5 @@ export function analyzeRun(
   const elections = electionsOf(trace, world).map(({ row }) => row)
   const counted = rangeOfRows(trace, [...elections, ...fetchTimeouts(trace).map(({ row }) => row)])
   const opens = { ...openingViewOf(trace, world), counted }
-  return { unnecessary, elections, inNameOnly: unavailableLeaders(trace, world), opens }
+  return { unnecessary, elections, unavailable: unavailableLeaders(trace, world), opens }
 }

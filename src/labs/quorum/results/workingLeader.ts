@@ -68,7 +68,7 @@ export type UnavailableLeader = {
   readonly why: 'paused' | 'stopped' | 'cut off'
 }
 
-type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly inName: readonly UnavailableLeader[] }
+type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavailable: readonly UnavailableLeader[] }
 
 const availabilityCache = new WeakMap<Trace, LeaderAvailability>()
 
@@ -90,7 +90,7 @@ export const concurrentLeaders = (trace: Trace, world: QuorumWorld): readonly Ru
   leaderAvailabilityOf(trace, world).several
 
 export const unavailableLeaders = (trace: Trace, world: QuorumWorld): readonly UnavailableLeader[] =>
-  leaderAvailabilityOf(trace, world).inName
+  leaderAvailabilityOf(trace, world).unavailable
 
 /** The total time without a working leader, in ms. */
 export const leaderlessTime = (trace: Trace, world: QuorumWorld): number =>
@@ -103,15 +103,15 @@ type AvailabilityInterval = RowInterval & { readonly why: UnavailableLeader['why
 
 function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailability {
   const run = quorumHistory(trace)
-  const abilities = nodeAvailabilityOf(trace, run, withEffectiveCuts(trace, world))
+  const availabilityOf = nodeAvailabilityOf(trace, run, withEffectiveCuts(trace, world))
   const worked: RowInterval[] = []
-  const inName: UnavailableLeader[] = []
+  const unavailable: UnavailableLeader[] = []
   for (const leadership of leadershipsOf(run))
-    for (const { why, at, to, row, endRow } of clipToLeadership(leadership, abilities(leadership.node))) {
+    for (const { why, at, to, row, endRow } of clipToLeadership(leadership, availabilityOf(leadership.node))) {
       if (why === undefined) worked.push({ at, to, row, endRow })
-      else appendMerged(inName, { node: leadership.node, from: at, to, row, why })
+      else appendMerged(unavailable, { node: leadership.node, from: at, to, row, why })
     }
-  return { inName, ...gapsAndOverlaps(trace, worked) }
+  return { unavailable, ...gapsAndOverlaps(trace, worked) }
 }
 
 /** Removes the cuts that dropped no message. */
@@ -124,11 +124,11 @@ const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
 })
 
 /** Merges adjacent intervals with the same node and reason. */
-function appendMerged(inName: UnavailableLeader[], next: UnavailableLeader): void {
-  const last = inName.at(-1)
+function appendMerged(unavailable: UnavailableLeader[], next: UnavailableLeader): void {
+  const last = unavailable.at(-1)
   const continues = last && last.node === next.node && last.to === next.from && last.why === next.why
-  if (continues) inName[inName.length - 1] = { ...last, to: next.to }
-  else inName.push(next)
+  if (continues) unavailable[unavailable.length - 1] = { ...last, to: next.to }
+  else unavailable.push(next)
 }
 
 /**

@@ -66,72 +66,73 @@ function adviceInputOf(scenario: Scenario, index: number): AdviceInput | undefin
 const oneWay = ({ quorum, world }: AdviceInput, from: number, to: number): number =>
   linkLatencyOf(quorum, from, to) ?? world.latency
 
-const roundTrip = (sums: AdviceInput, a: number, b: number): number => oneWay(sums, a, b) + oneWay(sums, b, a)
+const roundTrip = (input: AdviceInput, a: number, b: number): number => oneWay(input, a, b) + oneWay(input, b, a)
 
 const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[node]?.name ?? ''
-const namesOf = (sums: AdviceInput, nodes: readonly number[]): string =>
-  formatList(nodes.map((node) => nameOf(sums, node)))
+const namesOf = (input: AdviceInput, nodes: readonly number[]): string =>
+  formatList(nodes.map((node) => nameOf(input, node)))
 
 const describeIdleFetch = (trip: number): string =>
   `An idle Fetch takes ${MAX_FETCH_WAIT + trip} ms: ${MAX_FETCH_WAIT} ms long poll and ${trip} ms round trip.`
 
 /** The fetch timer margin on an idle log: F - W - round trip. */
-const idleMargin = (sums: AdviceInput, node: number): number =>
-  sums.config.fetchTimeout - MAX_FETCH_WAIT - roundTrip(sums, node, sums.leader)
+const idleMargin = (input: AdviceInput, node: number): number =>
+  input.config.fetchTimeout - MAX_FETCH_WAIT - roundTrip(input, node, input.leader)
 
 /** Runs all checks for a variant. */
 export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly TimeoutAdvice[] {
-  const sums = adviceInputOf(scenario, variant)
-  if (!sums || sums.followers.length === 0) return []
-  const [own, ...others] = withEachLeader(sums).map(checksOf)
+  const input = adviceInputOf(scenario, variant)
+  if (!input || input.followers.length === 0) return []
+  const [own, ...others] = withEachLeader(input).map(checksOf)
   // After an election, any voter can be the leader.
   return others.reduce((found, checks, n) => {
     const failed = checks.filter(({ holds, rule }) => !holds && found.every((each) => each.rule !== rule || each.holds))
     const named = failed.map((check) => ({
       ...check,
-      description: `With ${nameOf(sums, sums.followers[n])} as the leader: ${check.description}`,
+      description: `With ${nameOf(input, input.followers[n])} as the leader: ${check.description}`,
     }))
     return [...found.filter(({ rule }) => failed.every((each) => each.rule !== rule)), ...named]
   }, own)
 }
 
 /** The first one has the initial leader. */
-function withEachLeader(sums: AdviceInput): AdviceInput[] {
-  const voters = [sums.leader, ...sums.followers]
-  return voters.map((leader) => ({ ...sums, leader, followers: voters.filter((voter) => voter !== leader) }))
+function withEachLeader(input: AdviceInput): AdviceInput[] {
+  const voters = [input.leader, ...input.followers]
+  return voters.map((leader) => ({ ...input, leader, followers: voters.filter((voter) => voter !== leader) }))
 }
 
-function checksOf(sums: AdviceInput): readonly TimeoutAdvice[] {
+function checksOf(input: AdviceInput): readonly TimeoutAdvice[] {
   return [
-    ...byRoundTrip(sums).map((nodes) => checkIdleFetch(sums, nodes)),
-    ...checkRequestTimeout(sums),
-    checkSingleLoss(sums),
-    ...checkBeginEpochTicks(sums),
-    checkElectionTimeout(sums),
-    ...checkLeaderSurvivesPreVote(sums),
+    ...byRoundTrip(input).map((nodes) => checkIdleFetch(input, nodes)),
+    ...checkRequestTimeout(input),
+    checkSingleLoss(input),
+    ...checkBeginEpochTicks(input),
+    checkElectionTimeout(input),
+    ...checkLeaderSurvivesPreVote(input),
   ]
 }
 
 /** Groups followers with the same latencies to and from the leader, in node order. */
-function byRoundTrip(sums: AdviceInput): (readonly number[])[] {
-  const latencies = (node: number): string => `${oneWay(sums, node, sums.leader)} ${oneWay(sums, sums.leader, node)}`
-  return [...groupBy(sums.followers, latencies).values()]
+function byRoundTrip(input: AdviceInput): (readonly number[])[] {
+  const latencies = (node: number): string =>
+    `${oneWay(input, node, input.leader)} ${oneWay(input, input.leader, node)}`
+  return [...groupBy(input.followers, latencies).values()]
 }
 
 /**
  * I1: a healthy follower never times out. An idle Fetch waits for W, and its response must arrive before the fetch
  * timer expires.
  */
-function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
+function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
   const [node = 0] = nodes
-  const { config, leader } = sums
-  const up = oneWay(sums, node, leader)
-  const down = oneWay(sums, leader, node)
+  const { config, leader } = input
+  const up = oneWay(input, node, leader)
+  const down = oneWay(input, leader, node)
   const sum = MAX_FETCH_WAIT + up + down
   const spare = config.fetchTimeout - sum
   const holds = spare > 0
   // A response that arrives after the request timeout is ignored.
-  const isRequestFirst = sums.behavior.requestSlots !== 'by id' && config.requestTimeout < config.fetchTimeout
+  const isRequestFirst = input.behavior.requestSlots !== 'by id' && config.requestTimeout < config.fetchTimeout
   const margin = isRequestFirst
     ? `The request timeout of ${config.requestTimeout} ms expires before the fetch timeout, and leaves a margin of ${Math.max(0, config.requestTimeout - sum)} ms`
     : `The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms`
@@ -140,7 +141,7 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
     key: FETCH,
     rule: 'I1',
     holds,
-    about: `An idle Fetch from ${namesOf(sums, nodes)} completes in time`,
+    about: `An idle Fetch from ${namesOf(input, nodes)} completes in time`,
     description: holds
       ? `${parts} ${margin} for a leader pause.`
       : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
@@ -148,15 +149,15 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
 }
 
 /** The follower whose round trip to the leader is the longest. */
-const farthestFollower = (sums: AdviceInput): number =>
-  sums.followers.reduce((a, b) => (idleMargin(sums, b) < idleMargin(sums, a) ? b : a), sums.followers[0] ?? 0)
+const farthestFollower = (input: AdviceInput): number =>
+  input.followers.reduce((a, b) => (idleMargin(input, b) < idleMargin(input, a) ? b : a), input.followers[0] ?? 0)
 
 /** From 3.8, a response that arrives after the request timeout is ignored. An idle Fetch must complete before then. */
-function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
-  if (sums.behavior.requestSlots === 'by id') return []
-  const trip = roundTrip(sums, farthestFollower(sums), sums.leader)
+function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
+  if (input.behavior.requestSlots === 'by id') return []
+  const trip = roundTrip(input, farthestFollower(input), input.leader)
   const sum = MAX_FETCH_WAIT + trip
-  const { requestTimeout } = sums.config
+  const { requestTimeout } = input.config
   const holds = requestTimeout > sum
   const parts = `${describeIdleFetch(trip)} The request timeout of ${requestTimeout} ms`
   return [
@@ -173,22 +174,22 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
 }
 
 /** I5: after a Fetch or its response is silently lost, the retry completes in time. */
-function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
-  const { config, behavior } = sums
-  const node = farthestFollower(sums)
+function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
+  const { config, behavior } = input
+  const node = farthestFollower(input)
   const common = { key: REQUEST, rule: 'I5', about: 'A follower tolerates 1 lost Fetch or response' } as const
   if (behavior.requestSlots === 'by id') {
     const description =
       'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
     return { ...common, holds: false, description }
   }
-  const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
+  const idle = MAX_FETCH_WAIT + roundTrip(input, node, input.leader)
   const timeout = `The request timeout of ${config.requestTimeout} ms`
   if (config.requestTimeout <= idle) {
     const description = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not.`
     return { ...common, holds: false, moot: true, description }
   }
-  const detour = retryDetour(sums, node)
+  const detour = retryDetour(input, node)
   const room = config.fetchTimeout - idle - detour
   const holds = config.requestTimeout < room
   const parts = `A retry takes ${idle + detour} ms${detour > 0 ? `, including a ${detour} ms detour to another voter` : ''}. That leaves ${Math.max(room, 0)} ms of the fetch timeout. ${timeout}`
@@ -196,8 +197,8 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
     ...common,
     holds,
     description: holds
-      ? `${parts} is shorter, so ${nameOf(sums, node)} retries in time.`
-      : `${parts} is not shorter, so ${nameOf(sums, node)} retries too late.`,
+      ? `${parts} is shorter, so ${nameOf(input, node)} retries in time.`
+      : `${parts} is not shorter, so ${nameOf(input, node)} retries too late.`,
   }
 }
 
@@ -211,10 +212,10 @@ const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) *
  * `request`. Undefined if no request timeout would help or there are no followers.
  */
 export function leastTimeoutsFor(scenario: Scenario, variant: number, request = 0): SuggestedTimeouts | undefined {
-  const sums = adviceInputOf(scenario, variant)
-  if (!sums || sums.followers.length === 0 || sums.behavior.requestSlots === 'by id') return undefined
+  const input = adviceInputOf(scenario, variant)
+  if (!input || input.followers.length === 0 || input.behavior.requestSlots === 'by id') return undefined
   const worst = (timeOf: (each: AdviceInput, node: number) => number): number =>
-    Math.max(...withEachLeader(sums).map((each) => MAX_FETCH_WAIT + timeOf(each, farthestFollower(each))))
+    Math.max(...withEachLeader(input).map((each) => MAX_FETCH_WAIT + timeOf(each, farthestFollower(each))))
   const idle = worst((each, node) => roundTrip(each, node, each.leader))
   const retry = worst((each, node) => roundTrip(each, node, each.leader) + retryDetour(each, node))
   const requestTimeout = request > idle ? request : nextHundred(idle)
@@ -238,20 +239,20 @@ export const withTimeouts = (
 ): Scenario => setSetting(setSetting(scenario, variant, FETCH, fetchTimeout), variant, REQUEST, requestTimeout)
 
 /** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */
-const retryDetour = (sums: AdviceInput, node: number): number =>
-  sums.behavior.voterFetches === 'best node' ? longestDetour(sums, node) : 0
+const retryDetour = (input: AdviceInput, node: number): number =>
+  input.behavior.voterFetches === 'best node' ? longestDetour(input, node) : 0
 
 /** From 3.9.1, the retry may first go to a voter that rejects it. */
-const longestDetour = (sums: AdviceInput, node: number): number =>
-  Math.max(0, ...sums.followers.filter((other) => other !== node).map((other) => roundTrip(sums, node, other)))
+const longestDetour = (input: AdviceInput, node: number): number =>
+  Math.max(0, ...input.followers.filter((other) => other !== node).map((other) => roundTrip(input, node, other)))
 
 /** I2: if BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
-function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
-  if (sums.behavior.beginQuorumEpoch !== 'stale voters') return []
-  const node = farthestFollower(sums)
-  const trip = roundTrip(sums, node, sums.leader)
+function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
+  if (input.behavior.beginQuorumEpoch !== 'stale voters') return []
+  const node = farthestFollower(input)
+  const trip = roundTrip(input, node, input.leader)
   const sum = MAX_FETCH_WAIT + trip
-  const half = Math.floor(sums.config.fetchTimeout / 2)
+  const half = Math.floor(input.config.fetchTimeout / 2)
   const holds = sum < half
   const parts = `${describeIdleFetch(trip)} Half the fetch timeout is ${half} ms.`
   return [
@@ -268,12 +269,12 @@ function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
 }
 
 /** An election completes and is announced before another voter starts one. */
-function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
-  const { config, behavior, followers, leader } = sums
+function checkElectionTimeout(input: AdviceInput): TimeoutAdvice {
+  const { config, behavior, followers, leader } = input
   const voters = [leader, ...followers]
   const pairs = voters.flatMap((a) => voters.filter((b) => b !== a).map((b) => [a, b] as const))
-  const trip = Math.max(0, ...pairs.map(([a, b]) => roundTrip(sums, a, b)))
-  const way = Math.max(0, ...pairs.map(([a, b]) => oneWay(sums, a, b)))
+  const trip = Math.max(0, ...pairs.map(([a, b]) => roundTrip(input, a, b)))
+  const way = Math.max(0, ...pairs.map(([a, b]) => oneWay(input, a, b)))
   const rounds = behavior.preVote === 'asked' ? 2 : 1
   const sum = rounds * trip + way
   const holds = config.electionTimeout > sum
@@ -288,10 +289,10 @@ function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
 }
 
 /** I9: check-quorum does not expire while the leader's only follower repeats pre-vote rounds. */
-function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
-  const { config, behavior, leader } = sums
+function checkLeaderSurvivesPreVote(input: AdviceInput): TimeoutAdvice[] {
+  const { config, behavior, leader } = input
   if (behavior.preVote !== 'asked') return []
-  const trip = roundTrip(sums, farthestFollower(sums), leader)
+  const trip = roundTrip(input, farthestFollower(input), leader)
   const gap = config.fetchTimeout + trip
   const check = Math.trunc(1.5 * config.fetchTimeout)
   const holds = gap < check
@@ -312,9 +313,9 @@ const ACCEPTS = 'KIP-1236 accepts'
 
 /** Marks the settings that the KIP-1236 bound would reject, and the harmful ones that it would accept. */
 export function proposedBoundMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
-  const sums = adviceInputOf(scenario, variant)
-  if (!sums?.quorum.proposedBound) return []
-  const { fetchTimeout } = sums.config
+  const input = adviceInputOf(scenario, variant)
+  if (!input?.quorum.proposedBound) return []
+  const { fetchTimeout } = input.config
   const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
   const rest = broken
     .filter(({ key, rule }) => key !== FETCH || rule === 'I1')

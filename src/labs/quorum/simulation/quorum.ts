@@ -216,23 +216,23 @@ class Quorum {
     // A fault that pauses or ends the process at the instant of its start needs a state to act on.
     if (node.isStarting && ['pause', 'shutdown', 'stop'].includes(event.what)) this.finishStart(node)
     const runs = node.role !== ABSENT
-    const looks = runs && node.pausedUntil === UNSET
+    const isActive = runs && node.pausedUntil === UNSET
     switch (event.what) {
       case 'pause':
-        if (!looks || event.until <= event.at) return
+        if (!isActive || event.until <= event.at) return
         this.traceNodeEvent(node, event, 'pause')
         node.pausedUntil = event.until
         return
       case 'resign':
-        if (!looks || node.role !== LEADER) return
+        if (!isActive || node.role !== LEADER) return
         node.leaderState.resignRow = this.traceNodeEvent(node, event, 'resign')
         node.leaderState.resignRequested = true
         return this.wakeNow(node, node.leaderState.resignRow)
       case 'append':
-        if (!looks || node.role !== LEADER) return
+        if (!isActive || node.role !== LEADER) return
         return this.append(node, this.traceNodeEvent(node, event, 'append'))
       case 'shutdown': {
-        if (!looks) return
+        if (!isActive) return
         const row = this.traceNodeEvent(node, event, 'shutdown')
         node.isShuttingDown = true
         node.shutdownDeadline = this.clock.now + SHUTDOWN_TIMEOUT
