@@ -7,7 +7,9 @@ import {
   leastTimeoutsFor,
   proposedBoundMarks,
   quorumFaultRemarks,
+  type SuggestedTimeouts,
   timeoutAdviceFor,
+  withTimeouts,
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
@@ -110,6 +112,14 @@ describe('timeout advice', () => {
             [],
           )
       }
+  })
+
+  test('with 2 voters, the suggested timeouts allow for a retry that the follower sends to itself', () => {
+    const scenario = edit.setWorld(setVoters(start, 2), { latency: 100 })
+    const least = leastTimeoutsFor(scenario, 3) as SuggestedTimeouts
+    expect(least).toEqual({ requestTimeout: 800, fetchTimeout: 1800 })
+    const input = runInputOf(withTimeouts(scenario, 3, least), 3)
+    for (let seed = 1; seed <= 8; seed++) expect(fetchTimeouts(run({ ...input, seed }).trace)).toEqual([])
   })
 
   test('the BeginQuorumEpoch check applies since 4.2', () => {

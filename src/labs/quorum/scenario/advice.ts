@@ -242,9 +242,9 @@ export const withTimeouts = (
 const retryDetour = (input: AdviceInput, node: number): number =>
   input.behavior.voterFetches === 'best node' ? longestDetour(input, node) : 0
 
-/** From 3.9.1, the retry may first go to a voter that rejects it. */
+/** From 3.9.1, the retry may first go to a voter that rejects it. That can be the follower itself. */
 const longestDetour = (input: AdviceInput, node: number): number =>
-  Math.max(0, ...input.followers.filter((other) => other !== node).map((other) => roundTrip(input, node, other)))
+  Math.max(0, ...input.followers.map((other) => roundTrip(input, node, other)))
 
 /** I2: if BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
 function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
