@@ -30,7 +30,7 @@ export type Condition = {
    */
   readonly spare: number
   readonly holds: boolean
-  /** An assumption, or the reason why the condition fails for any values. */
+  /** An assumption, or the reason why the condition fails whatever its margin. */
   readonly note?: string
 }
 
@@ -60,7 +60,7 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   const w = (times = 1): Term => ({ label: 'long poll', value: config.maxFetchWait, times, from: 'constant' })
   const ways = (times = 1): Term[] => [link('request latency', up, times), link('response latency', down, times)]
   const half = setting('half the fetch timeout', FETCH, Math.floor(config.fetchTimeout / 2))
-  return [
+  const conditions = [
     condition('I1', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
     ...(behavior.beginQuorumEpoch === 'stale voters'
       ? [condition('I2', 'A healthy voter receives no BeginQuorumEpoch', [w(), ...ways()], '<', [half])]
@@ -68,6 +68,9 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
     condition('I4', 'A follower tolerates 1 connection reset when a response is due', [f], '>', [w(2), ...ways(2), b]),
     silentLoss(world, leader, follower, [q], [f, w(-1), ...ways(-1)]),
   ]
+  if (behavior.requestSlots === 'by id' || q.value > sumOf([w(), ...ways()])) return conditions
+  const note = 'The request timeout is too short for an idle Fetch, so the follower ignores every response.'
+  return conditions.map((each) => (each.id === 'I2' ? each : { ...each, holds: false, note }))
 }
 
 /**

@@ -73,6 +73,13 @@ describe('the rules of the fetch timer', () => {
     expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('does not wake') })
   })
 
+  it('I1, I4 and I5 fail if every idle Fetch reaches the request timeout, except in 3.7', () => {
+    const failing = (asked: QuorumWorld) => conditionsOf(asked, 1, 2).flatMap(({ id, holds }) => (holds ? [] : id))
+    expect(failing(world(2000, 10, {}, 520))).toEqual(['I1', 'I4', 'I5'])
+    expect(failing(world(2000, 10, {}, 521))).toEqual([])
+    expect(failing(world(2000, 10, { requestSlots: 'by id' }, 520))).toEqual(['I5'])
+  })
+
   it('take the latency of each way, at its slowest', () => {
     const way = (from: number, to: number, at: number, latency: number) => ({
       from,
