@@ -74,7 +74,7 @@ export class Cluster implements Brokers {
     )
   }
 
-  /** By partition, the batches in the log of the leader. Without one, it is the log of the replica that would lead. */
+  /** By partition, the batches in the log of the leader. Without one, it is the log of the last leader. */
   get logs(): number[][] {
     return this.controller.metadata.partitions.map(({ lastLeader }, partition) =>
       (this.replicaOf(partition, lastLeader)?.log ?? []).map(({ batch }) => batch),

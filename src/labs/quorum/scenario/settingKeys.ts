@@ -9,7 +9,6 @@ export const ELECTION = 'controller.quorum.election.timeout.ms'
 
 export type SettingName = Exclude<keyof QuorumConfig, 'maxFetchWait'>
 
-/** In form order. */
 export const settingKeys: { readonly [name in SettingName]: string } = {
   fetchTimeout: FETCH,
   electionTimeout: ELECTION,

@@ -1,4 +1,5 @@
-// The state of one raft node: role, epoch, log, timers and process. RaftNode extends it, so a node is a single object on the hot path.
+// The state of one Raft node: role, epoch, log, timers and process. RaftNode extends it, so a node is a single object
+// on the hot path.
 
 import * as rule from '../../trace/rules.ts'
 import { ABSENT, UNSET } from '../codes.ts'

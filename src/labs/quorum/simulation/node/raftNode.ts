@@ -1,5 +1,5 @@
-// The state of one Raft node and the trace events that it writes. Its logic is in polls.ts, requests.ts and
-// responses.ts. Its loop is in raftThread.ts.
+// Changes the state of one Raft node (nodeState.ts), and writes the trace events for that. Its logic is in polls.ts,
+// requests.ts and responses.ts. Its loop is in raftThread.ts.
 //
 // Kafka       raft/QuorumState and its states (FollowerState, CandidateState, ...), KafkaRaftClient.
 // Leaves out  snapshots, dynamic voters, listeners.
