@@ -114,7 +114,7 @@ describe('the compiled world', () => {
     ])
   })
 
-  test('each release names its row, and every setting in force', () => {
+  test('each release gives its behavior and effective settings', () => {
     for (const { id } of controllerReleases) {
       const scenario = edit.setKafkaRelease(start, 1, id)
       expect([id, compiled(scenario, 1).behavior, compiled(scenario, 1).config.fetchTimeout]).toEqual([

@@ -176,7 +176,7 @@ test.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
   },
 )
 
-test('a thread spins until it waits again, whatever comes in between', () => {
+test('a busy loop lasts until the next wait, even if messages arrive', () => {
   const { group } = drawn(presetScenario('spinning-follower'), 1)
   expect(marks(group, 'node 2', 'span', true)).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
 })
@@ -271,7 +271,7 @@ test('the end of every arrow links to its arrival or its loss', () => {
   expect(heads.filter(({ head }) => head >= 0).length).toBeGreaterThan(50)
 })
 
-test('a run that a limit stopped says so where the rest of it would be', () => {
+test('the leader lane marks the time after a limit stopped the run', () => {
   const { until, ...scenario } = asked('one-lost-answer', '3.9.0', {}, 60_000)
   const input = runInputOf({ ...scenario, until }, 0, 200) as QuorumInput
   const { trace } = run(input)

@@ -39,7 +39,7 @@ const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(highestEp
 /** When each leader after the first was elected, by variant. */
 const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roleChanges(trace, 'Leader'))
 
-test('every preset is a lesson here', () => {
+test('every preset has an expected outcome', () => {
   const texts = lessons.map(([id]) => id)
   expect([...new Set(texts)].sort()).toEqual(quorumPresets.map(({ id }) => id).sort())
 })
@@ -99,7 +99,7 @@ describe('the key events of each preset', () => {
   test('G23: the hand-over takes 30 ms, and 50 with pre-vote', () =>
     expect(came(of('clean-resign'))).toEqual([['130 n2 Leader 2'], ['130 n2 Leader 2'], ['150 n2 Leader 2']]))
 
-  test('G25: two lead at once until the old one hears of it', () => {
+  test('G25: there are 2 leaders until the old one learns of the new epoch', () => {
     const trace = traceOf(of('one-way-cuts'), 2)
     expect(roleChanges(trace).filter((line) => /^(2020 n2|3020 n1)/.test(line))).toEqual([
       '2020 n2 Leader 2',
@@ -119,7 +119,7 @@ describe('the key events of each preset', () => {
       '4300 n2 Leader 4',
     ]))
 
-  test('G28: unnecessary BeginQuorumEpoch to the fast one', () =>
+  test('G28: the nearby follower gets an unnecessary BeginQuorumEpoch', () =>
     expect(sentMessages(traceOf(of('one-slow-follower'), 2), 'BeginQuorumEpoch').slice(0, 6)).toEqual([
       '700 n2',
       '1050 n3',
@@ -184,7 +184,7 @@ describe('what the hints of the presets promise', () => {
     expect(outcomes(sound)).toEqual(Array(4).fill('n1 leads epoch 1, margin 1480'))
   })
 
-  test('begin-quorum-epoch-lost-first: with a shorter request timeout the old ones tell it again', () =>
+  test('begin-quorum-epoch-lost-first: with a shorter request timeout, older releases resend BeginQuorumEpoch', () =>
     expect(burnt(inAll(of('begin-quorum-epoch-lost-first'), REQUEST, 600))).toEqual([1, 1, 1, 1]))
 
   test('return-of-a-node: pre-vote alone is enough', () =>
@@ -195,7 +195,7 @@ describe('what the hints of the presets promise', () => {
     expect(outcomes(least)[0]).toBe('n1 leads epoch 1, margin 1')
   })
 
-  test('asymmetric-latency: turned round it is the same', () => {
+  test('asymmetric-latency: swapping the directions gives the same result', () => {
     const turned = setWorldOverrides(setLinkLatency(of('asymmetric-latency'), 1, 0, 450), 1, { latency: 50 })
     expect(came(turned)[1]?.[0]).toBe('1500 n2 Leader 2')
   })

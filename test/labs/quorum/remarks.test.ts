@@ -59,7 +59,7 @@ describe('timeout advice', () => {
     ['G17: 1479 is not', '3.9.0', 1479, true, /n2 retries in time/],
     ['nothing helps in 3.7', '3.7', 1000, false, /does not wake the follower/],
     ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms is not shorter/],
-    ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 ms is shorter/],
+    ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms is shorter/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(scenario, 0, 'I5')
@@ -73,7 +73,7 @@ describe('timeout advice', () => {
     expect(advice(edit.setSetting(start, 2, REQUEST, 521), 2, 'request')[0]?.holds).toBe(true)
   })
 
-  test('survival does not apply where each Fetch is sent again anyway, and the advice names a pair that holds', () => {
+  test('the check of 1 lost message does not apply if every Fetch times out', () => {
     const far = edit.setWorld(edit.setSetting(start, 1, REQUEST, 600), { latency: 200 })
     const [found] = advice(far, 1, 'I5')
     expect(found).toMatchObject({ holds: false, moot: true })
@@ -130,7 +130,7 @@ describe('timeout advice', () => {
     expect(tight?.description).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
   })
 
-  test('an election takes a round trip, two with pre-vote, and a way more', () => {
+  test('an election takes 1 round trip, or 2 with pre-vote, plus the announcement', () => {
     const far = edit.setWorld(start, { latency: 250 })
     expect(advice(far, 1, 'election')[0]).toMatchObject({ holds: true })
     expect(advice(far, 3, 'election')[0]).toMatchObject({ holds: false, key: ELECTION })

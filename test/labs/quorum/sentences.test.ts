@@ -172,7 +172,7 @@ describe('a change of state', () => {
     expect(description).toBe(text)
   })
 
-  it('tells a vote from a new epoch', () => {
+  it('distinguishes a vote from a new epoch', () => {
     const story = new QuorumTraceBuilder(3)
     const cause = story.arrived(2, 'Vote', 3)
     const first = story.role(2, 'Follower', 'Unattached', 2, NONE, { cause })
@@ -190,7 +190,7 @@ describe('a message', () => {
     )
   })
 
-  it('that makes its receiver a follower says nothing of the kind', () => {
+  it('that makes its receiver a follower is not described as having no effect', () => {
     const text = said((story) => {
       const row = story.arrived(2, 'BeginQuorumEpoch', 1)
       story.role(2, 'Unattached', 'Follower', 1, 1, { cause: row })

@@ -66,7 +66,7 @@ test.each(controllerReleases.map(({ id, settingsRelease }) => [id, settingsRelea
   },
 )
 
-describe('each offered release says what it said when asked', () => {
+describe('each offered release gives its recorded verdict', () => {
   test('there are cases', () => expect(cases.length).toBe(53))
 
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {
@@ -81,7 +81,7 @@ describe('each offered release says what it said when asked', () => {
     }
   })
 
-  test('what fails only at its first timer is told so, and cannot be asked', () => {
+  test('a value that fails only at its first timer is reported and cannot be run', () => {
     for (const { input, verdicts } of cases)
       for (const { id, settingsRelease } of controllerReleases)
         for (const key of holding(verdicts, settingsRelease)?.later?.keys ?? []) {
@@ -92,7 +92,7 @@ describe('each offered release says what it said when asked', () => {
   })
 })
 
-describe('what a person can pick', () => {
+describe('the releases that can be selected', () => {
   test('nine releases of a quorum, 3.9 as two', () =>
     expect(controllerReleases.map(({ id }) => id)).toEqual([
       '3.7',

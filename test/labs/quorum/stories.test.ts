@@ -221,7 +221,7 @@ describe('G22: the leader pauses', () => {
   })
 })
 
-describe('G24: the way from the leader to n2 is cut', () => {
+describe('G24: the link from the leader to n2 is cut', () => {
   it('replaces a reachable leader in 3.9', () => {
     const story = play('kraft-3.9.0', 3, {
       cuts: [cut(1, 2)],

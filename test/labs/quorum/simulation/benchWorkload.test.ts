@@ -29,7 +29,7 @@ test('the engine does the work that a workload counts', () => {
   expect(countWorkloadEvents(traceOf(defaults))).toBe(2_282)
 })
 
-test('the dice of a workload take as many messages as it counts, of which so many are asked for again, and nobody is elected', () => {
+test('a workload with losses has the expected lost messages and retries, and no election', () => {
   const trace = traceOf(lossy)
   const rows = Array.from({ length: trace.rows }, (_, row) => row)
   const ofKind = (kind: number) => rows.filter((row) => kindOf(trace, row) === kind)

@@ -48,7 +48,7 @@ describe('a log with epochs, of which some hold no record', () => {
     )
   })
 
-  test('is as long as the cut lets it, and ends in an epoch that begins before it', () => {
+  test('has the truncated length, and its last epoch starts before its end', () => {
     const log = logOf([2, 0, 3])
     log.truncate(2, 1)
     expect([log.end, log.lastEpoch]).toEqual([1, 2])

@@ -56,7 +56,7 @@ describe('a follower of an idle leader', () => {
   })
 })
 
-test('a returning node deposes a healthy leader, unless it asks first', () => {
+test('a returning node replaces a healthy leader, unless it has pre-vote', () => {
   const cuts = [1, 2].flatMap((other) => [cut(3, other, 0, 8_000), cut(other, 3, 0, 8_000)])
   const led = (era: Era): string[] => rolesOf(traceOf(worldOfEra(era, 12_000, { cuts })), 1)
   expect(led('kraft-3.9')[0]).toMatch(/Unattached/)
@@ -86,7 +86,7 @@ test('the nth message from an instant on is lost, and only while it may be', () 
   expect([lost(NEVER), lost(1_000)]).toEqual([1, 0])
 })
 
-test('a fault of the visitor is a row, and arms what it loses', () => {
+test('a fault has a row, which the messages that it drops refer to', () => {
   const faults = [{ at: instant(100), until: instant(700), node: 1, what: 'cut link', index: 0 } as const]
   const trace = traceOf(worldOfEra('kraft-3.9', 900, { faults, cuts: [{ ...cut(1, 2, 100, 700), fault: 0 }] }))
   const [missed] = rowsOf(trace, kind.MISSED, 1)
@@ -95,7 +95,7 @@ test('a fault of the visitor is a row, and arms what it loses', () => {
   )
 })
 
-test('a lone voter that begins anew leads at once, in the next epoch', () => {
+test('a single voter that restarts leads at once, in the next epoch', () => {
   for (const era of eras) {
     const events = [nodeEvent(100, 1, 'stop'), nodeEvent(200, 1, 'start')]
     const roles = rolesOf(traceOf(worldOfEra(era, 1_000, { voters: [1], events })), 1)
@@ -103,7 +103,7 @@ test('a lone voter that begins anew leads at once, in the next epoch', () => {
   }
 })
 
-test('messages of a pause are taken after it, timers first or last', () => {
+test('messages that arrive in a pause are handled after it, before or after the timers', () => {
   const handled = (resumes: 'timers' | 'inbox') => {
     const trace = traceOf(worldOfEra('kraft-3.9', 4_000, { events: [pause(100, 2, 3_000, resumes)] }))
     return [rowsOf(trace, kind.HANDLED, 2).length > 0, rolesOf(trace, 2)[0]]
@@ -137,7 +137,7 @@ describe('a run comes to its end', () => {
   })
 })
 
-test('a thread that spins says so once, and looks each millisecond', () => {
+test('a busy loop writes 1 row and polls every millisecond', () => {
   const world = worldOfEra('kraft-4.1', 3_000, { config: configOf({ F: 1_000 }), latency: ms(100) })
   const spins = rowsOf(traceOf(world), kind.SPIN, 2)
   expect(spins.map((row) => timeOfRow(traceOf(world), row))).toEqual([1_000])

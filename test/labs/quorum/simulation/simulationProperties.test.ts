@@ -63,7 +63,7 @@ test('an epoch has one leader at most', () => {
   )
 })
 
-test('an epoch never falls, whatever a node lives through', () => {
+test('the epoch of a node never decreases', () => {
   fc.assert(
     fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
@@ -79,7 +79,7 @@ test('an epoch never falls, whatever a node lives through', () => {
   )
 })
 
-test('what arrives was sent, and arrives when it was said to', () => {
+test('a message arrives at the time in its SENT row', () => {
   everyRow((trace, row) => {
     if (kindOf(trace, row) !== kind.ARRIVED) return undefined
     const sent = causeOf(trace, row)
@@ -90,7 +90,7 @@ test('what arrives was sent, and arrives when it was said to', () => {
   })
 })
 
-test('a margin is the deadline before less the instant of the good answer', () => {
+test('a margin is the previous deadline minus the time of the successful response', () => {
   fc.assert(
     fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
@@ -122,7 +122,7 @@ test('a timer that fires was armed by a row whose deadline has come', () => {
   })
 })
 
-test('a parked Fetch is answered as parked, and no later than it may', () => {
+test('a completed Fetch refers to the row at which it started to wait', () => {
   everyRow((trace, row) => {
     if (kindOf(trace, row) !== kind.UNPARKED) return undefined
     const parked = armedByOf(trace, row)
@@ -132,7 +132,7 @@ test('a parked Fetch is answered as parked, and no later than it may', () => {
   })
 })
 
-test('a tick tells voters other than the leader itself', () => {
+test('BeginQuorumEpoch is due only for voters other than the leader', () => {
   everyRow((trace, row) => {
     if (kindOf(trace, row) !== kind.TICK) return undefined
     const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
@@ -140,7 +140,7 @@ test('a tick tells voters other than the leader itself', () => {
   })
 })
 
-test('a thread that spins for a day does not look each millisecond of it', () => {
+test('a busy loop of a day skips the polls that change nothing', () => {
   const { advance, finish } = simulateQuorum(
     worldOfEra('kraft-4.2', 86_400_000, {
       voters: [1],

@@ -27,7 +27,7 @@ function told({ trace, world }: Run) {
   return { headline, caller: ordinary(toPlainText(caller)), tone, row }
 }
 
-test('a quiet one tells of its margin, and that it was stopped', () => {
+test('a stable run that reaches a limit reports its margin and the limit', () => {
   const quiet = ran({}, { rowLimit: 200 })
   const { headline, caller, tone } = told(quiet)
   expect(headline).toBe(1480)
@@ -37,7 +37,7 @@ test('a quiet one tells of its margin, and that it was stopped', () => {
   expect(tone).toBe('bad')
 })
 
-test('one that was stopped before anything was seen has no figure', () => {
+test('a run that reaches a limit before any result has no figure', () => {
   const { trace, world } = ran({}, { rowLimit: 20 })
   const { headline, caller } = told({ trace, world })
   expect(headline).toBeUndefined()
@@ -48,7 +48,7 @@ test('one that was stopped before anything was seen has no figure', () => {
   expect(typeof link === 'object' && 'row' in link && kindOf(trace, link.row as number)).toBe(LIMIT)
 })
 
-test('one that elects at once tells of its elections until then', () => {
+test('a run that reaches a limit reports its elections until then', () => {
   const settings = { fetchTimeout: ms(0), electionTimeout: ms(0) }
   const { trace, world } = ran(settings, { latency: ms(0), rowLimit: 100 })
   expect(told({ trace, world }).caller).toMatch(
@@ -56,6 +56,6 @@ test('one that elects at once tells of its elections until then', () => {
   )
 })
 
-test('one that came to its end is not said to have been stopped', () => {
+test('a complete run mentions no limit', () => {
   expect(told(ran({}, {})).caller).toBe('There is no election')
 })
