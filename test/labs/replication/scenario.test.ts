@@ -32,6 +32,7 @@ describe('a schedule is read', () => {
     ['with no step at all', '', undefined],
     ['a kind of step that there is none of', 'p; x B', 'Step 2, column 4: "x" is not a known step.'],
     ['a broker that there is none of', 'p; f B; f D', 'Step 3, column 11: The broker must be A, B or C.'],
+    ['an error after commas', 'p, c A[h=0,k=1], c B[h=0,x]', 'Step 3, column 25: Expected "]". Write "h=" before "k=".'],
     ['no broker', 'f', 'Step 1, column 2: Expected a space and a broker after "f".'],
     ['something behind a step', 'p; f B x', 'Step 2, column 7: Expected ";" after the broker.'],
     ['a crash that keeps what no log has', 'p\nc A[k=9]', 'Step 2, column 9: The offset must be between 0 and 6.'],

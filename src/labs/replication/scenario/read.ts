@@ -5,7 +5,7 @@ import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
 import { exampleSteps, formatSchedule } from './schedule.ts'
-import { readSchedule, type Schedule, scheduleInWords } from './scheduleText.ts'
+import { readSchedule, type Schedule, scheduleInWords, stepNumberAt } from './scheduleText.ts'
 import { newReplica, type Replication } from './types.ts'
 import { assignments, STEP_MS } from './world.ts'
 
@@ -73,13 +73,8 @@ export function validateSchedule(text: string): Schedule | { readonly problem: s
       hint: `Use at most ${limits.steps} steps.`,
     }
   const read = readSchedule(text)
-  if ('what' in read) {
-    const step = text
-      .slice(0, read.at)
-      .split(/[;\n]/)
-      .filter((part, i, all) => i === all.length - 1 || part.trim() !== '')
-    return { problem: `Step ${step.length}, column ${read.at + 1}: ${read.what}`, hint: SCHEDULE_HINT }
-  }
+  if ('what' in read)
+    return { problem: `Step ${stepNumberAt(text, read.at)}, column ${read.at + 1}: ${read.what}`, hint: SCHEDULE_HINT }
   if (read.steps.length <= limits.steps) return read
   return {
     problem: `The schedule has ${read.steps.length} steps, but the limit is ${limits.steps}.`,

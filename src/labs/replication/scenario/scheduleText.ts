@@ -17,12 +17,15 @@ import { stepInWords, stepTexts } from './stepWords.ts'
 /** A parsed schedule: its steps and their positions in the text. */
 export type Schedule = { readonly steps: readonly Step[]; readonly places: readonly number[] }
 
-/** Parses steps separated by `;`, newlines or a `,` outside brackets. Stops at the first error. */
+/** A `;`, a newline or a `,` outside brackets. */
+const SEPARATOR = /[;\n]|,(?![^[;\n]*\])/
+
+/** Stops at the first error. */
 export function readSchedule(text: string): Schedule | ScheduleError {
   const steps: Step[] = []
   const places: number[] = []
   let at = 0
-  for (const part of text.split(/[;\n]|,(?![^[;\n]*\])/)) {
+  for (const part of text.split(SEPARATOR)) {
     const words = part.trim()
     const place = at + part.indexOf(words)
     at += part.length + 1
@@ -33,6 +36,16 @@ export function readSchedule(text: string): Schedule | ScheduleError {
     places.push(place)
   }
   return { steps, places }
+}
+
+/** The number of the step at a position in the text, counted from 1. */
+export function stepNumberAt(text: string, at: number): number {
+  let end = -1
+  const earlier = text.split(SEPARATOR).filter((part) => {
+    end += part.length + 1
+    return end < at && part.trim() !== ''
+  })
+  return earlier.length + 1
 }
 
 /** The steps of a schedule. Empty if it is invalid. */
