@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
@@ -43,6 +44,16 @@ test('no setting is blamed when all brokers are down', () => {
   expect(texts(setReplication(first, { schedule: 'c A; c B; c C' }), [1, 3])[1]).toBe(
     'All 3 brokers are down at step 3. No tested change of a setting or another input avoids this.',
   )
+})
+
+test.each([
+  ['3.6', 'it needs more than the 3 replicas'],
+  ['3.7', 'the ISR is too small'],
+])('with min.insync.replicas=4, Kafka %s rejects writes while %s', (kafka, reason) => {
+  const variants = [{ name: kafka, kafka, config: { topic: { 'min.insync.replicas': 4 } } }]
+  const scenario = setReplication({ ...first, variants }, { schedule: 'c C; d C; p; r C; f C' })
+  const { model, traces } = runOf(scenario)
+  expect(toPlainText(model.statements(traces[0], scenario, 'rejected')[0].text)).toContain(reason)
 })
 
 test('a run that stops at its event limit claims no result', () => {

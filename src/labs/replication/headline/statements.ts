@@ -60,7 +60,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
 }
 
 function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): Generator<Statement> {
-  const { trace, about, config } = run
+  const { trace, about } = run
   switch (measure) {
     case 'lost':
       return yield* aboutLoss(run)
@@ -74,7 +74,7 @@ function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): 
     case 'rejected':
       return yield about(
         MIN_ISR,
-        `the leader rejects writes while ${config[MIN_ISR] > REPLICAS ? `it needs more than the ${REPLICAS} replicas` : 'the ISR is too small'}`,
+        `the leader rejects writes while ${fieldOf(trace, row, 'minIsr') > REPLICAS ? `it needs more than the ${REPLICAS} replicas` : 'the ISR is too small'}`,
         'acks',
       )
     case 'failed':
