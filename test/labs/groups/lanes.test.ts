@@ -146,6 +146,12 @@ describe('consumer lanes', () => {
     expect(expiriesOf(group)).toEqual([])
   })
 
+  test('a new member that waits for 5 min is removed, and does not seem to leave', () => {
+    const world = worldOf([fault('slow batch', 10_000, 410_000, 0), fault('start', 15_000)])
+    const { group } = draw({ ...world, config: { ...world.config, maxPollInterval: 1_000_000 } })
+    expect(marksOf(group, 'consumer 2', 'dot').map(({ label }) => label)).toEqual(['removed · new member timeout'])
+  })
+
   test.each([
     [100_000, 100_000],
     [400_000, 300_000],

@@ -145,6 +145,7 @@ export class ConsumerLane {
     }
     this.session.stop(at)
     if (why === rule.REBALANCE_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · rebalance timeout', row)
+    else if (why === rule.NEW_MEMBER_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · new member timeout', row)
     else this.details.push(at, at, 'plain', 'left the group', row)
   }
 
