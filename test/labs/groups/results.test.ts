@@ -6,6 +6,7 @@ import type { Value } from '../../../src/kafka/settings/types.ts'
 import { describeBatches } from '../../../src/labs/groups/advice/texts.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { setGroup } from '../../../src/labs/groups/scenario/edit.ts'
+import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { figureOf } from '../../../src/results/measures.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
@@ -94,6 +95,21 @@ test.each(ownScenarios)('a scenario without a preset: %s', (_, id, change, expec
   const scenario = { ...change(presetScenario(id)), title: 'My consumer group' }
   expect(basePresetOf(scenario)).toBeUndefined()
   expect(firstScreen(scenario)).toMatch(expected)
+})
+
+test.each([
+  ['crash', 3, 'static', true],
+  ['crash', 1, 'static', false],
+  ['slow batch', 1, 'static', false],
+  ['slow link', 1, 'static', false],
+  // Whichever consumer is idle, the rebalance after its restart waits for its former session.
+  ...[1, 2, 3].map((consumer) => ['crash', consumer, 'dynamic', false] as const),
+])('with 2 partitions, a %s of consumer %i of 3 %s members is called harmless: %s', (kind, n, members, isHarmless) => {
+  const world = worldWithGroup(3, { partitions: 2 }, [{ kind, node: n - 1, at: 10_050, until: 30_000, on: true }])
+  const config = members === 'static' ? { group: { 'group.instance.id': 'per-consumer' } } : {}
+  const variants = [{ name: members, kafka: '3.0', config }]
+  const texts = firstScreen({ ...presetScenario('consumer-crash'), title: 'My consumer group', world, variants })
+  expect(texts.includes('there are more consumers than partitions'), texts).toBe(isHarmless)
 })
 
 test('a run that reaches its event limit has no figure', () => {

@@ -15,7 +15,7 @@ import type { Gap } from './metrics.ts'
 const subject = 'the group'
 
 /** Any eager rebalance stops the consumers for a few round trips. */
-const NOTABLE_STOP_MS = 1000
+export const NOTABLE_STOP_MS = 1000
 
 export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
   const { longestGap: gap, longestStop, stoodStill, processedTwice, lag, world } = run

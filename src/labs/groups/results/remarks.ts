@@ -1,22 +1,38 @@
+// Remarks that follow the reason: an overload, an idle consumer, a doubtful setting, or a run that stops early.
+
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
+import { restFieldsOf, rowsOfKind, subjectOf, timeOfRow } from '../../../core/trace/trace.ts'
 import { sourcePresetOf } from '../../../scenario/findPreset.ts'
 import type { LabModel } from '../../model.ts'
 import { settingMarks } from '../advice/marks.ts'
+import type { GroupFault } from '../scenario/world.ts'
+import { FIRST_CONSUMER_SUBJECT, READING } from '../trace/events.ts'
+import { lengthOf } from './gaps.ts'
 import { isOverloaded } from './lag.ts'
+import { NOTABLE_STOP_MS } from './readings.ts'
 import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
 import { variantRun } from './variantRun.ts'
 
-/** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
-function describeIdleConsumer({ world, gaps }: VariantRun): RichTextParts {
-  const { consumers, partitions, faults } = world
-  const fault = faults.find(
-    ({ kind, consumer, at }) =>
-      kind !== 'start' &&
-      kind !== 'move coordinator' &&
-      !gaps.some((gap) => gap.consumer === consumer && gap.from <= at && gap.to > at),
+/** Whether a fault hits a consumer that reads nothing, and no rebalance has to wait for it. */
+function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFault): boolean {
+  const reading = rowsOfKind(trace, READING).findLast(
+    (row) => subjectOf(trace, row) === FIRST_CONSUMER_SUBJECT + consumer && timeOfRow(trace, row) <= at,
   )
-  return fault && consumers.length > partitions
+  if (reading !== undefined && restFieldsOf(trace, reading).length > 0) return false
+  return !gaps.some(
+    (gap) => gap.to > at && ((gap.consumer === consumer && gap.from <= at) || lengthOf(gap) >= NOTABLE_STOP_MS),
+  )
+}
+
+/** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
+function describeIdleConsumer(runs: readonly VariantRun[]): RichTextParts {
+  const { consumers, partitions, faults } = runs[0].world
+  if (consumers.length <= partitions) return []
+  const fault = faults.find(
+    (each) => !['start', 'move coordinator'].includes(each.kind) && runs.every((run) => hitsIdleConsumer(run, each)),
+  )
+  return fault
     ? [
         `The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
       ]
@@ -44,7 +60,7 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
       runs.length === 1 && isOverloaded(runs[0].world)
         ? [`${describeProgress(runs[0]).replace('The group', 'It')}.`]
         : [],
-      describeIdleConsumer(runs[0]),
+      describeIdleConsumer(runs),
       describeDoubtfulSetting(...runs),
     ].filter(({ length }) => length > 0)
   const { trace, world } = stopped
