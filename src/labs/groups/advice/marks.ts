@@ -39,12 +39,12 @@ export function sessionTimeoutMarks(variant: Variant, timeout: number): SettingM
 }
 
 function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfig): SettingMark[] {
-  const bounded = (key: string, value: number, min: number, max: number): SettingMark[] =>
-    exceededLimits(key.replace('consumer.', 'consumer.*.'), value, min, max).map((limit) => ({
-      key,
-      label: OUT_OF_RANGE,
-      text: `A broker with the default ${limit} rejects this value.`,
-    }))
+  const bounded = (key: string, value: number, min: number, max: number): SettingMark[] => {
+    if (value >= min && value <= max) return []
+    const [side, limit] = value < min ? ['min', min] : ['max', max]
+    const setting = `${key.replace('consumer.', `consumer.${side}.`)}=${limit}`
+    return [{ key, label: OUT_OF_RANGE, text: `A broker with the default ${setting} rejects this value.` }]
+  }
   return [
     ...unused(
       [
@@ -60,10 +60,4 @@ function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfi
     ...bounded(keys.brokerSessionTimeout, sessionTimeout, 45_000, 60_000),
     ...bounded(keys.brokerHeartbeatInterval, heartbeatInterval, 5000, 15_000),
   ]
-}
-
-/** The limit that a value exceeds, as `key=value`. The `*` in `pattern` stands for `min` or `max`. */
-function exceededLimits(pattern: string, value: number, min: number, max: number): string[] {
-  if (value < min) return [`${pattern.replace('*', 'min')}=${min}`]
-  return value > max ? [`${pattern.replace('*', 'max')}=${max}`] : []
 }

@@ -5,8 +5,7 @@ import type { Lane, Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
-import { words } from '../../../core/trace/words.ts'
+import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { GroupFaultKind } from '../faults.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -107,7 +106,7 @@ export class ConsumerLane {
   }
 
   private activity(at: number, row: number): void {
-    const activity = words[this.field(row, 'activity')] as kind.Activity
+    const activity = wordAt(this.trace, row, 'activity') as kind.Activity
     if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
     else if (activity === 'down' && this.crashedAt === at) this.states.enter(at, 'failed', 'crashed', row)
     else this.states.enter(at, ...activityStyles[activity], row)
@@ -150,7 +149,7 @@ export class ConsumerLane {
   }
 
   private fault(at: number, row: number): void {
-    const what = words[this.field(row, 'what')] as GroupFaultKind
+    const what = wordAt(this.trace, row, 'what') as GroupFaultKind
     this.bands.push(at, what === 'start' ? at : this.field(row, 'until'), 'fault', what, row)
     if (what === 'crash') this.crashedAt = at
   }

@@ -4,8 +4,7 @@ import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
-import { words } from '../../../core/trace/words.ts'
+import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { StateColumns } from './states.ts'
 
@@ -22,14 +21,14 @@ export class CoordinatorLane {
   row(row: number, at: number, what: number): void {
     const field = (name: string): number => fieldOf(this.trace, row, name)
     if (what === kind.STATE) {
-      const state = words[field('state')] as kind.GroupState
+      const state = wordAt(this.trace, row, 'state') as kind.GroupState
       const label = state === 'Stable' ? `Stable · ${formatCount(field('members'), 'member')}` : state
       this.states.enter(at, tones[state] ?? 'plain', label, row)
     } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field('epoch')}`, row)
     else if (what === FAULT) this.bands.push(at, field('until'), 'fault', 'moves to another broker', row)
   }
 
-  /** The lane is a detail unless the coordinator moves . */
+  /** The lane is a detail unless the coordinator moves. */
   finish(): Lane {
     const { labels, bands, states, targets } = this
     return {

@@ -4,9 +4,8 @@ import { countLane, rangeOfRows } from '../../../core/lanes/countLane.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { ruleOf, subjectOf } from '../../../core/trace/trace.ts'
+import { hasRule, subjectOf } from '../../../core/trace/trace.ts'
 import type { InitialView } from '../../engine.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { lengthOf } from '../results/gaps.ts'
@@ -64,7 +63,7 @@ function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined
 /** The consumers in the order of their timeouts, followed by those with a fault or a long batch. */
 export function involvedConsumers(trace: Trace, world: GroupWorld): number[] {
   const { removals, pollTimeouts, faults, longBatches } = analyzeRun(trace, world)
-  const expiries = removals.filter((row) => ruleOf(trace, row) !== rules[LEFT_GROUP])
+  const expiries = removals.filter((row) => !hasRule(trace, row, LEFT_GROUP))
   const consumersOf = (rows: readonly number[]): number[] =>
     rows.toSorted((a, b) => a - b).map((row) => subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT)
   const ranked = [...consumersOf([...expiries, ...pollTimeouts]), ...consumersOf([...faults, ...longBatches])]

@@ -1,12 +1,12 @@
 // Measures a run from its trace. It has no texts, because the worker uses it too.
 
+import { groupBy } from '../../../core/groupBy.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import {
   fieldOf,
+  hasRule,
   kindOf,
   restFieldsOf,
-  ruleOf,
   subjectOf,
   type Trace,
   timeOfRow,
@@ -35,7 +35,7 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     gaps,
     longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
     processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
-    ...longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
+    stoodStill: longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
     rebalances: rowsOf(kind.STATE, kind.TARGET).filter(
       (row) => kindOf(trace, row) === kind.TARGET || wordAt(trace, row, 'state') === 'PreparingRebalance',
     ),
@@ -51,12 +51,7 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
 
 /** Returns a function that lists the rows of some event kinds, in order. */
 function indexRows(trace: Trace): (...kinds: number[]) => number[] {
-  const byKind = new Map<number, number[]>()
-  for (let row = 0; row < trace.rows; row++) {
-    const rows = byKind.get(kindOf(trace, row))
-    if (rows) rows.push(row)
-    else byKind.set(kindOf(trace, row), [row])
-  }
+  const byKind = groupBy(Array(trace.rows).keys(), (row) => kindOf(trace, row))
   return (...kinds) => kinds.flatMap((each) => byKind.get(each) ?? []).sort((a, b) => a - b)
 }
 
@@ -69,7 +64,7 @@ function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[]
     const at = timeOfRow(trace, row)
     const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
     const what = kindOf(trace, row)
-    if (ruleOf(trace, row) === rules[SLOW_COMMIT]) batchAt[consumer] = at
+    if (hasRule(trace, row, SLOW_COMMIT)) batchAt[consumer] = at
     if (what === kind.READING) finder.read(at, row, consumer, restFieldsOf(trace, row), batchAt[consumer] === at)
     else if (what === kind.LONG_BATCH) batchAt[consumer] = at
     else if (wordAt(trace, row, 'what') === 'start') finder.begin(at, row)
@@ -77,20 +72,14 @@ function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[]
   return finder.finish()
 }
 
-type Wait = { stoodStill: number; stops: number }
-
-function longestWaitOf(trace: Trace, world: GroupWorld, activities: readonly number[]): Wait {
-  const waits = world.consumers.map((): Wait => ({ stoodStill: 0, stops: 0 }))
+function longestWaitOf(trace: Trace, world: GroupWorld, activities: readonly number[]): number {
+  const waits = world.consumers.map(() => 0)
   const endsAt: number[] = []
-  for (const row of [...activities].reverse()) {
+  for (const row of activities.toReversed()) {
     const at = timeOfRow(trace, row)
     const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
-    const length = (endsAt[consumer] ?? trace.until) - at
+    if (wordAt(trace, row, 'activity') === 'waiting') waits[consumer] += (endsAt[consumer] ?? trace.until) - at
     endsAt[consumer] = at
-    if (length === 0 || wordAt(trace, row, 'activity') !== 'waiting') continue
-    const wait = waits[consumer] as Wait
-    wait.stoodStill += length
-    wait.stops++
   }
-  return waits.reduce((best, wait) => (wait.stoodStill > best.stoodStill ? wait : best), { stoodStill: 0, stops: 0 })
+  return Math.max(0, ...waits)
 }

@@ -20,9 +20,8 @@ export type GroupMetrics = {
   readonly longestGap: Gap | undefined
   /** The records that were processed more than once. */
   readonly processedTwice: number
-  /** The largest total time that one member waited without its partitions, and how often that member stopped. */
+  /** The largest total time that one member waited without its partitions. */
   readonly stoodStill: number
-  readonly stops: number
   /** The rows at which rebalances start. */
   readonly rebalances: readonly number[]
   /** The rows of FAULT, REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
