@@ -12,9 +12,9 @@ import { exceededLimit } from './sessionLimits.ts'
 import {
   FAULT_AT,
   faultAt,
+  firstVariantRun,
   groupSetup,
   isClassic,
-  measureGroup,
   NOT_SIMULATED,
   withSessionTimeout,
   worldFor,
@@ -42,7 +42,7 @@ export const crashCheck: Check = {
     const timeouts = [45_000, 30_000].filter((ms) => ms < numberIn(config, keys.sessionTimeout))
     const result = await runTrial(config, run, {
       ...consumerCrashes(config),
-      measure: measureGroup,
+      measure: firstVariantRun,
       isGood: recoversSoon,
       candidates: timeouts
         .map((ms) => withSessionTimeout(config, ms))

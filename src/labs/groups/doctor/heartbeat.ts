@@ -13,12 +13,12 @@ import { exceededLimit } from './sessionLimits.ts'
 import {
   BEFORE_SENDING,
   faultAt,
+  firstVariantRun,
   groupSetup,
   heartbeatTime,
   idleTopic,
   isClassic,
   keepsMembers,
-  measureGroup,
   membershipTrial,
   NOT_SIMULATED,
   roundedDown,
@@ -86,7 +86,7 @@ async function longInterval(config: Configuration, run: Runner, interval: number
       ...faultAt('close', heartbeatAt + 1),
       node: 0,
     }),
-    measure: measureGroup,
+    measure: firstVariantRun,
     isGood: (measure, each) => unreadTimeOf(measure) < interval && numberIn(each, keys.heartbeatInterval) < interval,
     candidates,
   })

@@ -11,7 +11,7 @@ import { formatUnread } from '../results/amounts.ts'
 import { exceededSessionLimit } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { ASSIGNED } from '../trace/events.ts'
-import { groupSetup, isClassic, measureGroup, NOT_SIMULATED, startsAt, withSessionTimeout } from './setup.ts'
+import { firstVariantRun, groupSetup, isClassic, NOT_SIMULATED, startsAt, withSessionTimeout } from './setup.ts'
 
 const { minSessionTimeout: MIN, maxSessionTimeout: MAX } = keys
 
@@ -46,7 +46,7 @@ export const sessionLimitsCheck: Check = {
     const result = await runTrial(config, run, {
       ...groupSetup('The broker rejects the session timeout', 15_000, startsAt(1000, 1000)),
       adapt: () => ({ knobs: { sessionLimits: true } }),
-      measure: measureGroup,
+      measure: firstVariantRun,
       isGood: ({ trace }) => rowsOfKind(trace, ASSIGNED).length > 0,
       candidates: [changes],
     })

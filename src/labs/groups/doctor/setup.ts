@@ -72,7 +72,7 @@ export function worldFor(config: Configuration): GroupWorld | undefined {
   return scenario && { ...groupWorldOf(scenario, 0), timePerRecord: config.assumed.timePerRecord }
 }
 
-export const measureGroup = (trace: Trace, scenario: Scenario): VariantRun => variantRun(trace, scenario, 0)
+export const firstVariantRun = (trace: Trace, scenario: Scenario): VariantRun => variantRun(trace, scenario, 0)
 
 /** A static member gives up its partitions at a poll timeout, although the coordinator removes it only later. */
 export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + run.pollTimeouts.length === 0
@@ -80,7 +80,7 @@ export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + 
 /** A trial that is good if no timeout ends a membership. */
 export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['candidates']): Trial<VariantRun> => ({
   ...setup,
-  measure: measureGroup,
+  measure: firstVariantRun,
   isGood: (run) => keepsMembers(run) && run.trace.ended === 'until',
   candidates,
 })

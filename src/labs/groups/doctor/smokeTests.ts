@@ -7,7 +7,7 @@ import type { Configuration, SmokeResult, SmokeTest } from '../../../doctor/chec
 import { SUSPECT_BELOW_MS } from '../../../doctor/units.ts'
 import type { VariantRun } from '../results/variantRun.ts'
 import { ASSIGNED } from '../trace/events.ts'
-import { groupSetup, heartbeatRows, keepsMembers, measureGroup } from './setup.ts'
+import { firstVariantRun, groupSetup, heartbeatRows, keepsMembers } from './setup.ts'
 
 const UNTIL = 10_000
 const MAX_HEARTBEATS = UNTIL / SUSPECT_BELOW_MS
@@ -15,7 +15,7 @@ const MAX_HEARTBEATS = UNTIL / SUSPECT_BELOW_MS
 const healthyGroup: SmokeTest = {
   ...groupSetup('2 healthy consumers', UNTIL, [], { timePerRecord: SUSPECT_BELOW_MS }),
   adapt: () => ({ knobs: { sessionLimits: true } }),
-  measure: (trace, scenario) => judge(measureGroup(trace, scenario)),
+  measure: (trace, scenario) => judge(firstVariantRun(trace, scenario)),
 }
 
 export const smokeTests = ({ component }: Configuration): readonly SmokeTest[] =>

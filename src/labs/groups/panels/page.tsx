@@ -3,7 +3,7 @@
 import { lazy } from 'react'
 import type { LabPage } from '../../page.ts'
 import { model } from '../model.ts'
-import { ADVICE_SECTION, AdviceLink } from './Inputs.tsx'
+import { ADVICE_SECTION, AdviceLink } from './AdviceLink.tsx'
 
 export const page: LabPage = {
   model,

@@ -108,4 +108,4 @@ export type Coordinator = {
   isIdle(): boolean
 }
 
-export type GroupRun = { readonly trace: Trace; readonly offsets: Offsets }
+export type GroupOutput = { readonly trace: Trace; readonly offsets: Offsets }

@@ -16,7 +16,7 @@ import { READING, REPEATED, SKIPPED } from '../trace/events.ts'
 import { Clock } from './clock.ts'
 import { createConsumer } from './consumer/consumer.ts'
 import { logEndAt } from './consumer/records.ts'
-import type { Consumer, Coordinator, GroupContext, GroupRun, Membership, Offsets, Timer } from './context.ts'
+import type { Consumer, Coordinator, GroupContext, GroupOutput, Membership, Offsets, Timer } from './context.ts'
 import { ClassicCoordinator } from './coordinator/classic.ts'
 import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
 import { Faults } from './faults.ts'
@@ -223,7 +223,7 @@ class Group implements GroupContext {
     return Math.max(0, lag)
   }
 
-  finish(): GroupRun {
+  finish(): GroupOutput {
     const { at, lag } = this.lastFault
     const totals: GroupTotals = {
       received: this.received() + this.skipped.received,
@@ -249,7 +249,7 @@ class Group implements GroupContext {
 export function simulateGroup(
   world: GroupWorld,
   { singlePolls = false } = {},
-): Simulation<GroupRun> & { readonly offsets: Offsets } {
+): Simulation<GroupOutput> & { readonly offsets: Offsets } {
   const group = new Group(world, singlePolls)
   return {
     offsets: group.offsets,
