@@ -9,10 +9,9 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Tone } from '../../core/lanes/lane.ts'
-import { letterOf } from '../../core/text/letter.ts'
 import { outcomesAt, stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
-import { replicationOf, setReplication } from './scenario/edit.ts'
+import { scheduleOf, setReplication } from './scenario/edit.ts'
 import type { Step } from './scenario/schedule.ts'
 import {
   CRASH,
@@ -25,12 +24,11 @@ import {
   RESTART,
   stepOf,
 } from './scenario/schedule.ts'
-import { stepsOf } from './scenario/scheduleText.ts'
 import { STEP_MS } from './scenario/world.ts'
+import { BROKER_NAMES } from './simulation/brokerSet.ts'
 import type { Snapshot } from './simulation/snapshots.ts'
 import { snapshotsOf } from './simulation/snapshots.ts'
 
-const BROKERS = [0, 1, 2].map(letterOf)
 /** In ms. A step has no duration, so its request is halfway at the step's instant, and its response follows. */
 const FLIGHT = STEP_MS / 4
 
@@ -46,7 +44,7 @@ const stepAction = (label: string, kept: number, removed: number, step: Step): A
   label,
   showsAt: (kept + 1) * STEP_MS,
   apply(scenario) {
-    const steps = stepsOf(replicationOf(scenario)?.schedule ?? '')
+    const steps = scheduleOf(scenario)
     return setReplication(scenario, { schedule: formatSchedule(steps.toSpliced(kept, removed, step)) })
   },
 })
@@ -87,7 +85,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
       return { state: leader ? inSync : 'no leader', tone: leader ? 'plain' : 'failed', row: -1, facts }
     },
   }
-  const replicas = BROKERS.map(
+  const replicas = BROKER_NAMES.map(
     (name, broker): ClusterNode => ({
       name,
       stateAt: (at) => replicaState(snapshots[stepAt(at)], broker),
@@ -104,7 +102,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
   })
   return {
     nodes: [producer, controller, ...replicas],
-    links: BROKERS.flatMap((a, n) => [producer.name, ...BROKERS.slice(n + 1)].map((b) => link(b, a))),
+    links: BROKER_NAMES.flatMap((a, n) => [producer.name, ...BROKER_NAMES.slice(n + 1)].map((b) => link(b, a))),
     messages: messages.map((message): ClusterMessage => {
       const { at, from, to, isResponse, isLost } = message
       const n = stepOfInstant(at) - 1
@@ -124,7 +122,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
 }
 
 function replicaState({ state }: Snapshot, broker: number): NodeState {
-  const name = BROKERS[broker]
+  const name = BROKER_NAMES[broker]
   const highWatermark = state.highWatermarks[broker]
   const [tone, role] = roleOf(state, name)
   const items = state.logs[broker].map(({ id }) => ({ label: `m${id}`, tone: 'plain' as const }))

@@ -11,10 +11,9 @@ import { partitionMeasures } from './measures.ts'
 import { formerPartitionPresets, partitionPresets, partitionRevisions } from './presets.ts'
 import { notOffered } from './releaseNotes.ts'
 import { stepOfInstant } from './results/recordOutcomes.ts'
-import { replicationOf, setReplication } from './scenario/edit.ts'
+import { replicationOf, scheduleOf, setReplication } from './scenario/edit.ts'
 import { decodeReplication, encodeReplication } from './scenario/link.ts'
 import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
-import { stepsOf } from './scenario/scheduleText.ts'
 import { stepLabel } from './scenario/stepWords.ts'
 import { newReplica, type Replication } from './scenario/types.ts'
 import { assignments } from './scenario/world.ts'
@@ -69,6 +68,6 @@ export const lab: Lab = {
   steps: {
     untilOf: (workload) => endOfSchedule(workload as Replication),
     numberOf: stepOfInstant,
-    labels: (scenario) => stepsOf(replicationOf(scenario)?.schedule ?? '').map(stepLabel),
+    labels: (scenario) => scheduleOf(scenario).map(stepLabel),
   },
 }

@@ -6,15 +6,15 @@ import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
 import type { Lane, LaneGroup, Tone } from '../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../core/lanes/laneBuilder.ts'
 import { letterOf } from '../../core/text/letter.ts'
+import { FOREVER } from '../../core/time.ts'
 import { NONE } from '../../core/trace/eventKinds.ts'
 import { fieldOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
 import { isUncleanElection } from './results/history.ts'
 import { STEP_MS } from './scenario/world.ts'
+import { BROKERS } from './simulation/brokerSet.ts'
 import * as kind from './trace/events.ts'
 import { formatBrokers } from './trace/names.ts'
 
-const FOREVER = Number.POSITIVE_INFINITY
-const REPLICAS = [0, 1, 2]
 const DETAIL_ROW = { within: true, detail: true } as const
 
 /** The lanes of one run, top to bottom. */
@@ -87,7 +87,7 @@ const tones: { readonly [status in RecordStatus]: Tone } = {
 }
 
 class PartitionLanePass implements RowPass {
-  private readonly replicas = REPLICAS.map((broker) => new Replica(broker))
+  private readonly replicas = BROKERS.map((broker) => new Replica(broker))
   private readonly records: ProducerRecord[] = []
   private readonly producer = new Labels()
   /** The latest change to any record or write. */
@@ -98,7 +98,7 @@ class PartitionLanePass implements RowPass {
   private readonly detections = new TrackColumns('dot', this.controller)
   private leader = 0
   private epoch = 0
-  private isr: readonly number[] = REPLICAS
+  private isr: readonly number[] = BROKERS
   private elr: readonly number[] = []
   private decisionRow = 0
   /** The first row of the current step. */

@@ -5,7 +5,7 @@ import { PartitionCheck } from '../promises/search.ts'
 import type { PartitionSpec } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
 import { MAX_POSSIBLE_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
-import { State } from '../simulation/state.ts'
+import type { State } from '../simulation/state.ts'
 import { stateKey } from '../simulation/stateText.ts'
 
 export const benchmarkSpec = (records: number): PartitionSpec => ({
@@ -48,8 +48,7 @@ export function countStringStates(spec: PartitionSpec): number {
     for (const s of front) {
       const count = possibleSteps(partition, s, possible)
       for (let i = 0; i < count; i++) {
-        const after = new State()
-        after.copy(s)
+        const after = s.clone()
         partition.apply(after, possible[i] as number)
         const key = stateKey(after, false)
         if (known.has(key)) continue

@@ -19,6 +19,7 @@ import { partitionSpecOf } from '../scenario/compile.ts'
 import { replicationOf } from '../scenario/edit.ts'
 import type { PartitionConfig } from '../scenario/world.ts'
 import { effectiveBehavior } from '../scenario/world.ts'
+import { REPLICAS } from '../simulation/brokerSet.ts'
 import * as kind from '../trace/events.ts'
 import { rowsOf } from './readings.ts'
 
@@ -191,8 +192,6 @@ function describeAcks(acks: number): string {
   if (acks === 1) return 'the leader acknowledges without waiting for followers'
   return `the leader waits until ${acks < 0 ? 'all' : acks} in-sync replicas have a record`
 }
-
-const REPLICAS = 3
 
 function isrSizeAt(trace: Trace, row: number): number {
   const change = lastRowOfKind(trace, kind.IN_SYNC, row)

@@ -1,10 +1,8 @@
 import type { CSSProperties } from 'react'
-import { letterOf } from '../../../core/text/letter.ts'
 import { stepName } from '../../../results/names.ts'
+import { BROKER_NAMES } from '../simulation/brokerSet.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
 import { removedRecordsAt } from './removedRecords.ts'
-
-const BROKERS = [0, 1, 2].map(letterOf)
 
 type Props = {
   readonly name: string
@@ -23,7 +21,7 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
   const moment = moments[step]
   if (!moment) return null
   const { state } = moment
-  const members = BROKERS.filter((broker) => state.isr.includes(broker))
+  const members = BROKER_NAMES.filter((broker) => state.isr.includes(broker))
   const acked = new Set(acks === 0 ? [] : state.acked)
   return (
     <>
@@ -40,7 +38,7 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
           </b>
           <b title="Log end offset">LEO</b>
         </div>
-        {BROKERS.map((broker, index) => (
+        {BROKER_NAMES.map((broker, index) => (
           <Log
             key={broker}
             {...{ state, broker, index, acked, lost }}
@@ -181,7 +179,7 @@ function LogsTable({
         </tr>
       </thead>
       <tbody>
-        {BROKERS.map((broker, index) => {
+        {BROKER_NAMES.map((broker, index) => {
           const log = state.logs[index] ?? []
           const known = state.remoteEnds[index] ?? -1
           return (

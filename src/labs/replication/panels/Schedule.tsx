@@ -3,8 +3,7 @@
 import { closeDialog, showSection } from '../../../app/state/panels.ts'
 import { appState, useAppState } from '../../../app/state/state.ts'
 import { explainCounterexampleTitle } from '../promises/title.ts'
-import { replicationOf } from '../scenario/edit.ts'
-import { stepsOf } from '../scenario/scheduleText.ts'
+import { scheduleOf } from '../scenario/edit.ts'
 import { goToStep } from './cursor.ts'
 import { ScheduleField } from './ScheduleField.tsx'
 
@@ -29,7 +28,7 @@ export function Schedule() {
 
 /** A new step replaces all steps after the cursor, so the cursor moves to the end first. */
 function showNextSteps(): void {
-  goToStep(stepsOf(replicationOf(appState().draft.scenario)?.schedule ?? '').length)
+  goToStep(scheduleOf(appState().draft.scenario).length)
   closeDialog('scenario')
   showSection('partition')
 }

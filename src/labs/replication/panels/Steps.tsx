@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { letterOf } from '../../../core/text/letter.ts'
 import { variantName } from '../../../results/variantNames.ts'
 import { limits, type Scenario } from '../../../scenario/scenario.ts'
 import { scheduleInWords, stepsOf } from '../scenario/scheduleText.ts'
 import { describeStep } from '../scenario/stepWords.ts'
+import { BROKER_NAMES } from '../simulation/brokerSet.ts'
 import type { StepChoice } from '../simulation/play.ts'
 import { type RunSnapshots, takeStep, undoStep } from './stepEdits.ts'
 
@@ -21,8 +21,6 @@ const kinds = [
   ['r', 'restart'],
   ['pl', 'make leader'],
 ] as const
-
-const BROKERS = [0, 1, 2].map(letterOf)
 
 /** A candidate for the next step, across all variants. */
 type StepOption = {
@@ -62,7 +60,7 @@ export function Steps({ shown, step, last }: Props) {
       </div>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the handler only moves the focus between buttons. */}
       <div className="choices" ref={group} onKeyDown={(event) => moveFocus(event, group.current)}>
-        {BROKERS.map((broker) => (
+        {BROKER_NAMES.map((broker) => (
           // biome-ignore lint/a11y/useSemanticElements: a legend cannot share a line with the buttons.
           <div key={broker} role="group" aria-label={broker} className="row-of">
             <b aria-hidden="true">{broker}</b>

@@ -5,9 +5,9 @@ import { edit, endGesture } from '../../../app/state/edits.ts'
 import { appState, type Run } from '../../../app/state/state.ts'
 import { type CellCounterexample, counterexampleScenario } from '../promises/scenario.ts'
 import { partitionInputOf } from '../scenario/compile.ts'
-import { replicationOf, SCHEDULE_PATH, setReplication } from '../scenario/edit.ts'
+import { SCHEDULE_PATH, scheduleOf, setReplication } from '../scenario/edit.ts'
 import { formatSchedule, type Step } from '../scenario/schedule.ts'
-import { readSchedule, stepsOf } from '../scenario/scheduleText.ts'
+import { readSchedule } from '../scenario/scheduleText.ts'
 import type { PartitionSpec } from '../scenario/world.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
 import { currentStep, goToStep, goToStepAfterRun } from './cursor.ts'
@@ -24,11 +24,6 @@ export const shownOf = (run: Run): RunSnapshots => ({
   questions: run.traces.map((_, variant) => partitionInputOf(run.scenario, variant).partition.question),
   scenes: run.variants.map(({ panelData }) => panelData as readonly Snapshot[]),
 })
-
-/** The steps of the current scenario. Empty if it is not a replication scenario. */
-function currentSchedule(): readonly Step[] {
-  return stepsOf(replicationOf(appState().draft.scenario)?.schedule ?? '')
-}
 
 /** Opens the counterexample of a broken promise. Moves the cursor to the violating step and selects its event. */
 export async function openCounterexample(counterexample: CellCounterexample): Promise<void> {
@@ -48,7 +43,7 @@ function setSchedule(steps: readonly Step[]): void {
  * steps.
  */
 export function takeStep(words: string): void {
-  const steps = currentSchedule()
+  const steps = scheduleOf(appState().draft.scenario)
   const at = currentStep(steps.length)
   const read = readSchedule(words)
   if (!('steps' in read)) return
@@ -59,7 +54,7 @@ export function takeStep(words: string): void {
 
 /** Removes the step at the cursor and all later steps. */
 export function undoStep(): void {
-  const steps = currentSchedule()
+  const steps = scheduleOf(appState().draft.scenario)
   const at = currentStep(steps.length)
   if (at === 0) return
   goToStepAfterRun(at - 1)

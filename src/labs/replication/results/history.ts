@@ -1,7 +1,8 @@
 // Looks up the earlier events that explain an election or a loss.
 
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { type PartitionRuleId, partitionRuleNumber } from '../trace/rules.ts'
 
@@ -18,7 +19,7 @@ export const lastRowOfRule = (trace: Trace, rule: PartitionRuleId, until?: numbe
   // The ISR change after an election has the same rule.
   lastRow(trace, (row) => ruleOf(trace, row).id === rule && kindOf(trace, row) !== kind.IN_SYNC, until)
 
-const brokerAt = (trace: Trace, row: number): number | undefined => trace.subjects[subjectOf(trace, row)].host
+const brokerAt = (trace: Trace, row: number): number | undefined => subjectAt(trace, row).host
 
 export const isRemoval = (trace: Trace, row: number): boolean =>
   row >= 0 && [kind.LOG_CUT, kind.LOG_LOST].includes(kindOf(trace, row))

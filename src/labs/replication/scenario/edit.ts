@@ -4,6 +4,8 @@
 import type { Change, Scenario } from '../../../scenario/scenario.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 import { endOfSchedule } from './read.ts'
+import type { Step } from './schedule.ts'
+import { stepsOf } from './scheduleText.ts'
 import type { Replication } from './types.ts'
 
 /** The path of the schedule in a scenario, used for invalid input and error messages. */
@@ -12,6 +14,9 @@ export const SCHEDULE_PATH = 'world.workload.schedule'
 /** The scenario's replication workload, or undefined if it has another kind. */
 export const replicationOf = ({ world: { workload } }: Scenario): Replication | undefined =>
   workload.kind === 'replication' ? workload : undefined
+
+/** Empty if the scenario has another workload or an invalid schedule. */
+export const scheduleOf = (scenario: Scenario): readonly Step[] => stepsOf(replicationOf(scenario)?.schedule ?? '')
 
 /** Sets the schedule or the assignment order, and derives the end of the run from the number of steps. */
 export function setReplication(scenario: Scenario, change: Change<Omit<Replication, 'kind'>>): Scenario {

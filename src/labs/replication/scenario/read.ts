@@ -4,12 +4,11 @@
 import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
+import { REPLICAS } from '../simulation/brokerSet.ts'
 import { exampleSteps, formatSchedule } from './schedule.ts'
 import { readSchedule, type Schedule, scheduleInWords, stepNumberAt } from './scheduleText.ts'
 import { newReplica, type Replication } from './types.ts'
 import { assignments, STEP_MS } from './world.ts'
-
-const REPLICAS = 3
 
 /** Enough for the longest step in words at every position. */
 const MAX_SCHEDULE_LENGTH = 60 * limits.steps

@@ -51,7 +51,7 @@ export const specifiedWatermark = (step: Step): number => (step >> 8) & 7
 export const specifiedLogEnd = (step: Step): number => (step >> 11) & 7
 
 /** For example, `c A[h=0]`. */
-function formatStep(step: Step): string {
+export function formatStep(step: Step): string {
   const kind = kindOf(step)
   const word = stepKeywords[kind] ?? ''
   if (kind === PRODUCE) return word

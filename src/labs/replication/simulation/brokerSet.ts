@@ -2,6 +2,10 @@
 
 import { letterOf } from '../../../core/text/letter.ts'
 
+export const REPLICAS = 3
+export const BROKERS: readonly number[] = [0, 1, 2]
+export const BROKER_NAMES: readonly string[] = BROKERS.map(letterOf)
+
 /** The only 2-bit value that is not a broker. */
 export const NO_BROKER = 3
 
@@ -13,7 +17,7 @@ export const has = (set: number, broker: number): boolean => ((set >> broker) & 
 export const sizeOf = (set: number): number => (set & 1) + ((set >> 1) & 1) + ((set >> 2) & 1)
 
 /** The members of a set. */
-export const brokersIn = (set: number): number[] => [0, 1, 2].filter((b) => has(set, b))
+export const brokersIn = (set: number): number[] => BROKERS.filter((b) => has(set, b))
 
 /** A set as letters, such as `AC`. */
 export const lettersOf = (set: number): string => brokersIn(set).map(letterOf).join('')

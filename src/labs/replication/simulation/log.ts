@@ -12,6 +12,9 @@ export const logEndOffset = (log: number): number => ((34 - Math.clz32(log)) / B
 /** The id of the record at an offset below the end. */
 export const idAt = (log: number, offset: number): number => ((log >>> (BITS_PER_RECORD * offset)) & 7) - 1
 
+/** The ids of a log's records, in offset order. */
+export const recordIds = (log: number): number[] => Array.from({ length: logEndOffset(log) }, (_, at) => idAt(log, at))
+
 export const truncatedTo = (log: number, end: number): number => log & ((1 << (BITS_PER_RECORD * end)) - 1)
 
 /** The log with a record appended. `end` must be its log end offset. */

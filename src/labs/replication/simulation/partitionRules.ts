@@ -3,11 +3,10 @@
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
 import * as step from '../scenario/schedule.ts'
 import { effectiveBehavior, type PartitionSpec, partitionLimits } from '../scenario/world.ts'
-import { packList } from './brokerSet.ts'
+import { packList, REPLICAS } from './brokerSet.ts'
 
 /** Used when replica.lag.max.messages is not set. No follower can be this far behind. */
 export const NO_LAG_LIMIT = 1 << 29
-const REPLICAS = 3
 
 export abstract class PartitionRules {
   readonly behavior: ReplicationBehavior

@@ -4,7 +4,7 @@ import { CRASH, PRODUCE, readStep, type Step, stepKeywords, stepOf } from '../sc
 import type { Partition } from './partition.ts'
 import { enabledSteps, impossibleReason, notEnabledReason } from './possibleSteps.ts'
 import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type Property } from './properties.ts'
-import { State } from './state.ts'
+import type { State } from './state.ts'
 import { type PlainState, toPlainState } from './stateText.ts'
 import { type DescribedEvent, stepEvents } from './stepEvents.ts'
 import { formatStepInState } from './steps.ts'
@@ -40,8 +40,7 @@ export function play(partition: Partition, steps: readonly Step[]): PlayResult {
   for (const step of steps) {
     const refused = impossibleReason(partition, s, step)
     if (refused !== undefined) return { played, refused }
-    const before = new State()
-    before.copy(s)
+    const before = s.clone()
     partition.apply(s, step)
     played.push(
       playedStepOf(partition, blockage, s, formatStepInState(step, before), stepEvents(partition, before, step, s)),

@@ -9,7 +9,7 @@ import { brokersIn, has, sizeOf } from './brokerSet.ts'
 import { logEndOffset } from './log.ts'
 import type { Partition } from './partition.ts'
 import { NO_LAG_LIMIT } from './partitionRules.ts'
-import { isLeaderUp, STATE_WORDS, State } from './state.ts'
+import { isLeaderUp, STATE_WORDS, type State } from './state.ts'
 import { formatStepInState, logEndAfterCrash, watermarkAfterCrash } from './steps.ts'
 
 type Step = step.Step
@@ -155,8 +155,7 @@ export function enabledSteps(p: Partition, s: State): string[] {
 }
 
 function changesState(p: Partition, s: State, taken: Step): boolean {
-  const after = new State()
-  after.copy(s)
+  const after = s.clone()
   p.apply(after, taken)
   const [a, b] = [new Int32Array(STATE_WORDS), new Int32Array(STATE_WORDS)]
   s.pack(a, 0)

@@ -8,7 +8,6 @@ import { choicesIn, type PlayedStep, playedStepOf, type StepChoice } from './pla
 import { impossibleReason, isRejectedWrite, stepRefusal } from './possibleSteps.ts'
 import { rejectedWriteEvent } from './producerResponses.ts'
 import { BlockedWritesCheck } from './properties.ts'
-import { State } from './state.ts'
 import { stepEvents, withDescription } from './stepEvents.ts'
 import { formatStepInState } from './steps.ts'
 
@@ -31,8 +30,7 @@ export function snapshotsOf(spec: PartitionSpec, steps: readonly Step[]): Snapsh
   })
   const moments = [moment('start', [])]
   for (const step of steps) {
-    const before = new State()
-    before.copy(s)
+    const before = s.clone()
     const words = formatStepInState(step, before)
     const refusal = stepRefusal(partition, s, step)
     if (refusal === undefined) partition.apply(s, step)

@@ -51,6 +51,13 @@ export class State {
   /** 1 from a crash until full recovery, if `repairBeforeNextCrash` is set. */
   repairing = 0
 
+  /** Allocates, so the search uses `copy` instead. */
+  clone(): State {
+    const clone = new State()
+    clone.copy(this)
+    return clone
+  }
+
   copy(from: State): void {
     this.epoch = from.epoch
     this.leader = from.leader

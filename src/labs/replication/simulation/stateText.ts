@@ -1,8 +1,8 @@
 // Converts a State to plain data for the page and for recordings, and to one line of text for digests.
 
 import { letterOf } from '../../../core/text/letter.ts'
-import { has, lettersOf, NO_BROKER, unpackList } from './brokerSet.ts'
-import { idAt, logEndOffset } from './log.ts'
+import { BROKERS, brokersIn, has, lettersOf, NO_BROKER, unpackList } from './brokerSet.ts'
+import { idAt, logEndOffset, recordIds } from './log.ts'
 import { epochOfRecord, type State } from './state.ts'
 
 /** A state as plain data. Sets of brokers are strings of letters. Per-broker lists are in the order A, B, C. */
@@ -32,16 +32,15 @@ export type PlainState = {
   readonly repairing: boolean
 }
 
-const BROKERS = [0, 1, 2]
-
 /** The record ids in a bit set. */
 export const idsIn = (set: number): number[] => [0, 1, 2, 3, 4, 5].filter((id) => has(set, id))
 
 const nameOf = (broker: number): string | undefined => (broker === NO_BROKER ? undefined : letterOf(broker))
 
-/** The ISR as letters, in join order if that is tracked, otherwise alphabetically. */
-const isrLetters = (s: State): string =>
-  s.isrOrder === 0 ? lettersOf(s.isr) : unpackList(s.isrOrder).map(letterOf).join('')
+/** The ISR members, in join order if that is tracked, otherwise in ascending order. */
+export const isrMembers = (s: State): number[] => (s.isrOrder === 0 ? brokersIn(s.isr) : unpackList(s.isrOrder))
+
+const isrLetters = (s: State): string => isrMembers(s).map(letterOf).join('')
 
 export function toPlainState(s: State): PlainState {
   return {
@@ -52,7 +51,7 @@ export function toPlainState(s: State): PlainState {
     lastKnown: nameOf(s.lastKnownLeader),
     live: lettersOf(s.live),
     up: lettersOf(s.up),
-    logs: BROKERS.map((b) => recordsOf(s, b)),
+    logs: BROKERS.map((b) => recordIds(s.log[b] as number).map((id) => ({ id, epoch: epochOfRecord(s, id) }))),
     highWatermarks: [...s.hw],
     remoteEnds: [...s.remoteEnd],
     epochStart: s.epochStart,
@@ -63,14 +62,6 @@ export function toPlainState(s: State): PlainState {
     epochDone: lettersOf(s.epochRequested),
     repairing: s.repairing === 1,
   }
-}
-
-function recordsOf(s: State, b: number): { id: number; epoch: number }[] {
-  const log = s.log[b] as number
-  return Array.from({ length: logEndOffset(log) }, (_, offset) => {
-    const id = idAt(log, offset)
-    return { id, epoch: epochOfRecord(s, id) }
-  })
 }
 
 const SETS = Array.from({ length: 8 }, (_, set) => lettersOf(set))

@@ -7,12 +7,12 @@ import * as step from '../scenario/schedule.ts'
 import * as kind from '../trace/events.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { describePartitionEvent, type PartitionEvent } from '../trace/sentences.ts'
-import { brokersIn, has, NO_BROKER, sizeOf, unpackList } from './brokerSet.ts'
-import { idAt, logEndOffset, recordIdSet } from './log.ts'
+import { brokersIn, has, NO_BROKER, sizeOf } from './brokerSet.ts'
+import { logEndOffset, recordIdSet, recordIds } from './log.ts'
 import type { Partition } from './partition.ts'
 import { hasAckedLoss, hasVisibleLoss } from './properties.ts'
 import { isLeaderUp, type State } from './state.ts'
-import { idsIn } from './stateText.ts'
+import { idsIn, isrMembers } from './stateText.ts'
 
 /** An event with its description. The rules are in trace/rules.ts. */
 export type DescribedEvent = PartitionEvent & { readonly what: string }
@@ -80,7 +80,7 @@ function emitStep(p: Partition, before: State, taken: step.Step, after: State, t
     case step.DETECT:
       return tell(kind.DETECTED, 'detected', [b], b)
     case step.RESTART:
-      return tell(kind.RESTARTED, 'restart', recordsIn(before, b), b)
+      return tell(kind.RESTARTED, 'restart', recordIds(before.log[b] as number), b)
   }
 }
 
@@ -115,7 +115,12 @@ function emitLeaderChange(p: Partition, before: State, taken: step.Step, after: 
   }
   if (after.epoch === before.epoch) return
   const isUp = has(after.up, leader) ? 1 : 0
-  tell(kind.ELECTED, electionRule(p, before, taken, after), [after.epoch, isUp, ...recordsIn(after, leader)], leader)
+  tell(
+    kind.ELECTED,
+    electionRule(p, before, taken, after),
+    [after.epoch, isUp, ...recordIds(after.log[leader] as number)],
+    leader,
+  )
 }
 
 /** The rule by which the new leader was elected. */
@@ -151,7 +156,7 @@ function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: St
   const { behavior } = p
   const b = step.brokerOf(taken)
   const asked = step.kindOf(taken)
-  const isr = membersInSync(after)
+  const isr = isrMembers(after)
   if (after.isr & ~before.isr && after.epoch === before.epoch) {
     const rule = behavior.join === 'high watermark' ? 'joins' : 'joins-after-epoch-start'
     tell(kind.IN_SYNC, rule, [b, ...isr], b)
@@ -210,13 +215,4 @@ function emitAcks(p: Partition, before: State, after: State, tell: Emit): void {
   const byAll = p.behavior.minInsyncReplicas ? 'acked-by-all' : 'acked-by-in-sync'
   const rule = p.acks === 1 ? 'acked-at-append' : p.acks === -1 ? byAll : 'acked-by-number'
   tell(kind.ACKNOWLEDGED, rule, idsIn(acked), after.leader)
-}
-
-/** The ISR members, in join order if that is tracked. */
-const membersInSync = (s: State): number[] => (s.isrOrder === 0 ? brokersIn(s.isr) : unpackList(s.isrOrder))
-
-/** The record ids in a broker's log, in offset order. */
-function recordsIn(s: State, b: number): number[] {
-  const log = s.log[b] as number
-  return Array.from({ length: logEndOffset(log) }, (_, offset) => idAt(log, offset))
 }

@@ -1,16 +1,13 @@
-// Resolves the defaults of a step (scenario/schedule.ts) against a state.
-
-import { letterOf } from '../../../core/text/letter.ts'
 import {
   brokerOf,
   CRASH,
+  crashOf,
+  formatStep,
   KEEP_ALL,
   kindOf,
-  PRODUCE,
   type Step,
   specifiedLogEnd,
   specifiedWatermark,
-  stepKeywords,
 } from '../scenario/schedule.ts'
 import { logEndOffset } from './log.ts'
 import type { State } from './state.ts'
@@ -29,16 +26,10 @@ export function watermarkAfterCrash(step: Step, s: State): number {
 
 /** Formats a step taken in state `s`. A crash shows `h=` and `k=` only if it keeps less than it could. */
 export function formatStepInState(step: Step, s: State): string {
-  const kind = kindOf(step)
-  const word = stepKeywords[kind] ?? ''
-  if (kind === PRODUCE) return word
+  if (kindOf(step) !== CRASH) return formatStep(step)
   const broker = brokerOf(step)
-  const texts: string[] = []
-  if (kind === CRASH) {
-    const end = logEndAfterCrash(step, s)
-    const watermark = watermarkAfterCrash(step, s)
-    if (watermark !== Math.min(s.hw[broker] as number, end)) texts.push(`h=${watermark}`)
-    if (end !== logEndOffset(s.log[broker] as number)) texts.push(`k=${end}`)
-  }
-  return `${word} ${letterOf(broker)}${texts.length > 0 ? `[${texts.join(',')}]` : ''}`
+  const [watermark, end] = [watermarkAfterCrash(step, s), logEndAfterCrash(step, s)]
+  const keepsWatermark = watermark === Math.min(s.hw[broker] as number, end)
+  const keepsLog = end === logEndOffset(s.log[broker] as number)
+  return formatStep(crashOf(broker, keepsWatermark ? KEEP_ALL : watermark, keepsLog ? KEEP_ALL : end))
 }

@@ -12,7 +12,7 @@ import type { RealRun } from '../../realBrokers/realRun.ts'
 import { scheduleInWords } from '../../scenario/scheduleText.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import { openCounterexample } from '../stepEdits.ts'
-import { type PromiseQuery, resultKey, startSearches, usePromises } from './searchQueue.ts'
+import { isSameQuery, type PromiseQuery, resultKey, startSearches, usePromises } from './searchQueue.ts'
 
 /** One table per configuration. Rows are releases, and columns are history classes. */
 export function PromiseTables() {
@@ -97,9 +97,7 @@ function useCellResult(promised: PromiseQuery) {
   const extras = usePromises((state) => state.extras)
   const key = resultKey(promised, extras)
   const verdict = usePromises((state) => state.known.get(key))
-  const isSearched = usePromises((state) =>
-    state.searching.some((one) => one.promised.history === history && isSame(one.promised.cell, cell)),
-  )
+  const isSearched = usePromises((state) => state.searching.some((one) => isSameQuery(one.promised, promised)))
   const bounds = { ...history.bounds, ...extras }
   const story = verdict?.story
   const real = story ? violatingRuns(eraConfigOf(cell), bounds, story.breaks) : []
@@ -186,8 +184,6 @@ function CellDetails({ promised, byTouch }: CellDetailsProps) {
 }
 
 const eraConfigOf = ({ row, column }: PromiseCell) => ({ variant: column.variant, config: row.config })
-
-const isSame = (a: PromiseCell, b: PromiseCell): boolean => a.row === b.row && a.column.variant === b.column.variant
 
 function signOf(verdict: PromiseResult | undefined, isSearched: boolean): string {
   if (!verdict) return isSearched ? '…' : '·'

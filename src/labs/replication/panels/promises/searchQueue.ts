@@ -93,7 +93,7 @@ export function startSearches(first?: PromiseQuery): void {
   const { phase } = promises()
   if (phase === 'idle' || first) {
     const rest = phase !== 'idle' ? queue : first ? [] : promiseQueries
-    queue = (first ? [first, ...rest.filter((query) => !isSame(query, first))] : [...rest]).filter(
+    queue = (first ? [first, ...rest.filter((query) => !isSameQuery(query, first))] : [...rest]).filter(
       (query) => !isKnown(query) && !isSearched(query),
     )
   }
@@ -103,10 +103,10 @@ export function startSearches(first?: PromiseQuery): void {
   startNextJobs()
 }
 
-const isSame = (a: PromiseQuery, b: PromiseQuery): boolean =>
+export const isSameQuery = (a: PromiseQuery, b: PromiseQuery): boolean =>
   a.history === b.history && a.cell.row === b.cell.row && a.cell.column.variant === b.cell.column.variant
 
-const isSearched = (query: PromiseQuery): boolean => jobs.some(({ promised }) => isSame(promised, query))
+const isSearched = (query: PromiseQuery): boolean => jobs.some(({ promised }) => isSameQuery(promised, query))
 
 /** Pauses all searches. `startSearches` resumes them. */
 export function pauseSearches(): void {
