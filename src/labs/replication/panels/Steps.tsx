@@ -180,9 +180,7 @@ function moveFocus(event: KeyboardEvent, group: HTMLElement | null): void {
   const by = { ArrowRight: [0, 1], ArrowLeft: [0, -1], ArrowDown: [1, 0], ArrowUp: [-1, 0] }[event.key]
   const here = document.activeElement
   if (!by || !group || !(here instanceof HTMLButtonElement)) return
-  const rows = [...group.children].map((child) =>
-    child instanceof HTMLButtonElement ? [child] : [...child.querySelectorAll('button')],
-  )
+  const rows = [...group.children].map((child) => [...child.querySelectorAll('button')])
   const row = rows.findIndex((buttons) => buttons.includes(here))
   const [down = 0, right = 0] = by
   const next = rows[Math.min(Math.max(row + down, 0), rows.length - 1)] ?? []

@@ -7,7 +7,6 @@ import * as kind from '../trace/events.ts'
 /** What happened to a record. Every field except `id` is a trace row, and is absent if that event did not occur. */
 export type RecordOutcome = {
   readonly id: number
-  readonly sent: number
   readonly acked?: number
   readonly failed?: number
   readonly unknown?: number
@@ -46,7 +45,7 @@ export function partitionOutcomes(trace: Trace): PartitionOutcomes {
   return outcomes
 }
 
-const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id' | 'sent'>>([
+const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id'>>([
   [kind.ACKNOWLEDGED, 'acked'],
   [kind.FAILED_AFTER_APPEND, 'failed'],
   [kind.UNANSWERED, 'unknown'],
@@ -69,7 +68,7 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
     if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) (records[id] as MutableOutcome)[mark] ??= row
     if (what === kind.SENT_TO_NOBODY || what === kind.RECORD_APPENDED) {
       const id = fieldOf(trace, row, 'record')
-      records[id] = { id, sent: row }
+      records[id] = { id }
     }
     if (what === kind.SKIPPED) (ruleOf(trace, row).id === 'no-leader-found' ? leaderless : skipped).push(row)
     if (what === kind.WRITE_REFUSED) refused.push(row)

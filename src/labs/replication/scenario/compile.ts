@@ -22,7 +22,6 @@ export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: 
   const question = partitionSpecOf(variantOf(scenario, variant), workload)
   return {
     partition: {
-      lab: 'replication',
       question,
       steps: 'steps' in read ? read.steps : [],
       until: instant(endOf(scenario)),

@@ -75,7 +75,6 @@ export type PartitionInput = { readonly partition: PartitionWorld }
 
 /** A partition and the schedule to play on it. */
 export type PartitionWorld = {
-  readonly lab: 'replication'
   readonly question: PartitionSpec
   readonly steps: readonly Step[]
   readonly until: Instant

@@ -85,13 +85,6 @@ export function playedStepOf(
 /** A candidate for the next step. `refusal` is the reason if it is not enabled. */
 export type StepChoice = { readonly words: string; readonly refusal?: string }
 
-/** The choices after a schedule whose steps are all possible. See choicesIn. */
-export function choicesAfter(partition: Partition, steps: readonly Step[]): StepChoice[] {
-  const s = partition.initialState()
-  for (const step of steps) partition.apply(s, step)
-  return choicesIn(partition, s)
-}
-
 /**
  * Every kind of step for every broker, possible or not, and every possible crash that loses records or leaves a stale
  * high watermark.

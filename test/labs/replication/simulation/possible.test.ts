@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import type { PartitionSpec } from '../../../../src/labs/replication/scenario/world.ts'
-import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
-import { choicesAfter } from '../../../../src/labs/replication/simulation/play.ts'
+import { snapshotsOf } from '../../../../src/labs/replication/simulation/snapshots.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'
 
 const min2 = { 'min.insync.replicas': 2 }
@@ -122,17 +121,16 @@ test.each<Row>([
 })
 
 test('step by step, each choice is possible or says why not', () => {
-  const partition = new Partition(recent, true)
   const schedule = readSchedule('p; f B; f B; f C; f C')
   if ('what' in schedule) throw new Error(schedule.what)
-  const choices = choicesAfter(partition, schedule.steps)
+  const choices = snapshotsOf(recent, schedule.steps).at(-1)!.choices
   const possible = choices.filter(({ refusal }) => refusal === undefined).map(({ words }) => words)
   expect(possible.sort()).toEqual(playSchedule(recent, 'p; f B; f B; f C; f C').played.at(-1)?.enabled)
   expect(choices.find(({ words }) => words === 'r A')?.refusal).toBe('A is up.')
 })
 
 test('a fetch that changes nothing is not enabled, and does no harm in a schedule', () => {
-  const choices = choicesAfter(new Partition(recent, true), [])
+  const choices = snapshotsOf(recent, [])[0].choices
   expect(choices.find(({ words }) => words === 'f B')?.refusal).toBe('A fetch by B would change nothing.')
   const { played: steps, refused } = playSchedule(recent, 'f B')
   expect(refused).toBeUndefined()

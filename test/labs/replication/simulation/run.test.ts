@@ -38,7 +38,7 @@ const stepsOf = (schedule: string) => {
 const played = (question: PartitionSpec, schedule: string, rowLimit = 100_000): Trace => {
   const steps = stepsOf(schedule)
   const until = instant((steps.length + 1) * STEP_MS)
-  return run({ partition: { lab: 'replication', question, steps, until, rowLimit } }).trace
+  return run({ partition: { question, steps, until, rowLimit } }).trace
 }
 
 const ids = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]

@@ -122,9 +122,8 @@ export function pauseSearches(): void {
 export function setSearchOptions(to: Partial<Pick<PromisesState, 'extras' | 'statesMax'>>): void {
   cancelAll()
   setPromises({ ...to, phase: 'idle' })
-  const { known, statesMax } = promises()
   if (to.statesMax === undefined) return
-  setPromises({ known: new Map([...known].filter(([, { verdict }]) => verdict !== 'undecided')), statesMax })
+  setPromises({ known: new Map([...promises().known].filter(([, { verdict }]) => verdict !== 'undecided')) })
 }
 
 function cancelAll(): void {
