@@ -83,13 +83,13 @@ function playOne({ question, properties }: CheckInput, text: string, terminal: T
   const schedule = readSchedule(text)
   if ('what' in schedule)
     throw new InputError(`${formatErrorAt(text, schedule.at, schedule.what)}\nSee --help for the steps.`)
-  const moments = snapshotsOf(question, schedule.steps)
-  const stop = moments.findIndex(({ skipped }) => skipped !== undefined)
-  const played = stop < 0 ? moments : moments.slice(0, stop)
+  const snapshots = snapshotsOf(question, schedule.steps)
+  const stop = snapshots.findIndex(({ skipped }) => skipped !== undefined)
+  const played = stop < 0 ? snapshots : snapshots.slice(0, stop)
   terminal.write([describeSpec(question), ...stepLines(played), ''].join('\n'))
   if (stop >= 0) {
     const place = schedule.places[stop - 1] ?? 0
-    throw new InputError(formatErrorAt(text, place, `Step ${stop} is not possible. ${moments[stop]?.skipped}`))
+    throw new InputError(formatErrorAt(text, place, `Step ${stop} is not possible. ${snapshots[stop]?.skipped}`))
   }
   const last = played.at(-1)
   if (last === undefined) return exitCodes.holds

@@ -6,7 +6,7 @@ import { removedRecordsAt } from './removedRecords.ts'
 
 type Props = {
   readonly name: string
-  readonly moments: readonly Snapshot[]
+  readonly snapshots: readonly Snapshot[]
   /** With acks=0, no record is shown as acknowledged. */
   readonly acks: number
   /** The ids of acknowledged or visible records that are missing from the leader's log. */
@@ -17,10 +17,10 @@ type Props = {
 }
 
 /** Draws the logs of the three replicas. Screen readers get the same data as a table. */
-export function Logs({ name, moments, acks, lost, step, slots }: Props) {
-  const moment = moments[step]
-  if (!moment) return null
-  const { state } = moment
+export function Logs({ name, snapshots, acks, lost, step, slots }: Props) {
+  const snapshot = snapshots[step]
+  if (!snapshot) return null
+  const { state } = snapshot
   const members = BROKER_NAMES.filter((broker) => state.isr.includes(broker))
   const acked = new Set(acks === 0 ? [] : state.acked)
   return (
@@ -42,7 +42,7 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
           <Log
             key={broker}
             {...{ state, broker, index, acked, lost }}
-            removed={removedRecordsAt(moments, step, index)}
+            removed={removedRecordsAt(snapshots, step, index)}
             isFirst={members[0] === broker}
             isLast={members.at(-1) === broker}
             isBeside={members.length > 1 && broker > (members[0] ?? '') && broker < (members.at(-1) ?? '')}
@@ -50,7 +50,7 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
         ))}
       </div>
       <div className="unseen">
-        <LogsTable {...{ name, moments, moment, step }} />
+        <LogsTable {...{ name, snapshots, snapshot, step }} />
       </div>
     </>
   )
@@ -156,11 +156,11 @@ function describeRemovedRecords(removed: ReturnType<typeof removedRecordsAt>): s
 
 function LogsTable({
   name,
-  moments,
-  moment,
+  snapshots,
+  snapshot,
   step,
-}: Pick<Props, 'name' | 'moments' | 'step'> & { readonly moment: Snapshot }) {
-  const { state } = moment
+}: Pick<Props, 'name' | 'snapshots' | 'step'> & { readonly snapshot: Snapshot }) {
+  const { state } = snapshot
   return (
     <table>
       <caption>
@@ -189,7 +189,7 @@ function LogsTable({
               <td>{membershipOf(state, broker)}</td>
               <td>
                 {log.map(({ id, epoch }) => `m${id} of epoch ${epoch}`).join(', ') || 'empty'}
-                {describeRemovedRecords(removedRecordsAt(moments, step, index))}
+                {describeRemovedRecords(removedRecordsAt(snapshots, step, index))}
               </td>
               <td>{log.length}</td>
               <td>{state.highWatermarks[index]}</td>

@@ -52,7 +52,7 @@ function PartitionSection({ run }: { readonly run: Run }) {
 }
 
 /** The number of steps in the schedule, which is the same in every variant. */
-const stepCount = ({ scenes }: RunSnapshots): number => (scenes[0]?.length ?? 1) - 1
+const stepCount = ({ byVariant }: RunSnapshots): number => (byVariant[0]?.length ?? 1) - 1
 
 /** The step at the cursor. */
 const useStep = (shown: RunSnapshots): number => Math.min(stepOfInstant(useCursor()), stepCount(shown))
@@ -60,7 +60,7 @@ const useStep = (shown: RunSnapshots): number => Math.min(stepOfInstant(useCurso
 function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
   const step = useStep(shown)
   const last = stepCount(shown)
-  const words = shown.scenes[0]?.[step]?.words
+  const words = shown.byVariant[0]?.[step]?.words
   return (
     <>
       <output className="where">
@@ -97,8 +97,8 @@ const MIN_SLOTS = 3
 
 function Diagrams({ shown }: { readonly shown: RunSnapshots }) {
   const step = useStep(shown)
-  const { scenes, run, questions } = shown
-  const ends = scenes.flatMap((moments) => moments.flatMap(({ state }) => state.logs.map((log) => log.length)))
+  const { byVariant, run, questions } = shown
+  const ends = byVariant.flatMap((snapshots) => snapshots.flatMap(({ state }) => state.logs.map((log) => log.length)))
   const slots = Math.max(MIN_SLOTS, ...ends)
   const compared = comparedIn(
     run,
@@ -106,19 +106,19 @@ function Diagrams({ shown }: { readonly shown: RunSnapshots }) {
   )
   return (
     <div className="pictures" style={{ '--slots': slots } as CSSProperties}>
-      {scenes.map((moments, variant) => {
+      {byVariant.map((snapshots, variant) => {
         const question = questions[variant]
         const trace = run.traces[variant]
         if (!question || !trace || !compared.includes(variant)) return null
         const name = variantName(run.scenario, variant)
-        return <VariantDiagram key={variant} {...{ moments, variant, question, trace, name, step, slots, shown }} />
+        return <VariantDiagram key={variant} {...{ snapshots, variant, question, trace, name, step, slots, shown }} />
       })}
     </div>
   )
 }
 
 type VariantProps = {
-  readonly moments: readonly Snapshot[]
+  readonly snapshots: readonly Snapshot[]
   readonly variant: number
   readonly question: PartitionSpec
   readonly trace: Trace
@@ -128,9 +128,9 @@ type VariantProps = {
   readonly shown: RunSnapshots
 }
 
-function VariantDiagram({ moments, variant, question, trace, name, step, slots, shown }: VariantProps) {
-  const moment = moments[step]
-  if (!moment) return null
+function VariantDiagram({ snapshots, variant, question, trace, name, step, slots, shown }: VariantProps) {
+  const snapshot = snapshots[step]
+  if (!snapshot) return null
   const { records, blocked } = outcomesAt(trace, step)
   const lost = new Set(records.flatMap(({ id, lost, unseen }) => ((lost ?? unseen) === undefined ? [] : [id])))
   const acks = question.config.acks
@@ -139,33 +139,33 @@ function VariantDiagram({ moments, variant, question, trace, name, step, slots, 
     <section className="picture-of" aria-label={`Partition, ${name}`}>
       <div className="picture-logs">
         <h3>{name}</h3>
-        <Logs {...{ name, moments, acks, lost, step, slots }} />
+        <Logs {...{ name, snapshots, acks, lost, step, slots }} />
         <RealRunNotes {...{ variant, shown }} />
       </div>
       <div className="picture-details">
         <div className="row-of picture-says">
           <Producers {...{ trace, step, acks, blocked, onRow }} />
         </div>
-        <RecordList {...{ name, trace, moments, step, onRow }} />
-        <StepEffects {...{ moment, trace, step, onRow }} />
+        <RecordList {...{ name, trace, snapshots, step, onRow }} />
+        <StepEffects {...{ snapshot, trace, step, onRow }} />
       </div>
     </section>
   )
 }
 
 type StepEffectsProps = Pick<VariantProps, 'trace' | 'step'> & {
-  readonly moment: Snapshot
+  readonly snapshot: Snapshot
   readonly onRow: (row: number) => void
 }
 
 /** The effects of the step at the cursor in this variant, or the reason why it was skipped. */
-function StepEffects({ moment, trace, step, onRow }: StepEffectsProps) {
+function StepEffects({ snapshot, trace, step, onRow }: StepEffectsProps) {
   return (
     <p className="happened">
-      {moment.skipped !== undefined && (
+      {snapshot.skipped !== undefined && (
         <span className="unsure">
-          {moment.words === 'p' ? 'The producer waits. ' : 'This variant skips the step. '}
-          {moment.skipped}
+          {snapshot.words === 'p' ? 'The producer waits. ' : 'This variant skips the step. '}
+          {snapshot.skipped}
         </span>
       )}
       {describeStepEffects(trace, step).map(({ said, isBad }, nth) => (

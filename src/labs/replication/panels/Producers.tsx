@@ -10,7 +10,7 @@ import { goToStep } from './cursor.ts'
 type Props = {
   readonly name: string
   readonly trace: Trace
-  readonly moments: readonly Snapshot[]
+  readonly snapshots: readonly Snapshot[]
   readonly step: number
   readonly onRow: (row: number) => void
 }
@@ -35,7 +35,7 @@ function recordStatus({ acked, failed, unknown }: RecordOutcome, acks: number): 
   return unknown === undefined ? 'sent' : 'unknown'
 }
 
-type ProducerProps = Omit<Props, 'name' | 'moments'> & {
+type ProducerProps = Omit<Props, 'name' | 'snapshots'> & {
   readonly acks: number
   /** The event since which writes are blocked, or undefined if they are not blocked at this step. */
   readonly blocked: number | undefined
@@ -96,7 +96,7 @@ export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) 
 /**
  * Lists each sent record: when it was acknowledged, when it became visible to consumers, and when and why it was lost.
  */
-export function RecordList({ name, trace, moments, step, onRow }: Props) {
+export function RecordList({ name, trace, snapshots, step, onRow }: Props) {
   const { records } = outcomesAt(trace, step)
   // Records lost in the same step were lost by the same election, so the cause is shown once.
   const isLostWith = (other: number | undefined, lost: number): boolean =>
@@ -122,7 +122,7 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
         )}
         {records.map((record, nth) => {
           const lost = lossOf(record)
-          const seen = moments.findIndex(({ state }) => state.seen.includes(record.id))
+          const seen = snapshots.findIndex(({ state }) => state.seen.includes(record.id))
           const later = records.slice(nth + 1)
           return (
             <Fragment key={record.id}>

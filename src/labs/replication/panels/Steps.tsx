@@ -35,10 +35,10 @@ type StepOption = {
 export function Steps({ shown, step, last }: Props) {
   const [hinted, setHinted] = useState<StepOption>()
   const group = useRef<HTMLDivElement>(null)
-  const variants = shown.scenes.length
+  const variants = shown.byVariant.length
   const full = step >= limits.steps
   const offer = (words: string): StepOption => stepOptionOf(shown, step, words)
-  const hasLag = shown.scenes.some((_, i) => shown.questions[i]?.config['replica.lag.max.messages'] !== undefined)
+  const hasLag = shown.byVariant.some((_, i) => shown.questions[i]?.config['replica.lag.max.messages'] !== undefined)
   const shownKinds = kinds.filter(([word]) => word !== 'm' || hasLag)
   const take = (chosen: StepOption) => {
     if (chosen.where.length === 0 || full) return setHinted(chosen)
@@ -46,7 +46,7 @@ export function Steps({ shown, step, last }: Props) {
     setHinted(undefined)
   }
   const button = (chosen: StepOption, label: string, name: string) => (
-    <StepButton key={chosen.words} {...{ chosen, label, name, variants, full }} onTake={take} onTell={setHinted} />
+    <StepButton key={chosen.words} {...{ chosen, label, name, variants, full }} onTake={take} onHint={setHinted} />
   )
   return (
     <section className="steps" aria-labelledby="steps">
@@ -84,8 +84,8 @@ const defaultHint = (step: number, last: number): string =>
     ? `A new step replaces ${step + 1 === last ? `step ${last}` : `steps ${step + 1} to ${last}`}. You can undo this.`
     : 'Hover over or focus a step to see what it does, or why it is not possible.'
 
-function stepOptionOf({ scenes }: RunSnapshots, step: number, words: string): StepOption {
-  const found = scenes.map((moments) => moments[step]?.choices.find((choice) => choice.words === words))
+function stepOptionOf({ byVariant }: RunSnapshots, step: number, words: string): StepOption {
+  const found = byVariant.map((snapshots) => snapshots[step]?.choices.find((choice) => choice.words === words))
   return {
     words,
     where: found.flatMap((choice, variant) => (choice && choice.refusal === undefined ? [variant] : [])),
@@ -100,10 +100,10 @@ type ButtonProps = {
   readonly variants: number
   readonly full: boolean
   readonly onTake: (offer: StepOption) => void
-  readonly onTell: (offer: StepOption | undefined) => void
+  readonly onHint: (offer: StepOption | undefined) => void
 }
 
-function StepButton({ chosen, label, name, variants, full, onTake, onTell }: ButtonProps) {
+function StepButton({ chosen, label, name, variants, full, onTake, onHint }: ButtonProps) {
   const { where, words } = chosen
   const possible = where.length > 0 && !full
   const why = `why-${words.replace(' ', '-')}`
@@ -116,9 +116,9 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
       aria-label={onlyIn ? `${name} ${onlyIn}` : name}
       aria-describedby={possible ? undefined : why}
       onClick={() => onTake(chosen)}
-      onFocus={() => onTell(chosen)}
-      onMouseEnter={() => onTell(chosen)}
-      onMouseLeave={() => onTell(undefined)}
+      onFocus={() => onHint(chosen)}
+      onMouseEnter={() => onHint(chosen)}
+      onMouseLeave={() => onHint(undefined)}
     >
       {label}
       {onlyIn && <span className="quiet">{onlyIn}</span>}
@@ -151,8 +151,8 @@ function LossyCrashMenu({
   onTake,
 }: Pick<Props, 'shown' | 'step'> & { readonly broker: string; readonly onTake: (words: string) => void }) {
   const found = new Set(
-    shown.scenes.flatMap((moments) =>
-      (moments[step]?.choices ?? []).filter((choice) => isLossyCrash(choice, broker)).map(({ words }) => words),
+    shown.byVariant.flatMap((snapshots) =>
+      (snapshots[step]?.choices ?? []).filter((choice) => isLossyCrash(choice, broker)).map(({ words }) => words),
     ),
   )
   return (

@@ -16,13 +16,13 @@ import { currentStep, goToStep, goToStepAfterRun } from './cursor.ts'
 export type RunSnapshots = {
   readonly run: Run
   readonly questions: readonly PartitionSpec[]
-  readonly scenes: readonly (readonly Snapshot[])[]
+  readonly byVariant: readonly (readonly Snapshot[])[]
 }
 
 export const shownOf = (run: Run): RunSnapshots => ({
   run,
   questions: run.traces.map((_, variant) => partitionInputOf(run.scenario, variant).partition.question),
-  scenes: run.variants.map(({ panelData }) => panelData as readonly Snapshot[]),
+  byVariant: run.variants.map(({ panelData }) => panelData as readonly Snapshot[]),
 })
 
 /** Opens the counterexample of a broken promise. Moves the cursor to the violating step and selects its event. */

@@ -23,21 +23,21 @@ export function snapshotsOf(spec: PartitionSpec, steps: readonly Step[]): Snapsh
   const partition = new Partition({ ...spec, bounds: unbounded }, true)
   const blockage = new BlockedWritesCheck(partition)
   const s = partition.initialState()
-  const moment = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Snapshot => ({
+  const snapshotOf = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Snapshot => ({
     ...playedStepOf(partition, blockage, s, words, reasons),
     choices: choicesIn(partition, s),
     ...(skipped !== undefined && { skipped }),
   })
-  const moments = [moment('start', [])]
+  const snapshots = [snapshotOf('start', [])]
   for (const step of steps) {
     const before = s.clone()
     const words = formatStepInState(step, before)
     const refusal = stepRefusal(partition, s, step)
     if (refusal === undefined) partition.apply(s, step)
-    if (refusal === undefined) moments.push(moment(words, stepEvents(partition, before, step, s)))
+    if (refusal === undefined) snapshots.push(snapshotOf(words, stepEvents(partition, before, step, s)))
     else if (isRejectedWrite(refusal.why))
-      moments.push(moment(words, [withDescription(rejectedWriteEvent(refusal.facts))]))
-    else moments.push(moment(words, [], impossibleReason(partition, s, step)))
+      snapshots.push(snapshotOf(words, [withDescription(rejectedWriteEvent(refusal.facts))]))
+    else snapshots.push(snapshotOf(words, [], impossibleReason(partition, s, step)))
   }
-  return moments
+  return snapshots
 }

@@ -27,24 +27,24 @@ type Emit = (kind: number, rule: PartitionRuleId, facts: readonly number[], brok
 /** The events of a step: its direct effect first, then the consequences in order. */
 export function stepEvents(p: Partition, before: State, taken: step.Step, after: State): DescribedEvent[] {
   const reasons: DescribedEvent[] = []
-  const tell: Emit = (what, rule, facts, broker) => {
+  const emit: Emit = (what, rule, facts, broker) => {
     reasons.push(
       withDescription({ kind: what, rule, facts, ...(broker !== undefined && { broker: letterOf(broker) }) }),
     )
   }
-  emitStep(p, before, taken, after, tell)
-  emitLeaderChange(p, before, taken, after, tell)
-  emitTruncations(p, before, taken, after, tell)
-  emitIsrChanges(p, before, taken, after, tell)
-  emitWatermark(p, before, after, tell)
-  emitAcks(p, before, after, tell)
+  emitStep(p, before, taken, after, emit)
+  emitLeaderChange(p, before, taken, after, emit)
+  emitTruncations(p, before, taken, after, emit)
+  emitIsrChanges(p, before, taken, after, emit)
+  emitWatermark(p, before, after, emit)
+  emitAcks(p, before, after, emit)
   if (hasAckedLoss(after) && !hasAckedLoss(before)) {
     const lost = after.acked & ~recordIdSet(after.log[after.leader] as number)
-    tell(kind.ACKED_LOST, lossRule(p), [after.leader, ...idsIn(lost)], after.leader)
+    emit(kind.ACKED_LOST, lossRule(p), [after.leader, ...idsIn(lost)], after.leader)
   }
   if (hasVisibleLoss(after) && !hasVisibleLoss(before)) {
     const lost = after.seen & ~after.acked & ~recordIdSet(after.log[after.leader] as number)
-    if (lost !== 0) tell(kind.VISIBLE_LOST, 'visible-lost', [after.leader, ...idsIn(lost)], after.leader)
+    if (lost !== 0) emit(kind.VISIBLE_LOST, 'visible-lost', [after.leader, ...idsIn(lost)], after.leader)
   }
   return reasons
 }
@@ -60,62 +60,62 @@ export function lossRule({ acks }: Partition): PartitionRuleId {
 export const joinDescriptions = (reasons: readonly DescribedEvent[]): string =>
   reasons.map(({ what }) => what).join(' ')
 
-function emitStep(p: Partition, before: State, taken: step.Step, after: State, tell: Emit): void {
+function emitStep(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const b = step.brokerOf(taken)
   switch (step.kindOf(taken)) {
     case step.PRODUCE:
-      return emitProduce(before, tell)
+      return emitProduce(before, emit)
     case step.FETCH:
-      return emitFetch(p, before, b, after, tell)
+      return emitFetch(p, before, b, after, emit)
     case step.FETCH_LOST:
-      return tell(kind.REPLICA_FETCH, 'fetch-lost', [logEndOffset(before.log[b] as number), 1], b)
+      return emit(kind.REPLICA_FETCH, 'fetch-lost', [logEndOffset(before.log[b] as number), 1], b)
     case step.DROP_BEHIND: {
       const behind = logEndOffset(before.log[before.leader] as number) - (before.remoteEnd[b] as number)
-      return tell(kind.TOO_FAR_BEHIND, 'too-far-behind', [behind, p.lagMax], b)
+      return emit(kind.TOO_FAR_BEHIND, 'too-far-behind', [behind, p.lagMax], b)
     }
     case step.DROP_SLOW:
-      return tell(kind.TOO_SLOW, 'too-slow', [], b)
+      return emit(kind.TOO_SLOW, 'too-slow', [], b)
     case step.CRASH:
-      return emitCrash(before, b, after, tell)
+      return emitCrash(before, b, after, emit)
     case step.DETECT:
-      return tell(kind.DETECTED, 'detected', [b], b)
+      return emit(kind.DETECTED, 'detected', [b], b)
     case step.RESTART:
-      return tell(kind.RESTARTED, 'restart', recordIds(before.log[b] as number), b)
+      return emit(kind.RESTARTED, 'restart', recordIds(before.log[b] as number), b)
   }
 }
 
-function emitProduce(before: State, tell: Emit): void {
+function emitProduce(before: State, emit: Emit): void {
   const id = before.nextRecordId
-  if (!isLeaderUp(before)) return tell(kind.SENT_TO_NOBODY, 'sent-blindly', [id])
+  if (!isLeaderUp(before)) return emit(kind.SENT_TO_NOBODY, 'sent-blindly', [id])
   const { leader } = before
   const offset = logEndOffset(before.log[leader] as number)
-  tell(kind.RECORD_APPENDED, 'append', [id, offset, before.epoch], leader)
+  emit(kind.RECORD_APPENDED, 'append', [id, offset, before.epoch], leader)
 }
 
-function emitFetch(p: Partition, before: State, f: number, after: State, tell: Emit): void {
+function emitFetch(p: Partition, before: State, f: number, after: State, emit: Emit): void {
   const from = logEndOffset(before.log[f] as number)
   if (p.truncationOffset(before, f) >= 0) return
   const got = recordIdSet(after.log[f] as number) & ~recordIdSet(before.log[f] as number)
-  tell(kind.REPLICA_FETCH, 'fetch', [from, 0, ...idsIn(got)], f)
+  emit(kind.REPLICA_FETCH, 'fetch', [from, 0, ...idsIn(got)], f)
   if (after.hw[f] !== before.hw[f]) {
-    tell(kind.FOLLOWER_MARK, 'follower-watermark', [before.hw[f] as number, after.hw[f] as number], f)
+    emit(kind.FOLLOWER_MARK, 'follower-watermark', [before.hw[f] as number, after.hw[f] as number], f)
   }
 }
 
-function emitCrash(before: State, b: number, after: State, tell: Emit): void {
-  tell(kind.CRASHED, 'crash', [after.hw[b] as number, logEndOffset(after.log[b] as number)], b)
+function emitCrash(before: State, b: number, after: State, emit: Emit): void {
+  emit(kind.CRASHED, 'crash', [after.hw[b] as number, logEndOffset(after.log[b] as number)], b)
   const lost = recordIdSet(before.log[b] as number) & ~recordIdSet(after.log[b] as number)
-  if (lost !== 0) tell(kind.LOG_LOST, 'log-lost', idsIn(lost), b)
+  if (lost !== 0) emit(kind.LOG_LOST, 'log-lost', idsIn(lost), b)
 }
 
-function emitLeaderChange(p: Partition, before: State, taken: step.Step, after: State, tell: Emit): void {
+function emitLeaderChange(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const { leader } = after
   if (leader === NO_BROKER && before.leader !== NO_BROKER) {
-    return tell(kind.OFFLINE, p.unclean ? 'nobody-lives' : 'nobody-elected', [p.unclean ? 1 : 0])
+    return emit(kind.OFFLINE, p.unclean ? 'nobody-lives' : 'nobody-elected', [p.unclean ? 1 : 0])
   }
   if (after.epoch === before.epoch) return
   const isUp = has(after.up, leader) ? 1 : 0
-  tell(
+  emit(
     kind.ELECTED,
     electionRule(p, before, taken, after),
     [after.epoch, isUp, ...recordIds(after.log[leader] as number)],
@@ -136,12 +136,12 @@ function electionRule(p: Partition, before: State, taken: step.Step, after: Stat
   return behavior.uncleanSetting ? 'elected-uncleanly' : 'elected-whoever-lives'
 }
 
-function emitTruncations(p: Partition, before: State, taken: step.Step, after: State, tell: Emit): void {
+function emitTruncations(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const isCrash = step.kindOf(taken) === step.CRASH
   for (let b = 0; b < 3; b++) {
     const cut = recordIdSet(before.log[b] as number) & ~recordIdSet(after.log[b] as number)
     if (cut === 0 || (isCrash && b === step.brokerOf(taken))) continue
-    tell(kind.LOG_CUT, truncationRule(p, before, taken, b), [logEndOffset(after.log[b] as number), ...idsIn(cut)], b)
+    emit(kind.LOG_CUT, truncationRule(p, before, taken, b), [logEndOffset(after.log[b] as number), ...idsIn(cut)], b)
   }
 }
 
@@ -152,26 +152,26 @@ function truncationRule(p: Partition, before: State, taken: step.Step, b: number
   return truncation === 'one epoch round' && !has(before.epochRequested, b) ? 'cut-to-epoch-end' : 'cut-to-leader-end'
 }
 
-function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: State, tell: Emit): void {
+function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const { behavior } = p
   const b = step.brokerOf(taken)
   const asked = step.kindOf(taken)
   const isr = isrMembers(after)
   if (after.isr & ~before.isr && after.epoch === before.epoch) {
     const rule = behavior.join === 'high watermark' ? 'joins' : 'joins-after-epoch-start'
-    tell(kind.IN_SYNC, rule, [b, ...isr], b)
+    emit(kind.IN_SYNC, rule, [b, ...isr], b)
   } else if (after.isr !== before.isr) {
-    tell(kind.IN_SYNC, isrShrinkRule(p, before, taken, after), [NONE, ...isr])
+    emit(kind.IN_SYNC, isrShrinkRule(p, before, taken, after), [NONE, ...isr])
   } else if (asked === step.DETECT && has(after.isr, b)) {
-    tell(kind.LAST_STAYS, 'last-stays', [], b)
+    emit(kind.LAST_STAYS, 'last-stays', [], b)
   }
-  if ((asked === step.FETCH || asked === step.FETCH_LOST) && !has(after.isr, b)) emitFailedJoin(p, before, b, tell)
+  if ((asked === step.FETCH || asked === step.FETCH_LOST) && !has(after.isr, b)) emitFailedJoin(p, before, b, emit)
   if (after.elr !== before.elr) {
-    tell(kind.ELIGIBLE, asked === step.RESTART ? 'unclean-restart' : 'eligible-leaders', brokersIn(after.elr))
+    emit(kind.ELIGIBLE, asked === step.RESTART ? 'unclean-restart' : 'eligible-leaders', brokersIn(after.elr))
   }
   const knewPositions = before.remoteEnd.some((end) => end >= 0) && !after.remoteEnd.some((end) => end >= 0)
   if (asked === step.DETECT && isLeaderUp(after) && after.epoch === before.epoch && knewPositions) {
-    tell(kind.POSITIONS_FORGOTTEN, 'positions-forgotten', [], after.leader)
+    emit(kind.POSITIONS_FORGOTTEN, 'positions-forgotten', [], after.leader)
   }
 }
 
@@ -179,12 +179,12 @@ function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: St
  * Emits why a fetching follower does not join the ISR. A follower that must truncate first does not report a position,
  * so it gets no event.
  */
-function emitFailedJoin(p: Partition, before: State, f: number, tell: Emit): void {
+function emitFailedJoin(p: Partition, before: State, f: number, emit: Emit): void {
   if (p.truncationOffset(before, f) >= 0) return
   const from = logEndOffset(before.log[f] as number)
   const mark = before.hw[before.leader] as number
-  if (from < mark) return tell(kind.STAYS_OUT, 'stays-out', [from, mark], f)
-  tell(kind.STAYS_OUT, 'stays-out-of-epoch', [from, before.epochStart], f)
+  if (from < mark) return emit(kind.STAYS_OUT, 'stays-out', [from, mark], f)
+  emit(kind.STAYS_OUT, 'stays-out-of-epoch', [from, before.epochStart], f)
 }
 
 /** The rule for an ISR change other than a join. A leader elected from outside the ISR becomes its only member. */
@@ -196,23 +196,23 @@ function isrShrinkRule(p: Partition, before: State, taken: step.Step, after: Sta
   return asked === step.RESTART ? 'unclean-restart' : 'dead-leaves'
 }
 
-function emitWatermark(p: Partition, before: State, after: State, tell: Emit): void {
+function emitWatermark(p: Partition, before: State, after: State, emit: Emit): void {
   if (!isLeaderUp(after)) return
   const { leader } = after
   const [from, to] = [before.hw[leader] as number, after.hw[leader] as number]
-  if (to > from) tell(kind.LEADER_MARK, 'watermark-rises', [from, to, p.minIsr], leader)
+  if (to > from) emit(kind.LEADER_MARK, 'watermark-rises', [from, to, p.minIsr], leader)
   const isFrozen = p.behavior.watermarkNeedsMinIsr && !p.hasMinIsr(after)
   const shrank = sizeOf(after.isr) < sizeOf(before.isr)
   if (isFrozen && shrank && to < logEndOffset(after.log[leader] as number)) {
-    tell(kind.LEADER_MARK, 'watermark-frozen', [to, to, p.minIsr], leader)
+    emit(kind.LEADER_MARK, 'watermark-frozen', [to, to, p.minIsr], leader)
   }
 }
 
-function emitAcks(p: Partition, before: State, after: State, tell: Emit): void {
+function emitAcks(p: Partition, before: State, after: State, emit: Emit): void {
   const acked = after.acked & ~before.acked
   if (acked === 0) return
-  if (p.acks === 0) return tell(kind.ACKNOWLEDGED, 'sent-blindly', idsIn(acked))
+  if (p.acks === 0) return emit(kind.ACKNOWLEDGED, 'sent-blindly', idsIn(acked))
   const byAll = p.behavior.minInsyncReplicas ? 'acked-by-all' : 'acked-by-in-sync'
   const rule = p.acks === 1 ? 'acked-at-append' : p.acks === -1 ? byAll : 'acked-by-number'
-  tell(kind.ACKNOWLEDGED, rule, idsIn(acked), after.leader)
+  emit(kind.ACKNOWLEDGED, rule, idsIn(acked), after.leader)
 }
