@@ -93,7 +93,7 @@ test('a promise is undecided at the state limit', () => {
   expect(decided({ ...orderOf(cell), statesMax: 1000 })).toMatchObject({ verdict: 'undecided' })
 })
 
-test('slices make no difference', () => {
+test('a promise checked in small slices has the same result', () => {
   const input = orderOf(recorded.cells.find(({ column, row }) => column === 'H1+S2' && row === 12)!)
   const check = new PromiseCheck(input)
   while (!check.advance(3)) expect(check.result).toBeUndefined()

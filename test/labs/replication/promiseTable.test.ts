@@ -29,7 +29,7 @@ function worldOf(scenario: Scenario): PartitionWorld {
   return input.partition
 }
 
-test.each(named)('%s: its story asks what the cell does', (_, cell) => {
+test.each(named)('%s: its scenario has the behavior and settings of the cell', (_, cell) => {
   const scenario = told(cell, { order: 'BCA', steps: ['p', 'f B', 'c A[h=0]'] })
   const parsed = parse(scenario)
   expect(parsed).toEqual({ scenario })
@@ -47,7 +47,7 @@ test.each(named)('%s: its story asks what the cell does', (_, cell) => {
 /** The fast history classes. The recorded results cover the cells of the others. */
 const quick = historyClasses.filter(({ name }) => ['H1', 'H2'].includes(name))
 
-test.each(named)('%s: its stories play to what they say', (_, cell) => {
+test.each(named)('%s: its counterexamples break the promise at their last step', (_, cell) => {
   for (const history of quick) {
     const question = cellSpec(cell.row, cell.column, history, defaultOverrides)
     const check = new PromiseCheck({ question, requirement: history.requirement, statesMax: 400_000 })

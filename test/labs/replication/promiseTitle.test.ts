@@ -37,6 +37,7 @@ test('the wording of a title and its explanation', () => {
   })
 })
 
-test.each(['', 'My own question', 'Unclean election off, 2.1: R1 in H9 blocks in 7'])('%s is no story', (title) =>
-  expect(explainCounterexampleTitle(title)).toBeUndefined(),
+test.each(['', 'My own question', 'Unclean election off, 2.1: R1 in H9 blocks in 7'])(
+  '%s is not the title of a counterexample',
+  (title) => expect(explainCounterexampleTitle(title)).toBeUndefined(),
 )

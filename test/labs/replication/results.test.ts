@@ -43,7 +43,7 @@ describe('a result counts lost acknowledged records', () => {
     for (const row of rowsOf(trace)) expect(sentence(trace, row)).not.toContain('acknowledged')
   })
 
-  test('none, where writes continue', () => {
+  test('the count is 0 if nothing is lost and writes continue', () => {
     expect(verdict('kip-101-two-crashes', 0)).toMatchObject({ headline: 0, tone: 'good' })
     expect(verdict('kip-101-two-crashes', 0).word).toBeUndefined()
   })

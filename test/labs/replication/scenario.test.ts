@@ -43,16 +43,16 @@ describe('a schedule is read', () => {
     expect(wrong(schedule)).toEqual(problem === undefined ? [] : [`world.workload.schedule: ${problem}`]),
   )
 
-  test('in one spelling, and the run ends one step behind its last', () => {
+  test('into the short form, and the run ends 1 step after it', () => {
     const parsed = parse(setReplication(start, { schedule: 'p\n f B;;c A[h=0]' }))
     expect(parsed).toMatchObject({ scenario: { until: 4000, world: { workload: { schedule: 'p; f B; c A[h=0]' } } } })
   })
 
-  test('whatever end of the run is written beside it', () => {
+  test('and replaces the given end of the run', () => {
     expect(parse({ ...start, until: 5 })).toEqual({ scenario: start })
   })
 
-  test('what is wrong with it leaves the rest', () => {
+  test('and the variants are salvaged if it is invalid', () => {
     const broken = setReplication(start, { schedule: 'p; nonsense' })
     expect(salvage(broken)?.variants).toEqual(start.variants)
   })
@@ -65,7 +65,7 @@ describe('a partition has three replicas, and nothing else of a world', () => {
     return 'problems' in parsed ? parsed.problems.map(({ path }) => path) : []
   }
 
-  test('they need not be named, and cannot be others', () => {
+  test('the replicas can be omitted, but not changed', () => {
     const { nodes, latency, faults, kernel, service, jitter, selectOvershootMs, workload } = world
     expect([nodes, latency, faults, kernel, service, jitter, selectOvershootMs].includes(undefined as never)).toBe(
       false,
@@ -112,7 +112,7 @@ describe('a variant compiles to a partition spec', () => {
     ['more than three replicas are never in sync', ['2.1', { 'min.insync.replicas': 4 }], { 'min.insync.replicas': 4 }],
   ])('%s', (_, asked, config) => expect(questionOf(...asked).config).toMatchObject(config))
 
-  test('ELR is there from 4.0 on, where its feature is on', () => {
+  test('ELR needs 4.0 and its feature flag', () => {
     const isOn = (...of: Parameters<typeof variant>) => questionOf(...of).knobs?.eligibleLeaders
     const feature = 'eligible.leader.replicas.version'
     expect([isOn('3.9'), isOn('4.0'), isOn('4.1')]).toEqual([false, false, true])
@@ -131,7 +131,7 @@ describe('a variant compiles to a partition spec', () => {
   })
 })
 
-describe('what Kafka would say', () => {
+describe('messages about setting values', () => {
   // biome-ignore format: a case is one line.
   test.each<[kafka: string, key: string, text: string, says: string]>([
     ['2.1', 'min.insync.replicas', '4', 'Kafka does not validate this value against the replication factor. With 3 replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS. This setting rejects writes only with acks=all, not with acks=1.'],

@@ -29,7 +29,7 @@ function finished(input: CheckInput, slice = 10_000): { check: PartitionCheck; s
   return { check, slices }
 }
 
-test('slices make no difference, nor does looking between them', () => {
+test('a search in small slices has the same result and states', () => {
   const whole = finished(orderOf(recipe))
   const check = new PartitionCheck(orderOf(recipe))
   while (!check.advance(7)) expect(check.result().verdict).toBe('undecided')
@@ -37,14 +37,14 @@ test('slices make no difference, nor does looking between them', () => {
   expect(check.digest()).toBe(whole.check.digest())
 })
 
-test('what holds is told with its bounds explored to the end', () => {
+test('a property holds only after all states are expanded', () => {
   const { check } = finished(orderOf(recipe))
   const { verdict, frontier, breaks, levels, states } = check.result()
   expect({ verdict, frontier, breaks }).toEqual({ verdict: 'holds', frontier: 0, breaks: [] })
   expect(levels.reduce((sum, level) => sum + level, 0)).toBe(states)
 })
 
-test('a break comes with a history that leads to it', () => {
+test('a violation has steps that lead to it', () => {
   const { check } = finished(orderOf(slow))
   const { verdict, breaks } = check.result()
   expect(verdict).toBe('broken')
@@ -54,14 +54,14 @@ test('a break comes with a history that leads to it', () => {
   expect(played.map(({ verdict }) => verdict.blocked)).toEqual([false, false, false, false, true])
 })
 
-test('a break that is known ends a check that only asks for the first', () => {
+test('a check can stop at its first violation', () => {
   const first = finished(orderOf(slow)).check.result()
   const all = finished(orderOf(slow, { until: 'end' })).check.result()
   expect(first.states).toBeLessThan(all.states)
   expect(all.breaks).toEqual(first.breaks)
 })
 
-test('the start is judged too', () => {
+test('the initial state can be a violation', () => {
   const spec = partitionInput('kafka-0.9', { 'min.insync.replicas': 3 }, classNamed('H1'))
   const { check } = finished(orderOf({ ...spec, config: { ...spec.config, acks: 4 } }))
   expect(check.result()).toMatchObject({ verdict: 'broken', states: 1, breaks: [{ property: 'blocked', steps: [] }] })
@@ -103,7 +103,7 @@ test.each<[variant: PartitionSpec['variant'], config: Config, bounds: object, st
   },
 )
 
-test('progress tells how far it is', () => {
+test('progress counts the found and the unexpanded states', () => {
   const check = new PartitionCheck(orderOf(recipe))
   expect(check.progress()).toEqual({ states: 1, transitions: 0, depth: 0, frontier: 1 })
   check.advance(50)
@@ -112,7 +112,7 @@ test('progress tells how far it is', () => {
   expect(depth).toBeGreaterThan(2)
 })
 
-test('what a check may take is never less than what it takes', () => {
+test('the memory estimate is an upper bound for the state table', () => {
   const table = new StateTable()
   const words = new Int32Array(5)
   for (let n = 0; n < 70_000; n++) {

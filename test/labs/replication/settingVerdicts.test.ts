@@ -94,7 +94,7 @@ test('each release has a note, the others a reason', () => {
   }
 })
 
-test('what is offered are the releases of the eras that were recorded; 1.1 keeps the last in sync, as only later eras do', () => {
+test('each era offers its releases, and 1.1 differs from 0.11 only in keeping the last ISR member', () => {
   const offered = partitionReleases.map(({ id }) => id)
   expect(offered).toEqual(
     expect.arrayContaining(['0.10', '1.0', '1.1', '2.2', '2.8', '3.0', '3.5', '3.8', '4.2', '4.4']),

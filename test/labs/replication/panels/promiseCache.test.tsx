@@ -37,7 +37,7 @@ test('results of another engine version are ignored', () => {
   expect(loadCachedResults().size).toBe(0)
 })
 
-test('an engine without a name keeps nothing, and trusts nothing', () => {
+test('without an engine build ID, nothing is saved or loaded', () => {
   saveCachedResults(new Map([['a', holds]]))
   vi.stubEnv('ENGINE', undefined)
   expect(loadCachedResults().size).toBe(0)
@@ -70,7 +70,7 @@ test('the oldest results are evicted first', () => {
   expect(first).toBe('cell 100')
 })
 
-test('a browser that refuses to keep it breaks nothing', () => {
+test('a browser that refuses storage causes no error', () => {
   const refuse = () => {
     throw new DOMException('no room', 'QuotaExceededError')
   }
@@ -81,7 +81,7 @@ test('a browser that refuses to keep it breaks nothing', () => {
   vi.restoreAllMocks()
 })
 
-test('the table begins with what an earlier page found, and keeps what it finds', async () => {
+test('the table starts with the cached results, and saves new ones', async () => {
   saveCachedResults(new Map([['a', holds]]))
   vi.resetModules()
   const { usePromises } = await import('../../../../src/labs/replication/panels/promises/searchQueue.ts')

@@ -75,7 +75,7 @@ test('a state unpacks to what was packed', () =>
     expect(again).toEqual(s)
   }))
 
-test('states of one variant have equal words where they have equal lines, and only there', () => {
+test('states of an era pack equally if and only if their keys are equal', () => {
   const lines = new Map<string, string>()
   everywhere((p, _before, _taken, s) => {
     const words = new Int32Array(STATE_WORDS)
@@ -88,7 +88,7 @@ test('states of one variant have equal words where they have equal lines, and on
   expect(new Set(lines.values()).size).toBe(lines.size)
 })
 
-test('every step says what it did, and no text has a hole', () =>
+test('every step has events with complete sentences', () =>
   everywhere((p, before, taken, after) => {
     const reasons = stepEvents(p, before, taken, after)
     expect(reasons.length).toBeGreaterThan(0)
@@ -96,7 +96,7 @@ test('every step says what it did, and no text has a hole', () =>
     expect(JSON.stringify([reasons, toPlainState(after)])).not.toMatch(/undefined|NaN/)
   }))
 
-test('what is enabled is possible, and fits its room', () =>
+test('enabled steps are possible, and at most MAX_POSSIBLE_STEPS', () =>
   everywhere((p, _before, _taken, s) => {
     expect(possibleSteps(p, s, new Int32Array(MAX_POSSIBLE_STEPS))).toBeLessThanOrEqual(MAX_POSSIBLE_STEPS)
     for (const words of enabledSteps(p, s)) {
@@ -112,13 +112,13 @@ test('a high watermark never passes its log, and a leader is in the ISR', () =>
     if (s.leader < 3) expect(has(s.isr, s.leader)).toBe(true)
   }))
 
-test('one leader at most an epoch', () =>
+test('each new leader starts the next epoch', () =>
   everywhere((_p, before, _taken, after) => {
     expect(after.epoch - before.epoch).toBeLessThanOrEqual(1)
     if (after.leader !== before.leader && after.leader < 3) expect(after.epoch).toBe(before.epoch + 1)
   }))
 
-test('since 2.1, with unclean election off and logs that stay, all that may lead hold what acks=all acknowledged', () =>
+test('since 2.1, without unclean election or lost logs, the ISR and ELR have all acks=all records', () =>
   everywhere((p, _before, _taken, s) => {
     const { variant, config, bounds } = p.spec
     const isSafe = replicationBehaviors[variant].join === 'high watermark and epoch start'

@@ -92,7 +92,7 @@ describe('for any schedule', () => {
       }
     }))
 
-  test('a step has one row of its own, at its instant, and impossible ones say so as the step machine does', () =>
+  test('each step has 1 row at its instant, and is skipped as in the snapshots', () =>
     everywhere((trace, spec, schedule) => {
       const steps = stepsOf(schedule)
       const rows = rowsOf(trace).filter((row) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row)))
@@ -112,7 +112,7 @@ describe('for any schedule', () => {
       })
     }))
 
-  test('what became of the records is what the states say', () =>
+  test('the outcomes of the records match the snapshots', () =>
     everywhere((trace, spec, schedule) => {
       const partition = new Partition(spec, true)
       const s = partition.initialState()
@@ -144,7 +144,7 @@ const recipe: PartitionSpec = {
 const textOf = (trace: Trace): string[] =>
   rowsOf(trace).map((row) => `${trace.subjects[subjectOf(trace, row)]?.name} ${declarationOf(trace, row).name}`)
 
-test('a crash, its notice and what followed', () => {
+test('the events of 2 detected crashes are in causal order', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C; c A; c B; d A; d B')
   expect(textOf(trace).slice(-10)).toEqual([
     'controller STEP',
@@ -174,18 +174,18 @@ test('a write without a leader is not rejected', () => {
   )
 })
 
-test('what no ISR can be large enough for is blocked from the start', () => {
+test('a min ISR above 3 blocks writes from the start', () => {
   const config = { ...recipe.config, 'min.insync.replicas': 4 }
   expect(textOf(played({ ...recipe, config }, 'p')).slice(0, 2)).toEqual(['run RUN', 'producer WRITES_BLOCKED'])
 })
 
-test('since 3.7 no more replicas count than there are', () => {
+test('since 3.7, a min ISR above 3 counts as 3', () => {
   const config = { ...recipe.config, 'min.insync.replicas': 4 }
   const trace = played({ ...recipe, variant: 'kafka-3.7', config }, 'p; c B; d B')
   expect(textOf(trace).indexOf('producer WRITES_BLOCKED')).toBeGreaterThan(textOf(trace).indexOf('B CRASHED'))
 })
 
-test('a run ends where its rows do', () => {
+test('a run stops at its event limit', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C', 5)
   expect(trace.ended).toBe('rows')
   expect(sentence(trace, trace.rows - 1)).toBe('The run stops at its limit of 5 events.')
