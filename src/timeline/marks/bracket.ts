@@ -2,7 +2,7 @@
 //
 //   ┌────────┐          it expires
 //   ┌─────              it ends early
-//   ┌────────┬╌╌╌╌┐     it is noticed late
+//   ┌────────┬╌╌╌╌┐     it is detected late
 
 import { isMostlyUsed } from '../../core/lanes/columns.ts'
 import { tones } from '../../core/lanes/lane.ts'
@@ -56,7 +56,7 @@ export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box
       stroke(limit, end, [end])
       canvas.setLineDash([])
       const delay = formatDuration(track.to[i] - deadline)
-      label(limit, track.to[i] < axis.stretch.until ? `noticed ${delay} late` : 'not noticed yet', theme.fail)
+      label(limit, track.to[i] < axis.stretch.until ? `detected ${delay} late` : 'not detected yet', theme.fail)
     },
   })
 }
