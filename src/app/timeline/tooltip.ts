@@ -2,7 +2,7 @@
 
 import { formatNumber } from '../../core/text/number.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
-import { kindOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { rowsOfKind, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { formatExactInstant, isStepBased } from '../../results/instantText.ts'
 import type { TooltipContent } from '../../timeline/overlay/overlay.ts'
 import { appState, type Run } from '../state/state.ts'
@@ -30,22 +30,10 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
   return { title: run.model.events.sentence(trace, row), lines }
 }
 
-/** Only this many rows from the start of a trace are scanned for faults. */
-const MAX_SCANNED_ROWS = 20_000
+const faultRows = new WeakMap<Trace, readonly number[]>()
 
 function lastFault(trace: Trace, row: number): number | undefined {
-  const faults = faultsOf(trace)
+  const faults = faultRows.get(trace) ?? rowsOfKind(trace, FAULT)
+  faultRows.set(trace, faults)
   return faults.findLast((fault) => fault <= row)
-}
-
-const cache = new WeakMap<Trace, readonly number[]>()
-
-function faultsOf(trace: Trace): readonly number[] {
-  const found = cache.get(trace)
-  if (found) return found
-  const faults: number[] = []
-  for (let row = 0; row < Math.min(trace.rows, MAX_SCANNED_ROWS); row++)
-    if (kindOf(trace, row) === FAULT) faults.push(row)
-  cache.set(trace, faults)
-  return faults
 }
