@@ -1,7 +1,9 @@
 import { act, fireEvent } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import {
+  closeCheck,
   linkOf,
+  navigateFromCheck,
   navigateToScenario,
   openInitialUrl,
   restoreEscapedHash,
@@ -10,12 +12,15 @@ import {
 } from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { fileText, openFile } from '../../src/app/state/files.ts'
+import { openDialog, usePanels } from '../../src/app/state/panels.ts'
 import { startWorker } from '../../src/app/state/run.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
+import { labOf } from '../../src/labs/index.ts'
+import * as loadPage from '../../src/labs/loadPage.ts'
 import { setSetting, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
@@ -24,6 +29,7 @@ import { latestScenario } from '../support/run.ts'
 import { replyTo } from '../support/worker.ts'
 
 const start = latestScenario('two-dead-of-three')
+const quorum = labOf({ lab: 'quorum' }).presets[0].scenario
 
 let stop: () => void
 
@@ -162,6 +168,26 @@ test('opening a scenario adds a history entry', async () => {
   await act(() => navigateToScenario(other))
   expect(history.length).toBe(length + 1)
   expect(location.hash).toBe('#c1.tick.2')
+})
+
+test('Back returns from a run in another lab to the check', async () => {
+  openDialog('doctor')
+  await navigateFromCheck(quorum)
+  closeCheck()
+  expect(location.hash).toBe(`#${encode(quorum)}`)
+  history.back()
+  await vi.waitFor(() => expect(usePanels.getState().dialog).toBe('doctor'))
+  expect(location.hash).toBe('#check')
+  closeCheck()
+})
+
+test('the URL names the scenario again if the lab of a run in the check cannot be loaded', async () => {
+  const load = vi.spyOn(loadPage, 'loadPage').mockRejectedValue(new Error('404'))
+  openDialog('doctor')
+  await navigateFromCheck(quorum)
+  load.mockRestore()
+  closeCheck()
+  expect(location.hash).toBe(`#${encode(start)}`)
 })
 
 test('a saved file restores the scenario', async () => {

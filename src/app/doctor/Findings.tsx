@@ -129,14 +129,14 @@ export function RunButton({ scenario, className }: { readonly scenario: Scenario
     if (useDoctor.getState().openedRun === scenario)
       requestAnimationFrame(() => revealAndFocus(button.current ?? undefined))
   }, [scenario])
-  const open = (): void => {
+  const open = async (): Promise<void> => {
     useDoctor.setState({ openedRun: scenario })
-    void navigateFromCheck(scenario)
+    await navigateFromCheck(scenario)
     button.current?.closest('dialog')?.close()
     scrollTo(0, 0)
   }
   return (
-    <button type="button" ref={button} className={className} onClick={open}>
+    <button type="button" ref={button} className={className} onClick={() => void open()}>
       Show the run
     </button>
   )

@@ -238,27 +238,22 @@ export async function navigateToScenario(
   const page = draft.scenario.lab === scenario.lab ? draft.page : await loadPage(scenario.lab).catch(reportLoadError)
   if (!page) return
   if (historyBusy()) await historyBusy()
-  writeUrl()
-  pushEntry(`#${withCheck(encode(scenario), check)}`)
-  lastFragment = fragment()
+  addEntry(withCheck(encode(scenario), check))
   openScenario(scenario, page, check, source)
 }
 
-/** Opens a run of the configuration check, so that Back returns to the check. */
+/** Opens a run of the configuration check, so that Back returns to the check. Close the check only afterward. */
 export async function navigateFromCheck(scenario: Scenario): Promise<void> {
-  writeUrl()
-  if (fragment() !== CHECK) pushEntry(`#${CHECK}`)
-  // The check closes while the lab loads. writeUrl must not replace its entry then.
-  lastFragment = ''
+  if (fragment() !== CHECK) addEntry(CHECK)
   await navigateToScenario(scenario)
 }
 
 /** Shows a part of the course. With `isSameLesson`, it adds no entry to the browser's history. */
 export function navigateToCourse(address: string, { isSameLesson = false } = {}): void {
-  writeUrl()
-  if (isSameLesson) history.replaceState(null, '', `#${address}`)
-  else pushEntry(`#${address}`)
-  lastFragment = address
+  if (isSameLesson) {
+    history.replaceState(null, '', `#${address}`)
+    lastFragment = address
+  } else addEntry(address)
   usePanels.setState({ learn: address })
   setAppState({ playing: false })
 }
@@ -267,6 +262,13 @@ export function navigateToCourse(address: string, { isSameLesson = false } = {})
 export function closeCheck(): void {
   closeDialog('doctor')
   if (fragment() === CHECK) writeUrl()
+}
+
+/** Brings the current history entry up to date, and adds one after it. */
+function addEntry(link: string): void {
+  writeUrl()
+  pushEntry(`#${link}`)
+  lastFragment = fragment()
 }
 
 function writeUrl(): void {
