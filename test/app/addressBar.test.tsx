@@ -2,12 +2,10 @@ import { act, fireEvent } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import {
   closeCheck,
-  linkOf,
   navigateFromCheck,
   navigateToScenario,
   openInitialUrl,
   restoreEscapedHash,
-  scenarioWithView,
   startUrlSync,
 } from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
@@ -18,6 +16,7 @@ import { appState, setAppState } from '../../src/app/state/state.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
+import { linkOf, scenarioWithView } from '../../src/app/state/view/storedView.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
 import { labOf } from '../../src/labs/index.ts'
 import * as loadPage from '../../src/labs/loadPage.ts'

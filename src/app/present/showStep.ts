@@ -2,9 +2,9 @@
 
 import { timeOfRow } from '../../core/trace/trace.ts'
 import type { PresentedStep, View } from '../../scenario/scenario.ts'
-import { applyView, viewOf } from '../state/addressBar.ts'
 import type { AppState, Run } from '../state/state.ts'
 import { appState, setAppState } from '../state/state.ts'
+import { applyView, viewOf } from '../state/view/storedView.ts'
 import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
 
 /** The view with its range and its moment, also if the user has not chosen them. */

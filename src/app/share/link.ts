@@ -2,8 +2,8 @@
 
 import { formatNumber } from '../../core/text/number.ts'
 import { checkedLink } from '../../export/resultCheck.ts'
-import { fitsLink, linkOf, scenarioWithView } from '../state/addressBar.ts'
 import type { AppState } from '../state/state.ts'
+import { fitsLink, linkOf, scenarioWithView } from '../state/view/storedView.ts'
 import { pageAddress, teamAddress } from './pageAddress.ts'
 
 /** Chat applications start to truncate or reject links at about this length. */

@@ -1,7 +1,6 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
 import { errorMessage } from '../../core/errorMessage.ts'
-import { clipRange, sameRange } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
 import { loadPage } from '../../labs/loadPage.ts'
 import type { LabPage } from '../../labs/page.ts'
@@ -9,13 +8,14 @@ import { allPresets } from '../../scenario/findPreset.ts'
 import { checkIn, parseCheck } from '../../scenario/link/check.ts'
 import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
-import { endOf, limits, type Scenario, type View } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'
-import { type AppState, appState, type Range, setAppState, useAppState } from './state.ts'
+import { appState, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
+import { applyView, fitsLink, linkOf, sameView, withView } from './view/storedView.ts'
 
 /** Avoids updating the URL at every step of a drag. */
 const DEBOUNCE_MS = 300
@@ -30,98 +30,6 @@ let debounceTimer: ReturnType<typeof setTimeout> | undefined
 let lastFragment: string | undefined
 
 const fragment = (): string => location.hash.slice(1)
-
-/** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
-const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
-  clipRange({ from: Math.floor(from), to: Math.ceil(to) }, until)
-
-/**
- * The range to store in a link. The automatic initial range is omitted. If there is one and the user zoomed all the way
- * out, the whole run is stored explicitly.
- */
-function rangeForLink(range: AppState['range'], opens: AppState['opens'], until: number): Range | undefined {
-  if (opens === undefined || opens === 'to come') return range && roundedRange(range, until)
-  return range === opens ? undefined : roundedRange(range ?? { from: 0, to: until }, until)
-}
-
-/** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
-export function viewOf(state: AppState): View | undefined {
-  const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
-  const { tab, node, hideRoutine, realRun } = state
-  if (tab === 'sweep') return { tab }
-  const [first = 0, second] = state.compared ?? []
-  const { variants } = draft.scenario
-  const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
-  const marked = brush && roundedRange(brush, until)
-  // An overlay already names the compared variants.
-  const hasPair = !overlay && second !== undefined && second < variants.length && variants.length > 2
-  const chosen: View = {
-    ...(marked && { brush: [marked.from, marked.to] as const }),
-    ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
-    ...(selected && selected.variant < variants.length && { selected: [selected.variant, selected.row] as const }),
-    ...(axis === 'elastic' && { axis }),
-    ...(overlay?.every((variant) => variant < variants.length) && { overlay }),
-    ...(only && { only }),
-    ...(opened && { opened: [opened.lane, opened.first] as const }),
-    ...(hasPair && { compared: [first, second] as const }),
-    ...(allLanes && { allLanes }),
-    ...(allMessages && { allMessages }),
-    ...(realRun && { realRun }),
-    ...(tab && { tab, ...(node && { node }), ...(hideRoutine && { hideRoutine }) }),
-  }
-  // Only a link without a view gets the automatic range, so any other link must store it.
-  const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
-  const view = { ...rangeForLink(range, automatic, until), ...chosen }
-  return Object.keys(view).length > 0 ? view : undefined
-}
-
-function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
-  return view === undefined ? scenario : { ...scenario, view }
-}
-
-/** The current scenario, including the view. */
-export const scenarioWithView = (state: AppState): Scenario => withView(state.draft.scenario, viewOf(state))
-
-/** The link to the current scenario and view, without the leading #. */
-export const linkOf = (state: AppState): string => encode(scenarioWithView(state))
-
-/** Whether a link is within the length limit. */
-export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
-
-/** Applies a scenario's view to the app state and returns the scenario without it. */
-export function applyView(scenario: Scenario): Scenario {
-  const { view } = scenario
-  const stored = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
-  const range = stored && stored.from <= 0 && stored.to >= endOf(scenario) ? undefined : stored
-  const brush = view?.brush && { from: view.brush[0], to: view.brush[1] }
-  const pair = view?.overlay ?? view?.compared
-  setAppState({
-    range,
-    // Without a stored view, the run determines the initial range.
-    opens: view === undefined || view.tab === 'sweep' ? 'to come' : undefined,
-    // A visible range that equals the marked range counts as a zoom into it.
-    trail: range && sameRange(range, brush) ? [range] : [],
-    brush,
-    playhead: view?.playhead,
-    selected: view?.selected && { variant: view.selected[0], row: view.selected[1] },
-    axis: view?.axis ?? 'linear',
-    compared: pair && [Math.min(...pair), Math.max(...pair)],
-    allLanes: view?.allLanes ?? false,
-    allMessages: view?.allMessages ?? false,
-    realRun: view?.realRun ?? false,
-    tab: view?.tab,
-    node: view?.node,
-    hideRoutine: view?.hideRoutine ?? false,
-    revealed: [],
-    minimap: undefined,
-    newFault: undefined,
-    overlay: view?.overlay,
-    only: view?.only,
-    opened: view?.opened && { lane: view.opened[0], first: view.opened[1] },
-    playing: false,
-  })
-  return withView(scenario, undefined)
-}
 
 const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
 
@@ -315,21 +223,3 @@ export function startUrlSync(): () => void {
     window.removeEventListener('hashchange', load)
   }
 }
-
-const sameView = (a: AppState, b: AppState): boolean =>
-  a.range === b.range &&
-  a.brush === b.brush &&
-  a.playhead === b.playhead &&
-  a.selected === b.selected &&
-  a.axis === b.axis &&
-  a.overlay === b.overlay &&
-  a.compared === b.compared &&
-  a.allLanes === b.allLanes &&
-  a.allMessages === b.allMessages &&
-  a.realRun === b.realRun &&
-  a.tab === b.tab &&
-  a.node === b.node &&
-  a.hideRoutine === b.hideRoutine &&
-  a.only === b.only &&
-  a.opened === b.opened &&
-  a.playing === b.playing

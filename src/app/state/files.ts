@@ -2,9 +2,10 @@
 
 import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
-import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
+import { navigateToScenario, reportLoadError } from './addressBar.ts'
 import { openDialog, usePanels } from './panels.ts'
 import { appState, setAppState } from './state.ts'
+import { scenarioWithView } from './view/storedView.ts'
 
 const CONFIGURATION_FILE = /\.(properties|log|env|ya?ml|conf|config|cfg)$|^\.env\./i
 

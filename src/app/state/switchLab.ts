@@ -3,11 +3,12 @@
 import { labOf } from '../../labs/index.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
 import { type Scenario, withWorld } from '../../scenario/scenario.ts'
-import { navigateToScenario, scenarioWithView, withLab } from './addressBar.ts'
+import { navigateToScenario, withLab } from './addressBar.ts'
 import type { Change } from './edits.ts'
 import { usePanels } from './panels.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
+import { scenarioWithView } from './view/storedView.ts'
 
 const lastScenarioByLab = new Map<string, Scenario>()
 
