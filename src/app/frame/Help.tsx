@@ -2,8 +2,8 @@ import type { KeyGroup } from '../../labs/page.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { openModeledDialog } from '../state/modeledDialog.ts'
+import { setLetterShortcuts } from '../state/preferences.ts'
 import { useAppState } from '../state/state.ts'
-import { setLetterShortcuts } from '../state/theme.ts'
 
 const timelineKeys: readonly KeyGroup[] = [
   [

@@ -1,4 +1,4 @@
-// The light or dark theme. It follows the system until the user chooses one.
+// The stored preferences: the light or dark theme, and whether single letters are shortcuts.
 
 import { readStored, writeStored } from './localStorage.ts'
 import { appState, setAppState } from './state.ts'
