@@ -5,6 +5,7 @@
 // drawn as a thin line along the sender's edge, in the pixel columns where a message is sent.
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
+import { groupBy } from '../../core/groupBy.ts'
 import { type Lane, tones } from '../../core/lanes/lane.ts'
 import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
@@ -108,7 +109,7 @@ export function arrowTracksOf(
 
 export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
   const { apart, dense } = arrowTracksOf(paint, lanes, box)
-  for (const [top, flights] of groupByEdge(dense)) drawDenseEdge(paint, flights, top)
+  for (const [top, flights] of groupBy(dense, edgeTopOf)) drawDenseEdge(paint, flights, top)
   const strokes = new ArrowBatch(box, paint.newPath)
   const wishes: (() => void)[] = []
   for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, sayings }, strokes, wishes)
@@ -137,18 +138,8 @@ function drawDenseEdge({ canvas, axis, theme, piles }: DrawContext, flights: rea
   canvas.globalAlpha = 1
 }
 
-/** Groups tracks by the edge that their arrows start from. */
-function groupByEdge(flights: readonly ArrowTrack[]): Map<number, ArrowTrack[]> {
-  const edges = new Map<number, ArrowTrack[]>()
-  for (const flight of flights) {
-    const { startY, endY } = flight.course
-    const top = endY > startY ? startY : startY - EDGE
-    const known = edges.get(top)
-    if (known) known.push(flight)
-    else edges.set(top, [flight])
-  }
-  return edges
-}
+/** The top of the line along the edge that the arrows of a track start from. */
+const edgeTopOf = ({ course: { startY, endY } }: ArrowTrack): number => (endY > startY ? startY : startY - EDGE)
 
 /** The geometry of one arrow. */
 type ArrowGeometry = {

@@ -1,5 +1,6 @@
 import { labOf } from '../../../labs/index.ts'
 import { switchesOf } from '../../../scenario/switches.ts'
+import type { VariantProps } from '../VariantFields.tsx'
 import './behavior.css'
 import { useRef, useState } from 'react'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
@@ -162,8 +163,6 @@ function VariantPicker({ names, shown, onShow }: VariantPickerProps) {
     </select>
   )
 }
-
-type VariantProps = { readonly variant: Variant; readonly index: number }
 
 function ResetAll({ variant, index }: VariantProps) {
   const count = changedSwitches(variant).length

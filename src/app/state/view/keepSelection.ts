@@ -1,6 +1,7 @@
 // Carries the selection over to the new run after an edit.
 
-import { firstRowFrom, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { firstRowFrom, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import type { EventRef, Run } from '../state.ts'
 
 /** The maximum number of rows to scan. A selection beyond this is matched by time instead. */
@@ -53,9 +54,9 @@ type RowMatcher = (trace: Trace, row: number) => boolean
 function matcherFor(old: Trace, row: number): RowMatcher {
   const kind = kindOf(old, row)
   const rule = ruleOf(old, row)
-  const name = nameOf(old, row)
+  const name = subjectAt(old, row).name
   return (trace, other) =>
-    kindOf(trace, other) === kind && ruleOf(trace, other) === rule && nameOf(trace, other) === name
+    kindOf(trace, other) === kind && ruleOf(trace, other) === rule && subjectAt(trace, other).name === name
 }
 
 /** The nth matching row, or the last one if there are fewer. */
@@ -69,5 +70,3 @@ function nthRow(trace: Trace, nth: number, alike: RowMatcher): number | undefine
   }
   return found
 }
-
-const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''

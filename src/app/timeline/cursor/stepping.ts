@@ -2,7 +2,8 @@
 // own time, so a span on the timeline is visited at both its start and its end.
 
 import { isQuiet } from '../../../core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
 import { appState, type EventRef } from '../../state/state.ts'
 import { cursorTime, selectEvent, selectedEvent } from '../../state/view/view.ts'
 
@@ -45,12 +46,10 @@ const isEvent: RowFilter = (trace, row) => !isQuiet(kindOf(trace, row))
 function sameLaneFilter(trace: Trace | undefined, of: number): RowFilter {
   if (trace === undefined || of >= trace.rows) return isEvent
   const kind = kindOf(trace, of)
-  const name = nameOf(trace, of)
+  const name = subjectAt(trace, of).name
   return (other, row) =>
-    (isQuiet(kind) ? kindOf(other, row) === kind : isEvent(other, row)) && nameOf(other, row) === name
+    (isQuiet(kind) ? kindOf(other, row) === kind : isEvent(other, row)) && subjectAt(other, row).name === name
 }
-
-const nameOf = (trace: Trace, row: number): string | undefined => trace.subjects[subjectOf(trace, row)]?.name
 
 /** A variant's first row past the cursor and selection in the given direction. */
 function firstBeyond(trace: Trace, variant: number, place: EventRef, at: number, direction: Direction): number {

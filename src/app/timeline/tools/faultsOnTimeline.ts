@@ -2,7 +2,8 @@
 
 import { subjectOf } from '../../../core/trace/trace.ts'
 import { labOf } from '../../../labs/index.ts'
-import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
+import { addFault, copyFault, removeFault, updateFault } from '../../../scenario/edit/edit.ts'
+import { setFaultInAllVariants } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn, faultLabel, faultWordingOf } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import {
@@ -81,19 +82,11 @@ function withFaultCopy(scenario: Scenario, index: number, shape: FaultInterval |
   return copyFault(scenario, index, shape ? { at: shape.at, until: shape.until } : placementOfCopy(fault, scenario))
 }
 
-/** Enables or disables a fault in all variants and removes their overrides of it. */
-const withFaultEnabled = (scenario: Scenario, fault: number, on: boolean): Scenario =>
-  scenario.variants.reduce(
-    (edited, _, variant) => setVariantFault(edited, variant, fault, undefined),
-    updateFault(scenario, fault, { on }),
-  )
-
 const kinds = () => faultKindsIn(appState().draft.scenario)
-const isKind = (kind: string): kind is string => kinds().some((each) => each === kind)
 
 const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean) => void): FaultActions => ({
   kinds,
-  labelOf: (kind) => (isKind(kind) ? faultLabel(kind) : kind),
+  labelOf: (kind) => (kinds().includes(kind) ? faultLabel(kind) : kind),
   host: () => labOf(appState().draft.scenario).host,
   shape: (fault, { at, until }, gesture) =>
     editFaults((scenario) => updateFault(scenario, fault, { at, until }), gesture),
@@ -103,8 +96,8 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
     applyAddition((scenario) => addFault(scenario, newFault(scenario, lane, at, until)), gesture),
   copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
   remove: (fault) => editFaults((scenario) => removeFault(scenario, fault)),
-  turn: (fault, on) => editFaults((scenario) => withFaultEnabled(scenario, fault, on)),
-  become: (fault, kind) => isKind(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
+  turn: (fault, on) => editFaults((scenario) => setFaultInAllVariants(scenario, fault, on)),
+  become: (fault, kind) => kinds().includes(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
   bring: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
   snaps: (fault) => {
