@@ -1,7 +1,6 @@
 // Renders the moving parts of Timeline.tsx without React and handles their input. It draws at most once per animation
 // frame, when the view, the run, the theme or the size has changed.
 
-import { assert } from '../core/assert.ts'
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import { type Axis, type AxisLayout, axisLayoutOf, axisOf, type View } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
@@ -15,7 +14,7 @@ import { RIGHT_MARGIN } from './layout.ts'
 import { zoomRangeOf } from './marks/span.ts'
 import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
 import type { Layer, LayerFactory, LayerHost } from './overlay/layer.ts'
-import { renderAxis } from './overlay/overlay.ts'
+import { findParts, renderAxis } from './overlay/overlay.ts'
 import { placePlayhead } from './overlay/playhead.ts'
 import type { ZoomLabel } from './scene.ts'
 import { drawScene } from './scene.ts'
@@ -68,15 +67,6 @@ type Parts = Readonly<Record<(typeof PART_NAMES)[number] | 'root', HTMLElement>>
 
 type VerticalRange = { readonly top: number; readonly bottom: number }
 
-function partsOf(root: HTMLElement): Parts {
-  const entries = PART_NAMES.map((name) => {
-    const part = root.querySelector<HTMLElement>(`.timeline-${name}`)
-    assert(part !== null, `the timeline has no ${name}`)
-    return [name, part]
-  })
-  return { root, ...Object.fromEntries(entries) }
-}
-
 /** Lanes up to this many pixels outside the window are drawn too, so that they are ready when the user scrolls. */
 const OVERSCAN = 400
 /** A timeline up to this height is always drawn completely, so scrolling does not redraw it. */
@@ -124,7 +114,7 @@ export class TimelineRenderer {
   private isDragging = false
 
   constructor(root: HTMLElement, live: ViewStateSource, content: TimelineContent) {
-    this.parts = partsOf(root)
+    this.parts = { root, ...findParts(root, 'timeline', PART_NAMES) }
     this.live = live
     this.content = content
     this.surface = new CanvasSurface(this.parts.marks as HTMLCanvasElement)

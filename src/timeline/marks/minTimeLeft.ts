@@ -2,26 +2,22 @@
 // ranges.
 
 import type { Track } from '../../core/lanes/lane.ts'
+import { memoizePerTrack } from './perTrack.ts'
 
 const BLOCK = 64
-
-const blockCache = new WeakMap<Track, Float64Array>()
 
 const timeLeftAtEnd = ({ deadline, to }: Track, i: number): number =>
   Math.max((deadline?.[i] ?? 0) - (to[i] as number), 0)
 
 /** The minimum time left in each block of 64 teeth. */
-function blocksOf(track: Track): Float64Array {
-  const found = blockCache.get(track)
-  if (found) return found
+const blocksOf = memoizePerTrack((track) => {
   const blocks = new Float64Array(Math.ceil(track.to.length / BLOCK)).fill(Number.POSITIVE_INFINITY)
   for (let i = 0; i < track.to.length; i++) {
     const block = Math.floor(i / BLOCK)
     blocks[block] = Math.min(blocks[block] as number, timeLeftAtEnd(track, i))
   }
-  blockCache.set(track, blocks)
   return blocks
-}
+})
 
 /** The minimum time left at the ends of the teeth [first, end), in ms. */
 export function minTimeLeft(track: Track, first: number, end: number): number {

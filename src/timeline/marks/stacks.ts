@@ -5,6 +5,7 @@ import { upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { Box } from '../layout.ts'
+import { memoizePerTrack } from './perTrack.ts'
 
 /** From bottom to top: tones for progress, then tones for waiting. */
 const STACK_ORDER = [
@@ -35,14 +36,7 @@ type Stack = {
   readonly most: number
 }
 
-const stackCache = new WeakMap<Track, Stack>()
-
-/** Cached per track. */
-export function stackOf(track: Track): Stack {
-  const found = stackCache.get(track) ?? buildStack(track)
-  stackCache.set(track, found)
-  return found
-}
+export const stackOf = memoizePerTrack(buildStack)
 
 function buildStack({ from, to, tone }: Track): Stack {
   const at = instantsOf(from, to)

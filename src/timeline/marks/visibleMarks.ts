@@ -4,6 +4,7 @@
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
+import { memoizePerTrack } from './perTrack.ts'
 
 export type MarkVisitor = {
   /** Called for a mark that is drawn individually. */
@@ -62,12 +63,7 @@ const MAX_EARLIER_MARKS = 64
  */
 type Ends = { readonly apart: boolean; readonly latest: Float64Array }
 
-const endsCache = new WeakMap<Track, Ends>()
-
-function endsOf(track: Track): Ends {
-  const found = endsCache.get(track)
-  if (found) return found
-  const { from, to } = track
+const endsOf = memoizePerTrack(({ from, to }): Ends => {
   const latest = new Float64Array(Math.ceil(to.length / BLOCK)).fill(Number.NEGATIVE_INFINITY)
   let apart = true
   for (let i = 0; i < to.length; i++) {
@@ -75,10 +71,8 @@ function endsOf(track: Track): Ends {
     latest[block] = Math.max(latest[block] as number, to[i] as number)
     if (i > 0 && (to[i - 1] as number) > (from[i] as number)) apart = false
   }
-  const ends = { apart, latest }
-  endsCache.set(track, ends)
-  return ends
-}
+  return { apart, latest }
+})
 
 /** The indexes below `end` of the marks that end after `at`, in ascending order. */
 export function marksEndingAfter(track: Track, end: number, at: number): number[] {
@@ -126,21 +120,16 @@ const TONE_PRIORITY = [
 const rank = Uint8Array.from(tones, (tone) => TONE_PRIORITY.indexOf(tone))
 const byRank = Uint8Array.from(TONE_PRIORITY, (tone) => tones.indexOf(tone))
 
-const toneCountCache = new WeakMap<Track, readonly (Uint32Array | undefined)[]>()
-
 /** Prefix sums per tone: the number of marks before each index. */
-function toneCountsOf(track: Track): readonly (Uint32Array | undefined)[] {
-  const found = toneCountCache.get(track)
-  if (found) return found
+const toneCountsOf = memoizePerTrack((track): readonly (Uint32Array | undefined)[] => {
   const counts: (Uint32Array | undefined)[] = TONE_PRIORITY.map(() => undefined)
   for (let i = 0; i < track.tone.length; i++) {
     const place = rank[track.tone[i] as number] as number
     counts[place] ??= new Uint32Array(track.tone.length + 1)
   }
   for (const [place, tally] of counts.entries()) if (tally) fillToneCounts(tally, track, place)
-  toneCountCache.set(track, counts)
   return counts
-}
+})
 
 function fillToneCounts(tally: Uint32Array, track: Track, place: number): void {
   for (let i = 0; i < track.tone.length; i++) {
@@ -169,15 +158,15 @@ export function isDense(track: Track, { view, width }: Axis): boolean {
   return (upperBound(track.from, view.to, first) - first) * MIN_PIXELS_PER_MARK > width
 }
 
-const lostBefore = new WeakMap<Track, Uint32Array>()
+/** Prefix sums: the number of lost messages before each index. */
+const lostCountsOf = memoizePerTrack(({ lost }) => {
+  const tally = new Uint32Array(lost.length + 1)
+  for (let i = 0; i < lost.length; i++) tally[i + 1] = (tally[i] as number) + (lost[i] as number)
+  return tally
+})
 
 /** Whether one of the messages [first, end) was lost. */
 export function anyLost(track: Track, first: number, end: number): boolean {
-  let tally = lostBefore.get(track)
-  if (!tally) {
-    tally = new Uint32Array(track.lost.length + 1)
-    for (let i = 0; i < track.lost.length; i++) tally[i + 1] = (tally[i] as number) + (track.lost[i] as number)
-    lostBefore.set(track, tally)
-  }
+  const tally = lostCountsOf(track)
   return (tally[end] as number) > (tally[first] as number)
 }

@@ -1,7 +1,6 @@
 // The layer for the marked time range. It dims everything outside the range. Dragging an end resizes the range, and
 // Shift+drag marks a new one. The page provides the elements.
 
-import { assert } from '../../core/assert.ts'
 import { rangeBetween } from '../../core/range.ts'
 import type { Axis, View } from '../axis/axis.ts'
 import type { CoveredRange } from '../axis/ticks.ts'
@@ -9,7 +8,7 @@ import type { DragHandler, Point } from '../gestures.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import type { ViewStateSource } from '../renderer.ts'
 import type { Layer, LayerFactory, LayerHost } from './layer.ts'
-import { placeElement } from './overlay.ts'
+import { findParts, placeElement } from './overlay.ts'
 
 const PART_NAMES = ['before', 'after', 'start', 'end'] as const
 type Parts = Readonly<Record<(typeof PART_NAMES)[number], HTMLElement>>
@@ -35,15 +34,6 @@ export const brushLayer =
   (under) =>
     new BrushLayer(brushing, under)
 
-function partsOf(host: HTMLElement): Parts {
-  const entries = PART_NAMES.map((name) => {
-    const part = host.querySelector<HTMLElement>(`.marked-${name}`)
-    assert(part !== null, `what is marked has no ${name}`)
-    return [name, part]
-  })
-  return Object.fromEntries(entries)
-}
-
 class BrushLayer implements Layer {
   private readonly options: BrushOptions
   private readonly parts: Parts
@@ -52,7 +42,7 @@ class BrushLayer implements Layer {
   constructor(brushing: BrushOptions, under: LayerHost) {
     this.options = brushing
     this.timeline = under
-    this.parts = partsOf(brushing.host)
+    this.parts = findParts(brushing.host, 'marked', PART_NAMES)
     under.root.append(brushing.host)
   }
 

@@ -1,10 +1,25 @@
 // The DOM elements over the canvas: axis labels, outlines and the tooltip. They are positioned in each frame without
 // React. Their content is updated only when it changes.
 
+import { assert } from '../../core/assert.ts'
 import type { AxisLabels } from '../axis/ticks.ts'
 
 /** The position of an element relative to the top left corner of its container. */
 export type Placement = { x: number; y?: number; width?: number; height?: number }
+
+/** The elements under `root` that have a class such as `timeline-body`, by the name after the prefix. */
+export function findParts<Name extends string>(
+  root: HTMLElement,
+  prefix: string,
+  names: readonly Name[],
+): Record<Name, HTMLElement> {
+  const entries = names.map((name) => {
+    const part = root.querySelector<HTMLElement>(`.${prefix}-${name}`)
+    assert(part !== null, `there is no .${prefix}-${name}`)
+    return [name, part]
+  })
+  return Object.fromEntries(entries)
+}
 
 /** Shows and positions an element, or hides it if `box` is undefined. */
 export function placeElement(element: HTMLElement, box: Placement | undefined): void {

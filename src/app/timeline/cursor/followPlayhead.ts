@@ -5,6 +5,7 @@ import type { Axis } from '../../../timeline/axis/axis.ts'
 import { panToInstant } from '../../../timeline/axis/view.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { type AppState, useAppState } from '../../state/state.ts'
+import { prefersReducedMotion } from '../../state/view/playback.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 
 /** The fraction of the width at which the playhead stops and the view starts to pan. */
@@ -85,5 +86,3 @@ export function playheadFraction(axis: Axis, at: number, was: number | undefined
   if (!inView(at)) return at < was || prefersReducedMotion() ? START_FRACTION : FOLLOW_FRACTION
   return !prefersReducedMotion() && at > was && axis.x(at) > FOLLOW_FRACTION * axis.width ? FOLLOW_FRACTION : undefined
 }
-
-const prefersReducedMotion = (): boolean => window.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false

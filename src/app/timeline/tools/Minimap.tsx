@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { assert } from '../../../core/assert.ts'
 import { formatRange, formatRunLength } from '../../../results/instantText.ts'
 import type { View } from '../../../timeline/axis/axis.ts'
 import { wholeRunView } from '../../../timeline/axis/view.ts'
 import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
 import { shiftView, zoomView } from '../../../timeline/minimap/viewBox.ts'
+import { findParts } from '../../../timeline/overlay/overlay.ts'
 import type { ViewStateSource } from '../../../timeline/renderer.ts'
 import { allLanesOf, headlineTimes } from '../../state/results.ts'
 import { type Run, setAppState } from '../../state/state.ts'
@@ -13,14 +13,7 @@ import { seek, setVisibleRange } from '../../state/view/view.ts'
 
 const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
 
-function partsOf(root: HTMLElement): MinimapElements {
-  const entries = parts.map((name) => {
-    const part = root.querySelector<HTMLElement>(`.minimap-${name}`)
-    assert(part !== null, `the minimap has no ${name}`)
-    return [name, part]
-  })
-  return { root, ...Object.fromEntries(entries) }
-}
+const partsOf = (root: HTMLElement): MinimapElements => ({ root, ...findParts(root, 'minimap', parts) })
 
 /** An overview of the whole run that shows the visible range. Screen readers treat it as the timeline's scroll bar. */
 export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewStateSource }) {
