@@ -41,31 +41,31 @@ const MAX_ZOOM_PER_EVENT = 0.5
 const WHEEL_LINE_HEIGHT = 16
 
 /** Adds the gesture listeners to an element. Returns a function that removes them. */
-export function attachGestures(element: HTMLElement, ground: GestureTarget): () => void {
+export function attachGestures(element: HTMLElement, target: GestureTarget): () => void {
   const ending = new AbortController()
   const { signal } = ending
-  const drag = createPointerHandlers(element, ground)
+  const drag = createPointerHandlers(element, target)
   // React's wheel listener is passive, so it could not stop the page from zooming too.
-  element.addEventListener('wheel', (event) => handleWheel(event, ground), { passive: false, signal })
+  element.addEventListener('wheel', (event) => handleWheel(event, target), { passive: false, signal })
   element.addEventListener('pointerdown', drag.down, { signal })
   element.addEventListener('pointermove', drag.move, { signal })
   element.addEventListener('pointerup', drag.up, { signal })
   element.addEventListener('pointercancel', drag.cancel, { signal })
-  element.addEventListener('pointerleave', () => ground.onHover(undefined), { signal })
+  element.addEventListener('pointerleave', () => target.onHover(undefined), { signal })
   return () => ending.abort()
 }
 
-function handleWheel(event: WheelEvent, ground: GestureTarget): void {
+function handleWheel(event: WheelEvent, target: GestureTarget): void {
   const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE_HEIGHT
   const along = (event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX) * unit
-  const axis = ground.axis()
+  const axis = target.axis()
   if (event.ctrlKey || event.metaKey) {
     event.preventDefault()
     const amount = Math.min(Math.max(event.deltaY * unit * ZOOM_PER_PIXEL, -MAX_ZOOM_PER_EVENT), MAX_ZOOM_PER_EVENT)
-    ground.onView(zoomAt(axis, Math.exp(amount), axis.at(ground.point(event).x)))
+    target.onView(zoomAt(axis, Math.exp(amount), axis.at(target.point(event).x)))
   } else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
     event.preventDefault()
-    ground.onView(pan(axis, along))
+    target.onView(pan(axis, along))
   }
 }
 
@@ -85,7 +85,7 @@ const isUndo = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   (ctrlKey || metaKey) && ['z', 'y'].includes(key.toLowerCase())
 
 /** One pointer pans the view or drags an object. Two pointers pinch to zoom. */
-function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
+function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   const held = new Map<number, ActivePointer>()
   let grip: DragHandler | undefined
   let moved = false
@@ -113,17 +113,17 @@ function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
     if (!other) return
     const before = Math.max(Math.abs(pointer.x - other.x), 1)
     const after = Math.max(Math.abs(x - other.x), 1)
-    const axis = ground.axis()
-    ground.onView(zoomAt(axis, before / after, axis.at(other.x)))
+    const axis = target.axis()
+    target.onView(zoomAt(axis, before / after, axis.at(other.x)))
   }
 
   const down = (event: PointerEvent) => {
     if (event.button !== 0 || (event.target as Element).closest('.timeline-header')) return
-    const point = ground.point(event)
+    const point = target.point(event)
     if (held.size === 0) {
       moved = false
       over = false
-      grip = ground.grab(point, event)
+      grip = target.grab(point, event)
       if (grip) window.addEventListener('keydown', escaped, true)
     } else {
       moved = true
@@ -134,18 +134,18 @@ function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
 
   const move = (event: PointerEvent) => {
     const pointer = held.get(event.pointerId)
-    const point = ground.point(event)
-    if (!pointer) return ground.onHover(event.pointerType === 'touch' || isOnControl(event) ? undefined : point)
+    const point = target.point(event)
+    if (!pointer) return target.onHover(event.pointerType === 'touch' || isOnControl(event) ? undefined : point)
     if (over || (!moved && !hasMoved(event, point.x - pointer.startX, point.y - pointer.startY))) return
     if (!moved) {
       element.setPointerCapture(event.pointerId)
       element.style.cursor = grip?.cursor ?? ''
     }
     moved = true
-    ground.onHover(undefined)
+    target.onHover(undefined)
     if (held.size > 1) pinch(pointer, point.x)
     else if (grip) grip.move(point, event)
-    else ground.onView(pan(ground.axis(), pointer.x - point.x))
+    else target.onView(pan(target.axis(), pointer.x - point.x))
     pointer.x = point.x
   }
 
@@ -154,7 +154,7 @@ function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
     const gripped = letGo()
     if (moved) gripped?.end()
     else gripped?.cancel()
-    if (!moved && !over) ground.onClick(ground.point(event), event)
+    if (!moved && !over) target.onClick(target.point(event), event)
   }
 
   const cancel = (event: PointerEvent) => {

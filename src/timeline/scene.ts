@@ -60,9 +60,9 @@ export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): Z
   ]
   drawGroups(paint, drawings)
   const zoomLabels: ZoomLabel[] = []
-  for (const { lanes, sayings } of drawings)
+  for (const { lanes, labels: byLane } of drawings)
     for (const [l, lane] of lanes.entries()) {
-      const labels = sayings[l]
+      const labels = byLane[l]
       if (!labels) continue
       if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
       if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
@@ -92,7 +92,7 @@ const drawingOf = (
 ): GroupDrawing => ({
   lanes,
   box,
-  sayings: box.lanes.map((lane) =>
+  labels: box.lanes.map((lane) =>
     shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, states: lane.states } : undefined,
   ),
 })
@@ -100,24 +100,24 @@ const drawingOf = (
 /** Draws layer by layer instead of group by group, because two groups may be overlaid. */
 function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[]): void {
   const drawLanes = (order: readonly LaneMark[]) => {
-    for (const { lanes, box, sayings } of drawings)
-      for (const [l, saying] of sayings.entries()) {
+    for (const { lanes, box, labels } of drawings)
+      for (const [l, laneLabels] of labels.entries()) {
         const lane = lanes[l]
-        if (lane && saying) drawTracks(paint, lane, box.lanes[l] as LaneBox, saying, order)
+        if (lane && laneLabels) drawTracks(paint, lane, box.lanes[l] as LaneBox, laneLabels, order)
       }
   }
   drawLanes(UNDER_ARROWS)
-  const sayArrows = drawings.map((drawing) => drawArrows(paint, drawing))
+  const arrowLabelRequests = drawings.map((drawing) => drawArrows(paint, drawing))
   drawLanes(OVER_ARROWS)
-  for (const say of sayArrows) say()
+  for (const request of arrowLabelRequests) request()
 }
 
 type LaneMark = (typeof UNDER_ARROWS | typeof OVER_ARROWS)[number]
 
-function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, saying: LaneLabels, order: readonly LaneMark[]) {
+function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, labels: LaneLabels, order: readonly LaneMark[]) {
   for (const mark of order) {
     for (const [i, track] of lane.tracks.entries())
-      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i] as Box, saying)
+      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i] as Box, labels)
   }
 }
 

@@ -25,21 +25,21 @@ const MARGIN_OF_RUN = 0.0005
  */
 export function foldsOf(groups: readonly LaneGroup[], until: number): Fold[] {
   if (groups.some(({ step, toScale }) => toScale || step !== undefined)) return []
-  const burnt = Math.max(...groups.map(lastSawtoothEnd))
-  if (burnt >= until) return []
-  const silences = idleIntervalsOf(markBoundariesOf(groups, burnt, until)).sort(
+  const sawtoothEnd = Math.max(...groups.map(lastSawtoothEnd))
+  if (sawtoothEnd >= until) return []
+  const intervals = idleIntervalsOf(markBoundariesOf(groups, sawtoothEnd, until)).sort(
     (a, b) => b.to - b.from - (a.to - a.from),
   )
   const kept: Fold[] = []
   let left = until
-  for (const silence of silences.slice(0, MAX_FOLDS)) {
-    const length = silence.to - silence.from
+  for (const idle of intervals.slice(0, MAX_FOLDS)) {
+    const length = idle.to - idle.from
     if (length <= Math.max(MIN_FRACTION_OF_REST * left, MIN_FRACTION_OF_RUN * until)) break
-    kept.push(silence)
+    kept.push(idle)
     left -= length
   }
   const chosen = kept.sort((a, b) => a.from - b.from)
-  return chosen.map((silence, i) => withoutMargins(silence, busyBefore(chosen, i), busyAfter(chosen, i, until), until))
+  return chosen.map((idle, i) => withoutMargins(idle, busyBefore(chosen, i), busyAfter(chosen, i, until), until))
 }
 
 /** The end of the last sawtooth mark. Nothing before it is folded, because a fold would distort the slope. */
@@ -52,20 +52,20 @@ const busyAfter = (folds: readonly Fold[], i: number, until: number): number =>
   (folds[i + 1]?.from ?? until) - (folds[i] as Fold).to
 
 /** An idle interval without its margins. There is no margin at the end of the run. */
-function withoutMargins(silence: Fold, before: number, after: number, until: number): Fold {
-  const most = MARGIN_OF_IDLE * (silence.to - silence.from)
+function withoutMargins(idle: Fold, before: number, after: number, until: number): Fold {
+  const most = MARGIN_OF_IDLE * (idle.to - idle.from)
   const margin = (busy: number) => Math.min(Math.max(MARGIN_OF_BUSY * busy, MARGIN_OF_RUN * until), most)
-  return { from: silence.from + margin(before), to: silence.to === until ? until : silence.to - margin(after) }
+  return { from: idle.from + margin(before), to: idle.to === until ? until : idle.to - margin(after) }
 }
 
 function idleIntervalsOf(moments: Float64Array): Fold[] {
-  const silences: Fold[] = []
+  const intervals: Fold[] = []
   for (let i = 1; i < moments.length; i++) {
     const from = moments[i - 1] as number
     const to = moments[i] as number
-    if (to > from) silences.push({ from, to })
+    if (to > from) intervals.push({ from, to })
   }
-  return silences
+  return intervals
 }
 
 /**

@@ -21,7 +21,7 @@ type CommandLayer = {
 
 export class FaultCommands {
   constructor(
-    private readonly under: LayerHost,
+    private readonly timeline: LayerHost,
     private readonly actions: FaultActions,
     private readonly layer: CommandLayer,
   ) {}
@@ -44,7 +44,7 @@ export class FaultCommands {
       Backspace: () => this.remove(band),
       Enter: () => actions.open(band.of.fault),
       ' ': () => this.turn(band),
-      Escape: () => this.under.toPlayhead(),
+      Escape: () => this.timeline.toPlayhead(),
     }
     return Object.hasOwn(acts, key) ? acts[key] : undefined
   }
@@ -52,20 +52,20 @@ export class FaultCommands {
   private nudge(band: FaultBand, part: BandPart, direction: 1 | -1): void {
     const { of } = band
     if (part === 'end' && !of.lasts) return
-    const axis = this.under.axis()
+    const axis = this.timeline.axis()
     const { until: end } = axis.stretch
     const edge = edgeOf(of, part, end)
     const step = roundingStepAt(axis, edge)
     // Move to the next multiple of the step in that direction.
     const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
-    this.actions.shape(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
-    if (!band.extent(axis)) this.actions.bring(to)
+    this.actions.setTimes(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
+    if (!band.extent(axis)) this.actions.panTo(to)
     this.layer.say(this.layer.wordsOf(of.fault))
   }
 
   copy({ of, group }: FaultBand): void {
     const fault = this.actions.copy(of.fault, undefined, this.layer.nextGesture())
-    this.actions.settle()
+    this.actions.endGesture()
     if (fault === undefined) return this.layer.say('The scenario already has the maximum number of faults.')
     this.layer.choose(fault, group)
     this.layer.say(`Fault copied: ${this.layer.wordsOf(fault)}`)
@@ -79,7 +79,7 @@ export class FaultCommands {
 
   turn({ of }: FaultBand): void {
     const on = of.on.some(Boolean)
-    this.actions.turn(of.fault, !on)
+    this.actions.setEnabled(of.fault, !on)
     this.layer.say(`Fault ${on ? 'disabled' : 'enabled'}: ${of.words}`)
   }
 }

@@ -23,7 +23,7 @@ type DragCallbacks = {
   readonly toTools: () => void
 }
 
-type DragActions = Pick<FaultActions, 'shape' | 'copy' | 'add' | 'takeBack' | 'snaps'>
+type DragActions = Pick<FaultActions, 'setTimes' | 'copy' | 'add' | 'cancelGesture' | 'snaps'>
 
 export class FaultDrag {
   private readonly snapLine = createElementWithClass('div', 'timeline-snap')
@@ -61,7 +61,7 @@ export class FaultDrag {
         }
         const free = event.ctrlKey || event.metaKey || (event.altKey && !copies)
         const { shape, snap } = this.snappedInterval(of, part, x - offset, free ? undefined : snaps)
-        actions.shape(fault, shape, gesture)
+        actions.setTimes(fault, shape, gesture)
         this.showSnap(snap)
       },
       end: () => {
@@ -69,7 +69,7 @@ export class FaultDrag {
         callbacks.ended(fault, group, lane)
       },
       cancel: () => {
-        if (snaps) actions.takeBack(gesture)
+        if (snaps) actions.cancelGesture(gesture)
         this.stop()
         if (snaps) callbacks.choose(of.fault, group, lane)
       },
@@ -97,7 +97,7 @@ export class FaultDrag {
         if (fault === undefined) {
           this.start()
           fault = actions.add(place.name, shape, gesture)
-        } else actions.shape(fault, shape, gesture)
+        } else actions.setTimes(fault, shape, gesture)
         this.showSnap(snap)
       },
       end: () => {
@@ -109,7 +109,7 @@ export class FaultDrag {
       },
       cancel: () => {
         if (fault !== undefined) {
-          actions.takeBack(gesture)
+          actions.cancelGesture(gesture)
           callbacks.stopDrawing()
         }
         this.stop()

@@ -47,17 +47,17 @@ export class FaultLayer implements Layer {
     | { readonly timer: ReturnType<typeof setTimeout>; readonly x: number; readonly y: number }
     | undefined
 
-  constructor(under: LayerHost, actions: FaultActions) {
-    this.timeline = under
+  constructor(timeline: LayerHost, actions: FaultActions) {
+    this.timeline = timeline
     this.actions = actions
-    this.commands = new FaultCommands(under, actions, {
+    this.commands = new FaultCommands(timeline, actions, {
       nextGesture: () => this.nextGesture(),
       choose: (fault, group) => this.focusFault(fault, group),
       say: (words) => this.announce(words),
       wordsOf: (fault) => this.descriptionOf(fault),
     })
     this.toolbar = new FaultToolbar(actions.kinds, actions.labelOf, {
-      become: (kind) => this.withSelected(({ of }) => actions.become(of.fault, kind)),
+      become: (kind) => this.withSelected(({ of }) => actions.setKind(of.fault, kind)),
       turn: () => this.withSelected((band) => this.commands.turn(band)),
       copy: () => this.withSelected((band) => this.commands.copy(band)),
       open: () => this.withSelected(({ of }) => actions.open(of.fault)),
@@ -67,19 +67,19 @@ export class FaultLayer implements Layer {
     this.status.setAttribute('role', 'status')
     this.hint.id = KEY_HINT_ID
     this.hint.textContent = KEY_HINT
-    this.hitTester = new FaultHitTester(under, actions.host, () => ({ bands: this.bands, chosen: this.selected }))
-    this.drag = new FaultDrag(under, actions, {
+    this.hitTester = new FaultHitTester(timeline, actions.host, () => ({ bands: this.bands, chosen: this.selected }))
+    this.drag = new FaultDrag(timeline, actions, {
       nextGesture: () => this.nextGesture(),
       choose: (fault, group, lane) => this.focusFault(fault, group, lane),
       ended: (fault, group, lane) => {
-        actions.settle()
+        actions.endGesture()
         this.focusFault(fault, group, lane)
         this.announce(this.descriptionOf(fault))
       },
       stopDrawing: () => this.setDrawingMode(false),
       toTools: () => this.toolbar.focus(),
     })
-    under.body.append(this.hint, this.status)
+    timeline.body.append(this.hint, this.status)
     this.listen()
   }
 
@@ -114,7 +114,7 @@ export class FaultLayer implements Layer {
     const until = later >= axis.stretch.until ? undefined : Math.max(later, start + 1)
     const gesture = this.nextGesture()
     const fault = this.actions.add(lane, { at: start, until }, gesture)
-    this.actions.settle()
+    this.actions.endGesture()
     if (fault === undefined) return
     this.focusFault(fault, this.addedInLane?.group ?? 0)
     this.announce(`Fault added: ${this.descriptionOf(fault)}`)
@@ -247,7 +247,7 @@ export class FaultLayer implements Layer {
     body.addEventListener('focusin', (event) => this.onFocusIn(event), { signal })
     body.addEventListener('focusout', (event) => this.onFocusOut(event), { signal })
     body.addEventListener('keydown', (event) => this.onKeyDown(event), { signal })
-    body.addEventListener('keyup', (event) => event.key.startsWith('Arrow') && this.actions.settle(), { signal })
+    body.addEventListener('keyup', (event) => event.key.startsWith('Arrow') && this.actions.endGesture(), { signal })
     body.addEventListener('click', (event) => this.bandOf(event.target) && this.onBandClick(event), { signal })
     root.addEventListener('mousedown', (event) => takesFocusOnPress(event.target) || event.preventDefault(), { signal })
     root.addEventListener('pointermove', (event) => this.onPointerMove(event), { signal })
@@ -273,7 +273,7 @@ export class FaultLayer implements Layer {
     band.element.classList.add('chosen')
     this.setTabStop(band)
     this.toolbar.show(band)
-    if (!band.extent(this.timeline.axis())) this.actions.bring(band.of.at)
+    if (!band.extent(this.timeline.axis())) this.actions.panTo(band.of.at)
     this.timeline.redraw()
   }
 
@@ -283,7 +283,7 @@ export class FaultLayer implements Layer {
     selected.element.classList.remove('chosen')
     this.selected = undefined
     this.toolbar.show(undefined)
-    this.actions.settle()
+    this.actions.endGesture()
   }
 
   /** Handles clicks sent by assistive technology. */

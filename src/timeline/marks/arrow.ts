@@ -17,19 +17,19 @@ import { addCross, CROSS, type DrawContext, type LaneLabels, labelOf } from './m
 import { anyLost, forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
 /**
- * A group of lanes that is being drawn. `sayings` holds the labels of each lane, or undefined for a lane that is out of
+ * A group of lanes that is being drawn. `labels` holds the labels of each lane, or undefined for a lane that is out of
  * view.
  */
 export type GroupDrawing = {
   readonly lanes: readonly Lane[]
   readonly box: GroupBox
-  readonly sayings: readonly (LaneLabels | undefined)[]
+  readonly labels: readonly (LaneLabels | undefined)[]
 }
 
 /**
  * Draws the arrows and returns a function that requests their labels. Call it after the lanes have requested theirs.
  */
-export type DrawArrows = (paint: DrawContext, crossing: GroupDrawing) => () => void
+export type DrawArrows = (paint: DrawContext, drawing: GroupDrawing) => () => void
 
 /** The minimum average width per arrow in pixels, across the group and within one track. */
 const MIN_GROUP_SPACING = 4
@@ -107,15 +107,15 @@ export function arrowTracksOf(
   return { apart: flights.slice(0, apart), dense: flights.slice(apart) }
 }
 
-export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
+export const drawArrows: DrawArrows = (paint, { lanes, box, labels }) => {
   const { apart, dense } = arrowTracksOf(paint, lanes, box)
   for (const [top, flights] of groupBy(dense, edgeTopOf)) drawDenseEdge(paint, flights, top)
   const strokes = new ArrowBatch(box, paint.newPath)
-  const wishes: (() => void)[] = []
-  for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, sayings }, strokes, wishes)
+  const labelRequests: (() => void)[] = []
+  for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, labels }, strokes, labelRequests)
   strokes.draw(paint)
   return () => {
-    for (const wish of wishes) wish()
+    for (const request of labelRequests) request()
   }
 }
 
@@ -153,16 +153,16 @@ type ArrowGeometry = {
 function drawArrowTrack(
   { axis, theme }: DrawContext,
   { lane, track, course, hops }: ArrowTrack,
-  crossing: GroupDrawing,
+  drawing: GroupDrawing,
   strokes: ArrowBatch,
-  wishes: (() => void)[],
+  labelRequests: (() => void)[],
 ): void {
-  const lostAt = lostFractionOf(crossing.box, course)
+  const lostAt = lostFractionOf(drawing.box, course)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
   /** Each label is shown once. For routine messages, only the first of each tone is labeled. */
-  const said = new Set<number>()
-  const named = new Set<number>()
+  const shownLabels = new Set<number>()
+  const labeledTones = new Set<number>()
   const draw = (i: number, lost: number) => {
     const startX = axis.x(track.from[i] as number)
     if (startX - lastLine < MIN_DISTANCE) return
@@ -171,20 +171,20 @@ function drawArrowTrack(
     if (!crowded) lastWhole = startX
     const ends = { startX, endX: axis.x(track.to[i] as number), course, part: lost === 1 ? lostAt : 1 }
     const tone = track.tone[i] as number
-    if (lost > 0) drawCross(crossing, strokes, ends)
+    if (lost > 0) drawCross(drawing, strokes, ends)
     if (!track.crossOnly?.[i]) {
       strokes.add(colorOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isDashed(tone) })
-      if (!hops) addLabelObstacles(crossing, ends)
+      if (!hops) addLabelObstacles(drawing, ends)
     } else if (lost !== 1) return
     if (hops) return
     const label = track.label[i] as number
-    if (crowded || said.has(label) || (lost === 0 && ROUTINE.has(tone) && named.has(tone))) return
+    if (crowded || shownLabels.has(label) || (lost === 0 && ROUTINE.has(tone) && labeledTones.has(tone))) return
     if (startX >= 0) {
-      said.add(label)
-      named.add(tone)
+      shownLabels.add(label)
+      labeledTones.add(tone)
     }
-    wishes.push(() =>
-      requestLabel(crossing, ends, labelOf(lane, track, i), {
+    labelRequests.push(() =>
+      requestLabel(drawing, ends, labelOf(lane, track, i), {
         rank: track.crossOnly?.[i] ? LABEL_RANK.last : rankOf(tone, lost),
         tone,
         lost: lost > 0,
@@ -200,19 +200,15 @@ function drawArrowTrack(
   })
 }
 
-function drawCross(
-  { sayings }: GroupDrawing,
-  strokes: ArrowBatch,
-  { startX, endX, course, part }: ArrowGeometry,
-): void {
+function drawCross({ labels }: GroupDrawing, strokes: ArrowBatch, { startX, endX, course, part }: ArrowGeometry): void {
   const { startY, endY } = course
   const x = startX + (endX - startX) * part
   // At the receiver, the cross stays clear of the state row.
   const y = part === 1 ? endY - Math.sign(endY - startY) * (CROSS + 1) : startY + (endY - startY) * part
   addCross(strokes.crosses, x, y)
-  for (const labels of sayings)
-    if (labels?.rows.words && Math.abs(labels.rows.words - y) < HALF_LABEL_HEIGHT + CROSS)
-      labels.words.keepClear(labels.rows.words, x - CROSS, x + CROSS)
+  for (const lane of labels)
+    if (lane?.rows.words && Math.abs(lane.rows.words - y) < HALF_LABEL_HEIGHT + CROSS)
+      lane.words.keepClear(lane.rows.words, x - CROSS, x + CROSS)
 }
 
 const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
@@ -225,7 +221,7 @@ const rankOf = (tone: number, lost: number): LabelRank =>
   lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.last : LABEL_RANK.beside
 
 /** Records the arrow as an obstacle for labels in the lanes that it crosses. */
-function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry): void {
+function addLabelObstacles({ box, labels }: GroupDrawing, ends: ArrowGeometry): void {
   const { startY, endY } = ends.course
   const slope = Math.abs((ends.endX - ends.startX) / (endY - startY))
   for (const [i, { rows }] of box.lanes.entries()) {
@@ -233,7 +229,7 @@ function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry):
     const share = pathFractionAt(ends.course, rows.words)
     if (share < 0 || share >= ends.part) continue
     const x = ends.startX + (ends.endX - ends.startX) * share
-    sayings[i]?.words.addLine(rows.words, x - slope * HALF_LABEL_HEIGHT - 1, x + slope * HALF_LABEL_HEIGHT + 1)
+    labels[i]?.words.addLine(rows.words, x - slope * HALF_LABEL_HEIGHT - 1, x + slope * HALF_LABEL_HEIGHT + 1)
   }
 }
 
@@ -247,12 +243,12 @@ type LabelOptions = {
 
 /** Requests a label on either side of the arrow, in the first gap between lanes that it crosses. */
 function requestLabel(
-  { sayings }: GroupDrawing,
+  { labels }: GroupDrawing,
   ends: ArrowGeometry,
   text: string,
   { rank, tone, lost, theme, width }: LabelOptions,
 ): void {
-  const { words, rows } = sayings[ends.course.air] ?? {}
+  const { words, rows } = labels[ends.course.air] ?? {}
   const y = rows?.words
   if (!words || y === undefined) return
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))

@@ -14,7 +14,7 @@ const MIN_HEIGHT = 1
 const HALF_LABEL_HEIGHT = 7
 const INSET = 4
 
-export const drawDensity: DrawMark = (paint, _lane, track, box, saying) => {
+export const drawDensity: DrawMark = (paint, _lane, track, box, labels) => {
   const stack = stackOf(track)
   const unit = heightPerMark(stack, box)
   const bottom = box.top + box.height
@@ -27,12 +27,12 @@ export const drawDensity: DrawMark = (paint, _lane, track, box, saying) => {
     })
     const look = paint.theme.looks[tone] as ToneStyle
     fillBetween(paint, look, stack.at[0] ?? 0, floor, ceiling)
-    requestLabel(paint, saying, look, track.toneLabels?.[tones[tone] as Tone], floor, ceiling)
+    requestLabel(paint, labels, look, track.toneLabels?.[tones[tone] as Tone], floor, ceiling)
     floor = ceiling
   }
   drawBaseline(paint, box)
   for (let x = 0; x < floor.length; x++)
-    if ((floor[x] as number) < bottom) saying.words.addSpan(saying.rows.span, x, x + 1)
+    if ((floor[x] as number) < bottom) labels.words.addSpan(labels.rows.span, x, x + 1)
 }
 
 function drawBaseline({ canvas, axis, theme }: DrawContext, { top, height }: Box): void {

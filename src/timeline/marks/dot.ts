@@ -23,9 +23,9 @@ const SETTING = tones.indexOf('setting')
 const SEEKS = tones.indexOf('seeks')
 const COLLATERAL = tones.indexOf('collateral')
 
-export const drawDots: DrawMark = (paint, lane, track, box, saying) => {
+export const drawDots: DrawMark = (paint, lane, track, box, labels) => {
   if (isDense(track, paint.axis)) drawDense(paint, track, box)
-  else drawIndividually(paint, lane, track, box, saying)
+  else drawIndividually(paint, lane, track, box, labels)
 }
 
 /** Fills the pixel columns that contain a dot. Used when there are too many dots to draw. */

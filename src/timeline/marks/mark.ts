@@ -25,7 +25,7 @@ export type LabelRows = { readonly span: number; readonly words: number | undefi
 /** The labels of a lane. They are placed after all its marks are drawn. */
 export type LaneLabels = { readonly words: LabelPlacer; readonly rows: LabelRows; readonly states: Box }
 
-export type DrawMark = (paint: DrawContext, lane: Lane, track: Track, box: Box, saying: LaneLabels) => void
+export type DrawMark = (paint: DrawContext, lane: Lane, track: Track, box: Box, labels: LaneLabels) => void
 
 /** Rounds to the nearest device pixel. */
 export const snapToPixel = (paint: DrawContext, x: number): number => Math.round(x * paint.density) / paint.density

@@ -17,9 +17,9 @@ const CROWDED_DISTANCE = 8
 /** If the previous message is closer than this, nothing is drawn. */
 const MIN_DISTANCE = 2
 
-export const drawMessages: DrawMark = (paint, lane, track, box, saying) => {
-  if (isDense(track, paint.axis)) drawDense(paint, track, box, saying)
-  else drawArrows(paint, lane, track, box, saying)
+export const drawMessages: DrawMark = (paint, lane, track, box, labels) => {
+  if (isDense(track, paint.axis)) drawDense(paint, track, box, labels)
+  else drawArrows(paint, lane, track, box, labels)
 }
 
 /**

@@ -48,11 +48,11 @@ export class PixelColumns implements Piles {
 
   /** Converts a CSS color to an ImageData pixel value and caches it. */
   private parseColor(color: string): number {
-    const pot = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })
-    if (!pot) return 0
-    pot.fillStyle = color
-    pot.fillRect(0, 0, 1, 1)
-    const value = new Uint32Array(pot.getImageData(0, 0, 1, 1).data.buffer)[0] ?? 0
+    const probe = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })
+    if (!probe) return 0
+    probe.fillStyle = color
+    probe.fillRect(0, 0, 1, 1)
+    const value = new Uint32Array(probe.getImageData(0, 0, 1, 1).data.buffer)[0] ?? 0
     this.colors.set(color, value)
     return value
   }

@@ -20,12 +20,12 @@ const MIN_WIDTH_FOR_EDGE = 10
 /** A narrower tooth has no label. */
 const MIN_WIDTH_FOR_LABEL = 240
 
-export const drawSawtooth: DrawMark = (paint, lane, track, box, saying) => {
+export const drawSawtooth: DrawMark = (paint, lane, track, box, labels) => {
   if (isDense(track, paint.axis)) drawDense(paint, track, box)
-  else drawTeeth(paint, lane, track, box, saying)
+  else drawTeeth(paint, lane, track, box, labels)
 }
 
-const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
+const drawTeeth: DrawMark = (paint, lane, track, box, labels) => {
   const { canvas, axis, theme, newPath } = paint
   const area = newPath()
   const edge = newPath()
@@ -36,7 +36,7 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
     one: (i) => {
       add(i)
       const text = labelOf(lane, track, i)
-      if (text !== lane.about) requestLabel(paint, track, i, text, saying)
+      if (text !== lane.about) requestLabel(paint, track, i, text, labels)
     },
     // The first tooth represents all teeth in the same pixel column.
     pile: (first) => add(first),

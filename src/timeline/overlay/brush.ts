@@ -31,19 +31,19 @@ const HANDLE_WIDTH = 24
 /** Returns a factory for the layer of the marked range. */
 export const brushLayer =
   (brushing: BrushOptions): LayerFactory =>
-  (under) =>
-    new BrushLayer(brushing, under)
+  (timeline) =>
+    new BrushLayer(brushing, timeline)
 
 class BrushLayer implements Layer {
   private readonly options: BrushOptions
   private readonly parts: Parts
   private readonly timeline: LayerHost
 
-  constructor(brushing: BrushOptions, under: LayerHost) {
+  constructor(brushing: BrushOptions, timeline: LayerHost) {
     this.options = brushing
-    this.timeline = under
+    this.timeline = timeline
     this.parts = findParts(brushing.host, 'marked', PART_NAMES)
-    under.root.append(brushing.host)
+    timeline.root.append(brushing.host)
   }
 
   grab(point: Point, event: PointerEvent): DragHandler | undefined {

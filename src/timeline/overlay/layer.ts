@@ -46,4 +46,4 @@ export type Layer = {
   readonly leave: () => void
 }
 
-export type LayerFactory = (under: LayerHost) => Layer
+export type LayerFactory = (timeline: LayerHost) => Layer

@@ -40,17 +40,17 @@ export function Settings() {
   // A row must not move to the other group while it is edited.
   const [opened] = useState(scenario)
   const [common, rare] = splitAdvanced(keys, opened)
-  const inHand =
+  const selected =
     chosen && settingOf(variants[chosen.variant]?.kafka ?? '', chosen.key, component)
       ? chosen
       : firstCell(common, variants, component)
-  const grid = useGridKeys(inHand && settingPath(inHand.variant, inHand.key, component))
+  const grid = useGridKeys(selected && settingPath(selected.variant, selected.key, component))
   // The pinned details may appear on top of a field that was just clicked.
   useEffect(() => {
     if (chosen) document.activeElement?.closest('input')?.scrollIntoView?.({ block: 'nearest' })
   }, [chosen])
   const rows = (some: readonly string[]) =>
-    some.map((key) => <Rows key={key} name={key} variants={variants} inHand={inHand} onChoose={choose} />)
+    some.map((key) => <Rows key={key} name={key} variants={variants} selected={selected} onChoose={choose} />)
   return (
     <section className="part" aria-labelledby="settings">
       <h3 id="settings">
@@ -71,12 +71,12 @@ export function Settings() {
           </tbody>
         )}
       </table>
-      {inHand && (
+      {selected && (
         <div className={chosen ? 'setting-details pinned' : 'setting-details'}>
           <SettingDetails
-            name={inHand.key}
-            variant={variants[inHand.variant]}
-            index={inHand.variant}
+            name={selected.key}
+            variant={variants[selected.variant]}
+            index={selected.variant}
             several={variants.length > 1}
           />
         </div>
@@ -145,16 +145,16 @@ function ResetAll({ scenario }: { readonly scenario: Scenario }) {
 type RowsProps = {
   readonly name: string
   readonly variants: readonly Variant[]
-  readonly inHand: Cell | undefined
+  readonly selected: Cell | undefined
   readonly onChoose: (cell: Cell) => void
 }
 
-function Rows({ name, variants, inHand, onChoose }: RowsProps) {
-  const here = inHand?.key === name ? inHand : undefined
+function Rows({ name, variants, selected, onChoose }: RowsProps) {
+  const here = selected?.key === name ? selected : undefined
 
   return (
     <>
-      <tr className={here ? 'in-hand' : undefined}>
+      <tr className={here ? 'selected' : undefined}>
         <th scope="row">
           <code>
             <DottedName text={name} />

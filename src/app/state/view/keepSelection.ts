@@ -43,10 +43,10 @@ export function newVariantIndexes(before: Run, run: Run): readonly (number | und
 function correspondingRow(old: Trace, row: number, trace: Trace): number | undefined {
   if (row >= old.rows) return undefined
   if (row > MAX_SCANNED_ROWS) return Math.min(firstRowFrom(trace, timeOfRow(old, row)), trace.rows - 1)
-  const alike = matcherFor(old, row)
+  const matches = matcherFor(old, row)
   let nth = 0
-  for (let other = 0; other <= row; other++) if (alike(old, other)) nth++
-  return nthRow(trace, nth, alike)
+  for (let other = 0; other <= row; other++) if (matches(old, other)) nth++
+  return nthRow(trace, nth, matches)
 }
 
 type RowMatcher = (trace: Trace, row: number) => boolean
@@ -60,11 +60,11 @@ function matcherFor(old: Trace, row: number): RowMatcher {
 }
 
 /** The nth matching row, or the last one if there are fewer. */
-function nthRow(trace: Trace, nth: number, alike: RowMatcher): number | undefined {
+function nthRow(trace: Trace, nth: number, matches: RowMatcher): number | undefined {
   let found: number | undefined
   let left = nth
   for (let row = 0; row < Math.min(trace.rows, MAX_SCANNED_ROWS) && left > 0; row++) {
-    if (!alike(trace, row)) continue
+    if (!matches(trace, row)) continue
     found = row
     left--
   }

@@ -88,18 +88,18 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
   kinds,
   labelOf: (kind) => (kinds().includes(kind) ? faultLabel(kind) : kind),
   host: () => labOf(appState().draft.scenario).host,
-  shape: (fault, { at, until }, gesture) =>
+  setTimes: (fault, { at, until }, gesture) =>
     editFaults((scenario) => updateFault(scenario, fault, { at, until }), gesture),
-  settle: endGesture,
-  takeBack: cancelGesture,
+  endGesture,
+  cancelGesture,
   add: (lane, { at, until }, gesture) =>
     applyAddition((scenario) => addFault(scenario, newFault(scenario, lane, at, until)), gesture),
   copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
   remove: (fault) => editFaults((scenario) => removeFault(scenario, fault)),
-  turn: (fault, on) => editFaults((scenario) => setFaultInAllVariants(scenario, fault, on)),
-  become: (fault, kind) => kinds().includes(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
+  setEnabled: (fault, on) => editFaults((scenario) => setFaultInAllVariants(scenario, fault, on)),
+  setKind: (fault, kind) => kinds().includes(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
-  bring: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
+  panTo: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
   snaps: (fault) => {
     const { run, draft } = appState()
     return run ? snapTargetsOf(run, draft.scenario, fault) : () => []
