@@ -335,7 +335,7 @@ test('reduced motion switches the axis in one frame', async () => {
   expect(frames.mock.calls.length).toBeLessThanOrEqual(3)
 })
 
-test('a timeline that is gone listens to nothing', async () => {
+test('an unmounted timeline has no listeners', async () => {
   const { live, unmount, onDrawn } = await mount()
   unmount()
   live.set({ cursor: 3 })

@@ -48,7 +48,7 @@ const layout = layoutOf([three])
 const box = layout.groups[0] as GroupBox
 const statesOf = (lane: number) => box.lanes[lane]?.states ?? { top: 0, height: 0 }
 
-describe('the course of an arrow', () => {
+describe('the path of an arrow', () => {
   test('runs from the near edge of one row of states to that of the other', () => {
     expect(arrowPathOf(box, 1, 3)).toMatchObject({
       startY: statesOf(1).top + statesOf(1).height,
@@ -60,13 +60,13 @@ describe('the course of an arrow', () => {
     })
   })
 
-  test('has its words in the first gap that it crosses', () => {
+  test('has its label in the first gap that it crosses', () => {
     expect(arrowPathOf(box, 1, 3)?.air).toBe(1)
     expect(arrowPathOf(box, 3, 1)?.air).toBe(2)
     for (const lane of [1, 2]) expect(box.lanes[lane]?.rows.words).toBeDefined()
   })
 
-  test('to the lane that it came from is a hop under it', () => {
+  test('to its own lane starts and ends below the state row', () => {
     const course = arrowPathOf(box, 2, 2)
     expect(course?.startY).toBe(course?.endY)
   })
@@ -103,14 +103,14 @@ function rowAlong(from: number, to: number, lane: number, other: number, share: 
 
 describe('a pointer', () => {
   test.each<readonly [name: string, row: number | undefined, place: Parameters<typeof rowAlong>]>([
-    ['means the arrow that it is on, early on its way', 10, [100, 140, 1, 3, 0.1]],
-    ['and late', 10, [100, 140, 1, 3, 0.9]],
-    ['and one that goes up', 30, [400, 500, 3, 1, 0.3]],
-    ['and one beside it', 20, [200, 260, 2, 1, 0.5, 3]],
-    ['but not one further away', undefined, [200, 260, 2, 1, 0.5, 12]],
+    ['hits an arrow near its start', 10, [100, 140, 1, 3, 0.1]],
+    ['hits an arrow near its end', 10, [100, 140, 1, 3, 0.9]],
+    ['hits an arrow that points up', 30, [400, 500, 3, 1, 0.3]],
+    ['hits an arrow next to it', 20, [200, 260, 2, 1, 0.5, 3]],
+    ['misses an arrow that is further away', undefined, [200, 260, 2, 1, 0.5, 12]],
   ])('%s', (_, row, place) => expect(rowAlong(...place)).toBe(row))
 
-  test('means the states of a lane that an arrow runs behind', () => {
+  test('hits the state row where an arrow passes behind it', () => {
     const course = arrowPathOf(box, 3, 1)
     const y = statesOf(2).top + 5
     const x = 400 + 100 * (course ? pathFractionAt(course, y) : 0)
@@ -118,7 +118,7 @@ describe('a pointer', () => {
   })
 })
 
-test('the arrow of a row is found where it sets out', () => {
+test('the arrow of a row is found in the lane of its sender', () => {
   expect(markOfRow([three], 0, 30)).toMatchObject({ lane: 3, index: 0 })
 })
 
@@ -210,17 +210,17 @@ describe('of many arrows', () => {
     return [apart, dense].map((flights) => flights.map(({ count }) => count))
   }
 
-  test('the rare ones are drawn, and what is too many is a line along its sender', () => {
+  test('sparse tracks are drawn as arrows, and dense ones as a line along the sender', () => {
     expect(drawn(axis)).toEqual([[5], [500]])
   })
 
-  test('all are drawn from near', () => {
+  test('all are drawn in a zoomed view', () => {
     expect(drawn(axisOf(axisLayoutOf([], RUN), { from: 0, to: 100 }, RUN))).toEqual([[1, 51], []])
   })
 })
 
-describe('of many teeth', () => {
-  test('the least that was left is that of all of them', () => {
+describe('a sawtooth with many teeth', () => {
+  test('has the minimum time left of any range of teeth', () => {
     const teeth = fc.array(fc.nat(500), { minLength: 1, maxLength: 400 })
     fc.assert(
       fc.property(teeth, fc.nat(), fc.nat(), (left, a, b) => {
@@ -234,13 +234,13 @@ describe('of many teeth', () => {
     )
   })
 
-  test('a timer that was overdue had nothing left', () => {
+  test('has no time left while its timer is overdue', () => {
     const [track] = laneGroupOf(['', '', ['span', [0, 100]]]).lanes[0]?.tracks ?? []
     expect(minTimeLeft({ ...(track as Track), mark: 'saw', deadline: Float64Array.of(60) }, 0, 1)).toBe(0)
   })
 })
 
-test('no time is folded in which a timer is seen to burn down', () => {
+test('is not folded', () => {
   const [lane] = laneGroupOf(['n1', '', ['span', [0, 40_000], [60_000, 100_000]]]).lanes
   const saw: Track = { ...(lane?.tracks[0] as Track), mark: 'saw', deadline: Float64Array.of(40_000, 100_000) }
   const folded = (tracks: readonly Track[]) => foldsOf([{ lanes: [{ ...(lane as Lane), tracks }] }], 200_000)

@@ -14,18 +14,18 @@ const whole: View = { from: 0, to: RUN }
 const elastic = (view: View = whole, width = 600) => axisOf(axisLayoutOf(folds, RUN), view, width)
 const linear = (view: View = whole, width = 600) => axisOf(axisLayoutOf([], RUN), view, width)
 
-describe('a plain axis', () => {
+describe('a linear axis', () => {
   test.each<readonly [at: number, x: number]>([
     [0, 0],
     [13_300, 60],
     [66_500, 300],
     [133_000, 600],
-  ])('%i ms of the whole run stands at pixel %i', (at, x) => {
+  ])('%i ms of the whole run is at pixel %i', (at, x) => {
     expect(linear().x(at)).toBeCloseTo(x, 9)
     expect(linear().at(x)).toBeCloseTo(at, 6)
   })
 
-  test('goes on beyond the view, for marks that reach into it', () => {
+  test('extends beyond the view, for marks that reach into it', () => {
     expect(linear({ from: 1000, to: 2000 }).x(0)).toBeCloseTo(-600, 9)
   })
 })
@@ -39,7 +39,7 @@ describe('an elastic axis', () => {
     for (const width of widths) expect(width).toBeCloseTo(FOLD_WIDTH, 9)
   })
 
-  test('says what each fold cuts, also where the view shows a part of it', () => {
+  test('has the whole interval of a fold that is partly in view', () => {
     const { pieces } = elastic({ from: 5000, to: 50_000 })
     expect(pieces.map(({ cut }) => cut)).toEqual([folds[0], undefined, folds[1]])
   })
@@ -49,7 +49,7 @@ describe('an elastic axis', () => {
     expect(fold && fold.right - fold.left).toBeCloseTo(FOLD_WIDTH, 9)
   })
 
-  test('leaves half of a narrow picture to what happens', () => {
+  test('gives folds at most half of a narrow plot', () => {
     const cut = elastic(whole, 100).pieces.filter((piece) => piece.cut)
     expect(cut.reduce((sum, { left, right }) => sum + right - left, 0)).toBeCloseTo(50, 9)
   })
@@ -66,7 +66,7 @@ describe('an elastic axis', () => {
     for (const width of busy) expect(width).toBeGreaterThan(60)
   })
 
-  test('blends into the plain axis', () => {
+  test('blends into the linear axis', () => {
     const blended = axisOf(axisLayoutOf(folds, RUN), whole, 600, 1)
     for (const at of [0, 5000, 10_000, 66_000, RUN]) expect(blended.x(at)).toBeCloseTo(linear().x(at), 6)
   })

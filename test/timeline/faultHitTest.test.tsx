@@ -44,21 +44,21 @@ function takenAt(x: number, variant: number, chosen?: FaultBand) {
   return { held: held && `${held.part} ${held.band.of.fault}`, clicked: aim.bandAt(point, place)?.of.fault }
 }
 
-describe('of faults that lie over one another', () => {
+describe('among overlapping faults', () => {
   test.each([
     ['the middle', 500, 'whole'],
     ['the end of the inner one, which is off in A', 300, 'whole'],
     ['the end of the outer one', 201, 'start'],
-  ])('what is on in A is taken at %s', (_, x, part) => {
+  ])('the one that is enabled in A is hit at %s', (_, x, part) => {
     expect(takenAt(x, 0)).toEqual({ held: `${part} 0`, clicked: 0 })
   })
 
-  test('what is on in B is taken, and the other only where that is not', () => {
+  test('the one that is enabled in B is hit first, and the other outside of it', () => {
     expect(takenAt(500, 1)).toEqual({ held: 'whole 1', clicked: 1 })
     expect(takenAt(201, 1)).toEqual({ held: 'start 0', clicked: 0 })
   })
 
-  test('one that is off is not taken before it because it was chosen', () => {
+  test('a selected but disabled fault does not come before an enabled one', () => {
     expect(takenAt(500, 0, bands[1]).held).toBe('whole 0')
     expect(takenAt(500, 1, bands[2]).held).toBe('whole 1')
   })

@@ -12,14 +12,14 @@ test.each<readonly [name: string, of: [number, number?], part: BandPart, to: num
   ['nothing begins before the run', [1000, 3000], 'whole', -500, [0, 2000]],
   ['nothing begins at the end of the run', [1000, 3000], 'whole', 10_000, [9999, 11_999]],
   ['an endless fault that is moved stays endless', [1000], 'whole', 4000, [4000]],
-  ['a pulled start leaves the end where it is', [1000, 3000], 'start', 2000, [2000, 3000]],
+  ['dragging the start keeps the end', [1000, 3000], 'start', 2000, [2000, 3000]],
   ['a start cannot pass its end', [1000, 3000], 'start', 5000, [2999, 3000]],
   ['a start stays in the run, however late the end is', [1000, 20_000], 'start', 15_000, [9999, 20_000]],
-  ['an endless fault has a start that can be pulled', [1000], 'start', 2000, [2000]],
-  ['a pulled end leaves the start where it is', [1000, 3000], 'end', 5000, [1000, 5000]],
+  ['the start of an endless fault can be dragged', [1000], 'start', 2000, [2000]],
+  ['dragging the end keeps the start', [1000, 3000], 'end', 5000, [1000, 5000]],
   ['an end cannot pass its start', [1000, 3000], 'end', 200, [1000, 1001]],
-  ['an end that is pulled to the end of the run is none', [1000, 3000], 'end', 10_000, [1000]],
-  ['an endless fault gets an end where its edge is pulled in', [1000], 'end', 8000, [1000, 8000]],
+  ['dragging the end to the end of the run makes a fault endless', [1000, 3000], 'end', 10_000, [1000]],
+  ['dragging the right edge of an endless fault gives it an end', [1000], 'end', 8000, [1000, 8000]],
 ])('%s', (_, [at, until], part, to, [newAt, newUntil]) => {
   expect(moveBandPart(shape(at, until), part, to, END)).toEqual(shape(newAt, newUntil))
 })
@@ -52,7 +52,7 @@ test.each<readonly [name: string, boxes: BandBox[], x: number, held: [number, Ba
   ['a narrow fault can still be held as a whole', [box(100, 108)], 104, [0, 'whole']],
   ['a narrow fault has the ends that a wide one has, further out', [box(100, 108)], 80, [0, 'start']],
   ['an edge that is out of view cannot be held', [box(0, 300, { start: false })], 2, [0, 'whole']],
-  ['ground that is panned is not held', [box(0, 300, { whole: false })], 150, undefined],
+  ['a fault that counts as background cannot be held as a whole', [box(0, 300, { whole: false })], 150, undefined],
   ['an edge is held rather than what lies behind it', [box(0, 500), box(100, 300)], 104, [1, 'start']],
   ['of two edges the nearer', [box(0, 110), box(120, 300)], 113, [0, 'end']],
   ['of two faults the narrower', [box(0, 500), box(100, 300)], 200, [1, 'whole']],

@@ -6,7 +6,7 @@ import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 100_000
 
-describe('a silence', () => {
+describe('an idle interval', () => {
   test('is folded where no lane of any variant begins or ends anything', () => {
     const first = laneGroupOf(['caller', '', ['span', [0, 60_000]]])
     const second = laneGroupOf(['caller', '', ['span', [0, 20_000]]])
@@ -17,7 +17,7 @@ describe('a silence', () => {
     }
   })
 
-  test('leaves what borders on it in sight', () => {
+  test('keeps a margin to the marks next to it', () => {
     const [fold] = foldsOf([laneGroupOf(['caller', '', ['span', [0, 500], [90_000, 90_500]]])], RUN)
     expect(fold?.from).toBeGreaterThan(500)
     expect(fold?.to).toBeLessThan(90_000)
@@ -27,7 +27,7 @@ describe('a silence', () => {
     expect(foldsOf([laneGroupOf(['caller', '', ['span', [0, 500]]])], RUN).at(-1)?.to).toBe(RUN)
   })
 
-  test('is no silence while a timer burns down whose time left is drawn, and is one from then on', () => {
+  test('is folded only after the last sawtooth', () => {
     const burning = (to: number) => {
       const { lanes } = laneGroupOf(['node', '', ['span', [0, 40_000]], ['saw', [0, 10_000], [10_000, to]]])
       return { lanes }
@@ -39,18 +39,18 @@ describe('a silence', () => {
     expect(folds[0]?.to).toBe(RUN)
   })
 
-  test('holds messages: they are drawn in the fold', () => {
+  test('can contain messages', () => {
     const silent = laneGroupOf(['broker', '', ['span', [0, 60_000]]])
     const spoken = laneGroupOf(['broker', '', ['span', [0, 60_000]], ['lost', [30_000, 30_001]]])
     expect(foldsOf([spoken], RUN)).toEqual(foldsOf([silent], RUN))
   })
 
-  test('is not broken by a loop that goes on in the same way', () => {
+  test('is not split by equal marks that follow each other', () => {
     const looks = Array.from({ length: 1000 }, (_, i) => [i * 50, (i + 1) * 50, 'plain', 'looks'] as const)
     expect(foldsOf([laneGroupOf(['poll loop', '', ['span', ...looks]])], RUN)).toHaveLength(2)
   })
 
-  test('is broken by a bracket, a dot and a fault', () => {
+  test('is split by a bracket, a dot and a fault', () => {
     const group = laneGroupOf([
       'broker',
       '',
@@ -67,7 +67,7 @@ describe('a silence', () => {
 test.each<readonly [name: string, groups: Parameters<typeof foldsOf>[0]]>([
   ['a busy run has no folds', [busyLaneGroup(2, 1000, 100)]],
   [
-    'a short silence is not folded, though nothing else is left',
+    'a short idle interval is not folded, even if it is the only one left',
     [laneGroupOf(['caller', '', ['span', [0, 3], [5, 8], [10, RUN]]])],
   ],
 ])('%s', (_, groups) => expect(foldsOf(groups, RUN).filter(({ to }) => to < RUN / 2)).toEqual([]))

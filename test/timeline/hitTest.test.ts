@@ -44,7 +44,7 @@ describe('a point', () => {
     ['beside everything belongs to the fault', 800, 1, 1, 0],
   ])('%s', (_, at, lane, track, row) => expect(rowAt(at, lane, track)).toBe(row))
 
-  test('on a header or below everything is nowhere', () => {
+  test('on a header or below all lanes hits nothing', () => {
     expect(hitTest(groups, layout, axis, 50, 5)).toBeUndefined()
     expect(hitTest(groups, layout, axis, 50, layout.height + 5)).toBeUndefined()
   })
@@ -69,14 +69,14 @@ describe('a point in a stack', () => {
     hitTest([stacked], place, axis, at, box.top + box.height * (1 - share))?.row
 
   test.each<readonly [name: string, at: number, share: number, row: number]>([
-    ['at its ground belongs to what is in flight', 200, 0.2, 2],
-    ['above that to what waits longest', 200, 0.5, 1],
-    ['at its top to what waits last', 200, 0.9, 3],
-    ['later to what is left', 700, 0.1, 3],
+    ['at its bottom hits the batch in flight', 200, 0.2, 2],
+    ['above that hits the oldest waiting batch', 200, 0.5, 1],
+    ['at its top hits the newest waiting batch', 200, 0.9, 3],
+    ['at a later time hits the remaining batch', 700, 0.1, 3],
   ])('%s', (_, at, share, row) => expect(rowUnder(at, share)).toBe(row))
 })
 
-test('a row is found where it is at home, and only else where another lane refers to it', () => {
+test('a row is found in its own lane before a lane that refers to it', () => {
   const refers = laneGroupOf(
     ['batch 0', '', ['dot', [5, 5, 'failed', 'collateral', 8]]],
     ['broker', '', ['dot', [5, 5, 'failed', 'closed', 8]]],

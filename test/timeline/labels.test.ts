@@ -28,8 +28,8 @@ describe('a label', () => {
       ['CONNECTING at 20'],
     ],
     ['is dropped where it fits nowhere', [slot(0, 20, ['CONNECTING'])], []],
-    ['may keep to the end', [slot(0, 100, ['READY'], { align: 'end' })], ['READY at 70']],
-    ['or to the middle', [slot(0, 100, ['READY'], { align: 'middle' })], ['READY at 35']],
+    ['can be aligned to the end', [slot(0, 100, ['READY'], { align: 'end' })], ['READY at 70']],
+    ['can be centered', [slot(0, 100, ['READY'], { align: 'middle' })], ['READY at 35']],
   ])('%s', (_, slots, expected) => expect(said((words) => words.request('font', slots))).toEqual(expected))
 
   test('does not lie over one that came before', () => {
@@ -46,7 +46,7 @@ describe('a label', () => {
     ).toEqual(['READY at 0, row 20'])
   })
 
-  test('lies over a line that crosses its row only where it stands out from it', () => {
+  test('overlaps a crossing line only if its slot allows that', () => {
     const placed = (over: boolean) => {
       const words = new LabelPlacer()
       words.addLine(0, 20, 22)
@@ -57,7 +57,7 @@ describe('a label', () => {
     expect(placed(true)).toEqual([['READY', true]])
   })
 
-  test('lies over a span only where it is said of it', () => {
+  test('overlaps a span only if its slot allows that', () => {
     expect(
       said((words) => {
         words.addSpan(0, 0, 50)

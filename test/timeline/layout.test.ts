@@ -74,7 +74,7 @@ describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
   const groups = [laneGroupOf(lane('partition 0', 'density', 'dot'), lane('caller', 'density', 'span', 'dot'))]
   const [partition, caller] = layoutOf(groups, { narrow }).groups[0]?.lanes ?? []
 
-  test('is higher than a span, with moments under it', () => {
+  test('is higher than a span, with dots under it', () => {
     const [stack, dots] = partition?.tracks ?? []
     expect(stack?.height).toBeGreaterThan(20)
     expect(dots?.top).toBeGreaterThanOrEqual((stack?.top ?? 0) + (stack?.height ?? 0))

@@ -24,7 +24,7 @@ const whole = { from: 0, to: 60_000 }
 describe('the box', () => {
   test.each<readonly [name: string, view: View, box: Box]>([
     ['is the strip where all is in view', whole, { left: 0, right: 600 }],
-    ['stands in proportion', { from: 10_000, to: 20_000 }, { left: 100, right: 200 }],
+    ['is proportional to the view', { from: 10_000, to: 20_000 }, { left: 100, right: 200 }],
     [
       'is widened about its middle where it could not be seen',
       { from: 30_000, to: 30_004 },
@@ -37,17 +37,17 @@ describe('the box', () => {
     expect(viewBoxOf(strip, view).right).toBeCloseTo(box.right, 6)
   })
 
-  test('a run shorter than the least view fills the strip', () =>
+  test('a run shorter than the shortest view fills the strip', () =>
     expect(viewBoxOf({ until: 1, width: 600 }, { from: 0, to: MIN_VIEW_SPAN })).toEqual({ left: 0, right: 600 }))
 
-  test('a second of a day is seen', () => {
+  test('1 second of a day is visible', () => {
     const { left, right } = viewBoxOf({ until: 86_400_000, width: 600 }, { from: 43_200_000, to: 43_201_000 })
     expect(right - left).toBe(6)
     expect((left + right) / 2).toBeCloseTo(300, 1)
   })
 })
 
-describe('a press takes hold of', () => {
+describe('a press hits', () => {
   const box = { left: 100, right: 200 }
   test.each<readonly [name: string, x: number, hold: ViewBoxPart]>([
     ['the start a little before it', 92, 'start'],
@@ -55,8 +55,8 @@ describe('a press takes hold of', () => {
     ['the box between its edges', 150, 'box'],
     ['the end a little before it', 194, 'end'],
     ['the end a little after it', 209, 'end'],
-    ['the ground beside it', 80, 'ground'],
-    ['the ground far behind it', 400, 'ground'],
+    ['the background beside it', 80, 'ground'],
+    ['the background far after it', 400, 'ground'],
   ])('%s', (_, x, hold) => expect(viewBoxPartAt(strip, box, x)).toBe(hold))
 
   test.each<readonly [name: string, x: number, hold: ViewBoxPart]>([
@@ -65,7 +65,7 @@ describe('a press takes hold of', () => {
     ['its end after it', 112, 'end'],
   ])('%s', (_, x, hold) => expect(viewBoxPartAt(strip, { left: 100, right: 106 }, x)).toBe(hold))
 
-  test('the ground where all is in view: there is nothing to move, and a new box is drawn', () => {
+  test('the background if the whole run is in view', () => {
     expect(viewBoxPartAt(strip, { left: 0, right: 600 }, 300)).toBe('ground')
     expect(viewBoxPartAt(strip, { left: 0, right: 600 }, 2)).toBe('start')
     expect(viewBoxPartAt(strip, { left: 0, right: 600 }, 599)).toBe('end')
@@ -104,8 +104,8 @@ describe('a drag', () => {
 describe('keys and clicks', () => {
   const view = { from: 10_000, to: 20_000 }
   test.each<readonly [name: string, after: View, expected: View]>([
-    ['a click centres', centerViewOn(view, 40_000, 60_000), { from: 35_000, to: 45_000 }],
-    ['as far as the run goes', centerViewOn(view, 59_000, 60_000), { from: 50_000, to: 60_000 }],
+    ['a click centers the view', centerViewOn(view, 40_000, 60_000), { from: 35_000, to: 45_000 }],
+    ['centering stops at the ends of the run', centerViewOn(view, 59_000, 60_000), { from: 50_000, to: 60_000 }],
     ['an arrow pans', shiftView(view, 1000, 60_000), { from: 11_000, to: 21_000 }],
     ['and stops at the start', shiftView(view, -90_000, 60_000), { from: 0, to: 10_000 }],
     ['plus zooms in about the middle', zoomView(view, 0.5, 60_000), { from: 12_500, to: 17_500 }],

@@ -19,10 +19,10 @@ const near = (from: number, to: number) => SNAPS.filter(({ at }) => at >= from &
 test.each<readonly [name: string, at: number, word: string | undefined]>([
   ['an edge goes to an event 6 pixels away', 6940, 'SYN 4'],
   ['an edge 7 pixels away stays where it is', 6930, undefined],
-  ['of one instant the more telling event, which comes first', 7000, 'SYN 4'],
-  ['of several events the nearest', 7030, 'RST'],
-  ['between two equally near ones the first', 7020, 'SYN 4'],
-  ['where nothing is near, nothing', 11_000, undefined],
+  ['the first of several events at one instant wins', 7000, 'SYN 4'],
+  ['the nearest of several events wins', 7030, 'RST'],
+  ['the first of two equally near events wins', 7020, 'SYN 4'],
+  ['an edge far from all events does not snap', 11_000, undefined],
 ])('%s', (_, at, word) => {
   expect(nearestSnapTarget(axis(10_000), at, near)?.text).toBe(word)
 })
@@ -34,7 +34,7 @@ test('within a fold, what is near on the screen may be seconds away', () => {
   expect(nearestSnapTarget(folded, at, near)?.text).toBe('SYN 5')
 })
 
-describe('a pixel is worth', () => {
+describe('the rounding step', () => {
   test.each([
     [1000, 1],
     [100, 1],
@@ -49,7 +49,7 @@ describe('a pixel is worth', () => {
   })
 })
 
-test('an instant is as round as the screen can tell', () => {
+test('an instant is rounded to the resolution of a pixel', () => {
   expect(roundInstant(axis(150_000), 12_345)).toBe(12_300)
   expect(roundInstant(axis(150_000, 12_000, 12_500), 12_345)).toBe(12_345)
 })

@@ -25,7 +25,7 @@ function shown(track: Track, on = axis()): { readonly [tone: string]: readonly n
   )
 }
 
-describe('a pixel shows how many last, on average', () => {
+describe('a pixel shows the mean number of active marks', () => {
   test.each<
     readonly [name: string, lines: readonly MarkSpec[], shown: { readonly [tone in Tone]?: readonly number[] }]
   >([
@@ -52,12 +52,12 @@ describe('a pixel shows how many last, on average', () => {
     ['one that lasts no time', [[50, 50, 'failed']], { failed: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0] }],
   ])('%s', (_, lines, means) => expect(shown(stack(...lines))).toEqual(means))
 
-  test('in a view that begins in the middle of things, too', () => {
+  test('also in a view that begins within a mark', () => {
     const track = stack([0, 60, 'plain'], [50, 90, 'plain'])
     expect(shown(track, axis(40, 80, 4))).toEqual({ plain: [1, 2, 1, 1] })
   })
 
-  test('and a fold shows the mean of what it cuts', () => {
+  test('also within a fold', () => {
     const folded = axisOf(axisLayoutOf([{ from: 20, to: 80 }], UNTIL), { from: 0, to: UNTIL }, 200)
     const of = stackOf(stack([0, 50, 'healthy']))
     const means = meanCountsOf(of, folded)[0] as Float64Array
@@ -105,11 +105,11 @@ describe('the mark under a point', () => {
   }
 
   test.each<readonly [name: string, at: number, above: number, row: number | undefined]>([
-    ['what is in flight lies at the ground', 50, 5, 2],
-    ['above it what waits, the oldest first', 50, 15, 1],
-    ['and the newest on top', 50, 25, 3],
-    ['before that has begun, nothing lies so high', 15, 25, undefined],
-    ['what waits alone lies at the ground', 5, 5, 1],
+    ['the batch in flight is at the bottom', 50, 5, 2],
+    ['the oldest waiting batch is above it', 50, 15, 1],
+    ['the newest waiting batch is on top', 50, 25, 3],
+    ['there is no mark above the stack', 15, 25, undefined],
+    ['a batch that waits alone is at the bottom', 5, 5, 1],
     ['after the end there is nothing', 95, 5, undefined],
   ])('%s', (_, at, above, row) => expect(under(at, above)).toBe(row))
 })

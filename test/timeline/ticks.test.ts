@@ -70,14 +70,14 @@ describe('folds', () => {
     { from: 20_500, to: 130_950 },
   ]
 
-  test('say how much they cut', () => {
+  test('say how much time they skip', () => {
     expect(marking(133_000, undefined, { folds }).cuts.map(({ title }) => plain(title))).toEqual([
       'skips 8.7 s',
       'skips 110 s',
     ])
   })
 
-  test('say the whole cut where the view shows a part of it', () => {
+  test('say the whole skipped time if they are partly in view', () => {
     expect(marking(133_000, { from: 0, to: 100_000 }, { folds }).cuts.map(({ title }) => plain(title))).toEqual([
       'skips 8.7 s',
       'skips 110 s',
@@ -90,7 +90,7 @@ describe('folds', () => {
   })
 })
 
-describe('under what covers a part of the axis', () => {
+describe('in a covered range of the axis', () => {
   const folds = [{ from: 1200, to: 130_950 }]
   const cut = marking(133_000, undefined, { folds }).cuts[0]
   const middle = ((cut?.left ?? 0) + (cut?.right ?? 0)) / 2

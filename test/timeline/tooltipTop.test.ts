@@ -16,11 +16,11 @@ test.each<
 >([
   ['under its mark', [200, 240], undefined, 248],
   ['above its mark where the window ends', [700, 740], undefined, 592],
-  ['under its mark where the tools stand above it', [200, 240], [165, 195], 248],
-  ['above its mark where the tools stand under it', [200, 240], [250, 280], 92],
+  ['under its mark if the toolbar is above it', [200, 240], [165, 195], 248],
+  ['above its mark if the toolbar is under it', [200, 240], [250, 280], 92],
   ['under the tools where the window begins above', [60, 100], [110, 140], 148],
   ['above the tools where the window ends below', [700, 740], [665, 695], 557],
-])('a tooltip stands %s', (_, [top, bottom], tools, at) => {
+])('a tooltip is %s', (_, [top, bottom], tools, at) => {
   const kept = tools && { top: tools[0], bottom: tools[1] }
   expect(tooltipTop({ top, bottom }, HEIGHT, WINDOW, kept)).toBe(at)
 })

@@ -29,7 +29,8 @@ describe('clamped', () => {
     ['one that is too short grows about its middle', { from: 100, to: 100 }, { from: 98, to: 102 }],
   ])('%s', (_, view, to) => expect(clampView(view, RUN)).toEqual(to))
 
-  test('a run shorter than the least span can be seen', () => expect(whole(1)).toEqual({ from: 0, to: MIN_VIEW_SPAN }))
+  test('a run shorter than the minimum span gets a view of that span', () =>
+    expect(whole(1)).toEqual({ from: 0, to: MIN_VIEW_SPAN }))
 })
 
 describe('zoomAt', () => {
@@ -40,14 +41,14 @@ describe('zoomAt', () => {
     expect(Math.abs(after.x(10_047) - before.x(10_047))).toBeLessThan(4)
   })
 
-  test('on a plain axis, in and out again is where one was', () => {
+  test('restores the view of a linear axis after zooming in and out', () => {
     const view = { from: 20_000, to: 60_000 }
     const out = zoomAt(axis(zoomAt(axis(view), 0.5, 30_000)), 2, 30_000)
     expect(out.from).toBeCloseTo(view.from, 6)
     expect(out.to).toBeCloseTo(view.to, 6)
   })
 
-  test('never shows less than the least span', () => {
+  test('never shows less than the minimum span', () => {
     let view: View = { from: 0, to: RUN }
     for (let i = 0; i < 200; i++) view = zoomAt(axis(view, true), 0.5, 10_047)
     expect(view.to - view.from).toBeCloseTo(MIN_VIEW_SPAN, 6)
@@ -55,7 +56,7 @@ describe('zoomAt', () => {
     expect(view.to).toBeGreaterThanOrEqual(10_047)
   })
 
-  test('looks into a fold, and out of it again', () => {
+  test('zooms into a fold, and out of it again', () => {
     const inside = zoomAt(axis({ from: 50_000, to: 90_000 }, true), 0.5, 70_000)
     expect(inside).toEqual({ from: 60_000, to: 80_000 })
     let view: View = inside
@@ -83,7 +84,7 @@ describe('pan', () => {
   })
 })
 
-test('centre puts an instant into the middle', () => {
+test('panToCenter puts an instant into the middle', () => {
   const view = panToCenter(axis({ from: 0, to: 20_000 }), 50_000)
   expect((view.from + view.to) / 2).toBeCloseTo(50_000, 6)
 })

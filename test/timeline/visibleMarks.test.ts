@@ -38,10 +38,10 @@ describe('a view', () => {
 
   test.each<readonly [name: string, view: View, ones: readonly number[], piles: number]>([
     ['shows each mark that has a column to itself', { from: 0, to: RUN }, [0, 1, 4, 5], 1],
-    ['shows what began before it and lasts', { from: 500, to: 1500 }, [0, 1], 0],
+    ['shows a mark that begins before it', { from: 500, to: 1500 }, [0, 1], 0],
     ['shows nothing where there is nothing', { from: 6100, to: 6900 }, [], 0],
     ['ends with its last instant', { from: 6500, to: 7000 }, [5], 0],
-    ['shows apart what was a pile, once there is room', { from: 1999, to: 2003 }, [1, 2, 3, 4], 0],
+    ['separates the marks of a pile once there is room', { from: 1999, to: 2003 }, [1, 2, 3, 4], 0],
   ])('%s', (_, view, ones, piles) => {
     const found = seen(track, view, 100)
     expect(found.ones).toEqual(ones)
@@ -79,7 +79,7 @@ test('every mark that begins in the view is reported alone or in one pile', () =
   )
 })
 
-test('what lasts into the view is found, also behind longer and shorter marks', () => {
+test('a mark that extends into the view is found among longer and shorter ones', () => {
   fc.assert(
     fc.property(tracks, fc.integer({ min: 0, max: RUN }), (track, at) => {
       const end = track.from.findIndex((from) => from >= at)
@@ -91,13 +91,13 @@ test('what lasts into the view is found, also behind longer and shorter marks', 
   )
 })
 
-test('the tone of a pile is that of its loudest mark', () => {
+test('a pile has the tone with the highest priority', () => {
   const track = trackOf([0, 1, 'healthy'], [1, 2, 'failed'], [2, 3, 'kernel'], [3, 4, 'plain'])
   const toneOf = (first: number, end: number) => tones[topPriorityTone(track, first, end)]
   expect([toneOf(0, 4), toneOf(2, 4), toneOf(3, 4), toneOf(0, 1)]).toEqual(['failed', 'kernel', 'plain', 'healthy'])
 })
 
-test('a pile of messages knows of a lost one', () => {
+test('a pile of messages reports whether one was lost', () => {
   const track = laneGroupOf(['lane', '', ['message', [0, 1], [1, 2], [2, 3]]]).lanes[0]?.tracks[0] as Track
   track.lost[1] = 1
   expect([anyLost(track, 0, 3), anyLost(track, 2, 3)]).toEqual([true, false])

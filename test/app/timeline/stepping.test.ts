@@ -50,20 +50,20 @@ describe.each(['two-dead-of-three', 'starved'])('in the preset %s', (id) => {
     selectEvent(0, 0)
   })
 
-  test('steps forward meet every event of the list once, in its order', () => {
+  test('stepping forward visits each listed event once, in order', () => {
     expect([line({ variant: 0, row: 0 }), ...walk(1).map(line)]).toEqual(listed())
   })
 
-  test('steps back from the last event meet the same', () => {
+  test('stepping back from the last event visits the same events', () => {
     walk(1)
     expect([line(here()), ...walk(-1).map(line)]).toEqual(listed().reverse())
   })
 
-  test('the playhead stands at the instant of the event whose reasons are shown', () => {
+  test('the playhead is at the time of the selected event', () => {
     for (const { at, cursor } of walk(1)) expect(cursor).toBe(at)
   })
 
-  test('what leastLoadedNode chooses is an event; polls and draws are none', () => {
+  test('a step stops at a choice of leastLoadedNode, but not at polls and random draws', () => {
     const kinds = walk(1).map(({ kind }) => kind)
     expect(kinds).toContain(CHOSEN)
     expect(kinds.some(isQuiet)).toBe(false)
@@ -99,7 +99,7 @@ test('with shift, from a poll they lead to the next poll', () => {
   expect(here().row).toBeGreaterThan(poll ?? 0)
 })
 
-test('the list goes along and never back', () => {
+test('the event list follows and never moves back', () => {
   selectEvent(0, 0)
   const events = listEvents(shown(), noFilter)
   const lines = walk(1).map(({ variant, row }) => lineAt(shown(), events, variant, row))
