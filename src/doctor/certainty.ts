@@ -1,10 +1,10 @@
 // Keeps findings from claiming more than the check knows about the file.
 
-import { withArticle } from '../core/text/grammar.ts'
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { configComponents } from '../kafka/verdicts/types.ts'
 import { rejectionsOf } from '../kafka/verdicts/verdict.ts'
+import { componentWithArticle } from './headline.ts'
 import type { Fact } from './input/context.ts'
 import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import { hasKey } from './input/keys.ts'
@@ -46,7 +46,7 @@ function doubtsOf(
         : `the framework is ${frameworkNames[context.framework.value]}`,
       always,
     ],
-    [context.component, `the settings are for ${withArticle(component)}`, unlessAllReject(components)],
+    [context.component, `the settings are for ${componentWithArticle(component)}`, unlessAllReject(components)],
     [kafka, `the release is ${config.kafka}`, unlessAllReject([config, newest])],
   ]
   return [

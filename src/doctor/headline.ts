@@ -2,7 +2,6 @@
 
 import { formatList } from '../core/text/grammar.ts'
 import type { ConfigComponent, GivenConfig } from '../kafka/verdicts/types.ts'
-import { unreadNotes } from './certainty.ts'
 import type { Severity } from './check.ts'
 import type { Report, SectionReport } from './report.ts'
 
@@ -16,6 +15,10 @@ export const componentNames: { readonly [component in ConfigComponent]: string }
   'old-producer': 'Scala producer',
   'old-consumer': 'Scala consumer',
 }
+
+/** `a producer`, `an admin client`. */
+export const componentWithArticle = (component: ConfigComponent): string =>
+  `${component === 'admin' ? 'an' : 'a'} ${componentNames[component]}`
 
 /** `1 risky and 2 notable findings`. Undefined if all are fine. */
 export function countFindings(findings: readonly { readonly severity: Severity }[]): string | undefined {
@@ -35,7 +38,7 @@ export function headlineOf(config: GivenConfig, judged: Judged, frame: Omit<Repo
   const name = config.given['process.roles']?.trim() === 'controller' ? 'controller' : componentNames[config.component]
   const { verdict, findings, upgrade } = judged
   const counts = countFindings(findings)
-  if (unreadNotes(frame).length > 0)
+  if (frame.notes.some(({ unread }) => unread))
     return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
   const isBroken = findings.some(({ severity }) => severity === 'broken')
   if (verdict.verdict === 'rejected')

@@ -70,6 +70,21 @@ test.each([
   expect((await checkFiles({ [name]: text.replace('VALUE', '30s') })).code).toBe(1)
 })
 
+test.each([
+  [
+    'client.properties',
+    'request.timeout.ms=5000\ndefault.api.timeout.ms=1000\n',
+    'the settings are for an admin client.',
+  ],
+  [
+    'tool.py',
+    'import confluent_kafka\nAdminClient({"bootstrap.servers": b, "socket.timeout.ms": 50})',
+    'an admin client.',
+  ],
+])('the report on %s names an admin client with the right article', async (name, text, says) => {
+  expect((await checkFiles({ [name]: text })).stdout).toContain(says)
+})
+
 test('a value that every component rejects is broken, although the component is a guess', async () => {
   expect((await checkFiles({ 'client.properties': 'request.timeout.ms=30s' })).code).toBe(1)
 })

@@ -1,7 +1,8 @@
 // Decides which component each setting of a file belongs to.
 
-import { formatList, withArticle } from '../../core/text/grammar.ts'
+import { formatList } from '../../core/text/grammar.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import { componentWithArticle } from '../headline.ts'
 import type { Fact, FrameworkId } from './context.ts'
 import { componentIn, hasKey, intendedKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
@@ -130,7 +131,7 @@ export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source):
   if (components.length < 2 || guess.value.startsWith('old-')) return [groupOf(guess.value, pairs, guess)]
   const areFiles = keysIn(pairs).length < pairs.length || components.includes('broker')
   const groups = (areFiles && cut(pairs, components)) || share(pairs, components)
-  const says = `These settings are for ${formatList(components.map(withArticle))}. Each is checked separately.`
+  const says = `These settings are for ${formatList(components.map(componentWithArticle))}. Each is checked separately.`
   note(groups[1].pairs[0].line, says)
   return groups
 }

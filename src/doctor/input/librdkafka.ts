@@ -1,9 +1,9 @@
 // Turns the pairs of a file for librdkafka into sections.
 
 import { groupBy } from '../../core/groupBy.ts'
-import { capitalize, withArticle } from '../../core/text/grammar.ts'
+import { capitalize } from '../../core/text/grammar.ts'
 import { definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
-import { componentNames } from '../headline.ts'
+import { componentNames, componentWithArticle } from '../headline.ts'
 import {
   intendedLibrdkafkaKey,
   isJavaClientKey,
@@ -113,7 +113,7 @@ export function librdkafkaSections(source: Source, pairs: readonly Pair[]): Sect
   const scopes = scopesOf(settingsIn(pairs.slice(0, MAX_PAIRS), source), note).filter(isClient)
   const clients = clientsOf(scopes, source)
   if (options.component && scopes.length > 0 && clients.length === 0)
-    note(1, `The file has no settings of librdkafka for ${withArticle(componentNames[options.component])}.`)
+    note(1, `The file has no settings of librdkafka for ${componentWithArticle(options.component)}.`)
   // An address alone does not tell which client uses it.
   const telling = clients.filter(
     ({ component, pairs }) =>

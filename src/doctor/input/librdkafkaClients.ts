@@ -1,9 +1,8 @@
 // Decides which client of librdkafka gets each map of a file.
 
-import { withArticle } from '../../core/text/grammar.ts'
 import { type Client, definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
-import { componentNames } from '../headline.ts'
+import { componentWithArticle } from '../headline.ts'
 import { chosen, type Fact, type ReadOptions } from './context.ts'
 import { componentIn } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
@@ -38,13 +37,13 @@ function createdIn(text: string): Fact<ConfigComponent> | undefined {
   const [kind, other] = new Set(found.map(([name]) => componentIn(name)))
   if (!kind || other) return undefined
   const line = lineNumberAt(text, found[0].index)
-  return shown(kind, `Line ${line} creates ${withArticle(componentNames[kind])}.`)
+  return shown(kind, `Line ${line} creates ${componentWithArticle(kind)}.`)
 }
 
 function namedIn(pairs: Scope): Fact<ConfigComponent> | undefined {
   for (const { prefix, hint, line } of pairs.toReversed()) {
     const named = [componentIn(prefix), hint].find(isClient)
-    if (named) return shown(named, `The names around line ${line} show ${withArticle(componentNames[named])}.`)
+    if (named) return shown(named, `The names around line ${line} show ${componentWithArticle(named)}.`)
   }
   return undefined
 }
