@@ -1,14 +1,14 @@
 // Finds the number of brokers that each configuration of a file works with.
 
 import type { Group } from './components.ts'
-import { chosen, type Fact } from './context.ts'
+import { chosen, type Fact, guessed } from './context.ts'
 import type { Pair, Source } from './pair.ts'
 
 function loneServer({ pairs }: Group): Fact<number> | undefined {
   const given = (name: string): string => pairs.findLast(({ key }) => key === name)?.value ?? ''
   const isCombined = ['broker', 'controller'].every((role) => given('process.roles').includes(role))
   if (!isCombined || !/^[^,]+$/.test(given('controller.quorum.voters'))) return undefined
-  return { value: 1, basis: 'guess', evidence: 'The server is a broker and the only voter.' }
+  return guessed(1, 'The server is a broker and the only voter.')
 }
 
 /** A client or a topic gets the number only if all brokers of the file agree on it. */

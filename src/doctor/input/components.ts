@@ -3,7 +3,7 @@
 import { formatList } from '../../core/text/grammar.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 import { componentWithArticle } from '../headline.ts'
-import type { Fact, FrameworkId } from './context.ts'
+import { type Fact, type FrameworkId, guessed, shown } from './context.ts'
 import { componentIn, hasKey, intendedKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
 
@@ -56,13 +56,12 @@ export function guessComponent(
   const best = among.filter((_, index) => scores[index] === Math.max(...scores))
   if (best.length === 1) return { value: best[0], ...BY_KEYS }
   const hinted = pairs.findLast(({ hint }) => hint && best.includes(hint))
-  if (hinted?.hint)
-    return { value: hinted.hint, basis: 'file', evidence: `The name around line ${hinted.line} shows it.` }
+  if (hinted?.hint) return shown(hinted.hint, `The name around line ${hinted.line} shows it.`)
   const named = componentIn(name)
-  if (named && best.includes(named)) return { value: named, basis: 'file', evidence: 'The name of the file shows it.' }
+  if (named && best.includes(named)) return shown(named, 'The name of the file shows it.')
   // Most variables with this prefix are for a broker's image.
   const isBroker = best.includes('broker') && pairs.some(({ written }) => written.startsWith('KAFKA_'))
-  return { value: isBroker ? 'broker' : best[0], basis: 'guess', evidence: 'The keys fit several components.' }
+  return guessed(isBroker ? 'broker' : best[0], 'The keys fit several components.')
 }
 
 const groupOf = (component: ConfigComponent, pairs: readonly Pair[], identified = BY_KEYS): Group => ({

@@ -63,6 +63,22 @@ export type Fact<Value> = {
 
 export const chosen = <Value>(value: Value): Fact<Value> => ({ value, basis: 'option', evidence: 'You chose it.' })
 
+export const shown = <const Value>(value: Value, evidence: string): Fact<Value> => ({ value, basis: 'file', evidence })
+
+export const guessed = <const Value>(value: Value, evidence: string): Fact<Value> => ({
+  value,
+  basis: 'guess',
+  evidence,
+})
+
+export const assumed = <const Value>(value: Value, evidence: string): Fact<Value> => ({
+  value,
+  basis: 'default',
+  evidence,
+})
+
+export const noFramework = assumed('none', 'Nothing shows a framework.')
+
 export type ReadOptions = {
   /** The name of the file, without its folder. It is evidence too. */
   readonly name?: string | undefined

@@ -1,7 +1,7 @@
 // Recognizes the client library that reads a file. The first sign decides.
 
 import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
-import { chosen, type Fact, type Library, type Syntax } from './context.ts'
+import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown } from './context.ts'
 import { libraryUsedIn } from './imports.ts'
 import { isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
 import { splitName } from './librdkafkaNames.ts'
@@ -26,14 +26,11 @@ const SHARED_WITH_SCALA = ['metadata.broker.list', 'request.required.acks', 'que
 /** Applications give these names to settings of their own, under a prefix such as `kafka.`. */
 const COMMON_NAME = /^(sasl\.(username|password)|ssl\.|log\.)/
 
-const shown = (value: Library, evidence: string): Fact<Library> => ({ value, basis: 'file', evidence })
-const guessed = (value: Library, evidence: string): Fact<Library> => ({ value, basis: 'guess', evidence })
-
 function javaSignIn({ options }: Source, pairs: readonly Pair[]): Fact<Library> | undefined {
   if (JVM_FILE.test(options.name ?? '')) return shown('java', 'The name of the file shows that it is code for the JVM.')
   const isClient = /^(producer|consumer|admin)$/.test(options.component ?? 'producer')
   if (!isClient || (options.framework ?? 'none') !== 'none' || /^[01]\./.test(options.kafka ?? ''))
-    return { value: 'java', basis: 'default', evidence: 'Your options are those of Kafka’s own code.' }
+    return assumed('java', 'Your options are those of Kafka’s own code.')
   const signs: readonly [string, (pair: Pair) => boolean][] = [
     ['is for a JVM application', ({ key }) => JAVA_KEY.test(key)],
     [
@@ -114,6 +111,7 @@ export function libraryOf(source: Source, allPairs: readonly Pair[], syntax: Syn
   return (
     javaSignIn(source, pairs) ??
     byNames(pairs) ??
-    byLanguage(source, pairs) ?? { value: 'java', basis: 'default', evidence: 'Nothing shows another library.' }
+    byLanguage(source, pairs) ??
+    assumed('java', 'Nothing shows another library.')
   )
 }

@@ -4,6 +4,7 @@ import { groupBy } from '../../core/groupBy.ts'
 import { capitalize } from '../../core/text/grammar.ts'
 import { definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import { componentNames, componentWithArticle } from '../headline.ts'
+import { noFramework } from './context.ts'
 import {
   intendedLibrdkafkaKey,
   isJavaClientKey,
@@ -99,7 +100,7 @@ function sectionOf({ component, pairs }: ClientPairs, title: string, note: AddNo
     component: component.value,
     entries: winners.map(librdkafkaEntryOf).sort((a, b) => a.line - b.line),
     unresolved: unresolved.map(({ key }) => key),
-    context: { component, framework: { value: 'none', basis: 'default', evidence: 'Nothing shows a framework.' } },
+    context: { component, framework: noFramework },
     defaults: [],
     ignored: [],
     copies: [],

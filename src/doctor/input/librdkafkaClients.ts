@@ -3,7 +3,7 @@
 import { type Client, definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 import { componentWithArticle } from '../headline.ts'
-import { chosen, type Fact, type ReadOptions } from './context.ts'
+import { assumed, chosen, type Fact, type ReadOptions, shown } from './context.ts'
 import { componentIn } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
 import { lineNumberAt } from './pair.ts'
@@ -22,8 +22,6 @@ export const isAddress = ({ key }: { readonly key: string }): boolean => mainNam
 
 const isClient = (component: string | undefined): component is Client | 'admin' =>
   component === 'producer' || component === 'consumer' || component === 'admin'
-
-const shown = (value: ConfigComponent, evidence: string): Fact<ConfigComponent> => ({ value, basis: 'file', evidence })
 
 const ownKeys = (pairs: readonly Pair[], client: Client): Pair[] =>
   pairs.filter(({ key }) => definitionOf(key)?.client === client)
@@ -72,7 +70,7 @@ function clientsOfScope(pairs: Scope, created: Fact<ConfigComponent> | undefined
     (own && byKey(own, client)) ??
     (isClient(inName)
       ? shown(inName, 'The name of the file shows it.')
-      : { value: 'producer', basis: 'default', evidence: 'Every client has these settings.' })
+      : assumed('producer', 'Every client has these settings.'))
   return [{ component, pairs }]
 }
 

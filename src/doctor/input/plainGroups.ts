@@ -3,7 +3,7 @@
 import { groupBy } from '../../core/groupBy.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 import { type Group, groupNamed, groupUnnamed, guessComponent } from './components.ts'
-import type { Fact, FrameworkId } from './context.ts'
+import { type Fact, type FrameworkId, guessed } from './context.ts'
 import { imageIn } from './deployment/image.ts'
 import { LAYER, shownBy } from './frameworks/layers.ts'
 import { streams } from './frameworks/streams.ts'
@@ -20,11 +20,7 @@ const NAMED_CLIENT = /^kafka\.(producer|consumer)s\.[\w-]{1,99}\./
 const KAFKA_PREFIX = /^((?:[\w-]+\.)*?kafka\.)(?:streams\.)?(?:properties\.)?/
 const CLIENTS: readonly unknown[] = ['producer', 'consumer', 'admin', 'clients']
 const SPRING_CONSUMER = /^import org\.springframework\.kafka\.(config|listener)\./m
-const OWN_CODE: Fact<FrameworkId> = {
-  value: 'none',
-  basis: 'guess',
-  evidence: 'The application’s own code decides how these values reach Kafka.',
-}
+const OWN_CODE: Fact<FrameworkId> = guessed('none', 'The application’s own code decides how these values reach Kafka.')
 
 /** Removes a prefix such as `kafka.` or `kafka.producer.`. Pairs with the same `stem` belong together. */
 function withoutPrefix(pair: Pair): { readonly stem: string; readonly pair: Pair } {

@@ -1,7 +1,7 @@
 // Reads a configuration file in any supported format. No other part of the check sees the text.
 
 import { formatCount } from '../../core/text/grammar.ts'
-import { chosen, type ReadOptions } from './context.ts'
+import { assumed, chosen, type ReadOptions } from './context.ts'
 import { noteOtherSources } from './elsewhere.ts'
 import { javaSections } from './java.ts'
 import { libraryOf } from './library.ts'
@@ -43,8 +43,8 @@ function collectNotes(): { note: AddNote; list(): InputNote[] } {
 }
 
 const defaultContext: FileContext = {
-  syntax: { value: 'properties', basis: 'default', evidence: 'The file was not read.' },
-  library: { value: 'java', basis: 'default', evidence: 'The file was not read.' },
+  syntax: assumed('properties', 'The file was not read.'),
+  library: assumed('java', 'The file was not read.'),
   kafka: unnamedRelease,
 }
 

@@ -3,7 +3,7 @@
 import { definitionOf, keysOf, releasesOf } from '../../kafka/verdicts/definitions.ts'
 import { exactVersions, minorOf } from '../../kafka/versions.ts'
 import type { Group } from './components.ts'
-import type { Fact } from './context.ts'
+import { assumed, type Fact, guessed, shown } from './context.ts'
 import { imagesIn, releaseNamed, releaseOfImage } from './deployment/image.ts'
 import type { Pair } from './pair.ts'
 
@@ -15,8 +15,7 @@ function releaseInText(text: string): Fact<string> | undefined {
   for (const { 1: version, 2: confluent, index } of text.matchAll(VERSION)) {
     const value = releaseNamed(version, confluent ? 'confluent' : 'apache')
     const lines = value ? text.slice(0, index).split('\n') : []
-    if (value && !/^\s*(#|\/\/)/.test(lines[lines.length - 1]))
-      return { value, basis: 'file', evidence: `Line ${lines.length} names it.` }
+    if (value && !/^\s*(#|\/\/)/.test(lines[lines.length - 1])) return shown(value, `Line ${lines.length} names it.`)
   }
   return undefined
 }
@@ -56,11 +55,10 @@ const usesZooKeeper = ({ component, pairs, origin }: Group): boolean =>
   component === 'broker' &&
   [...pairs, ...(origin.deployment?.defaults ?? [])].some(({ key }) => key.startsWith('zookeeper.'))
 
-export const unnamedRelease: Fact<string> = {
-  value: minorOf(exactVersions[exactVersions.length - 1]),
-  basis: 'default',
-  evidence: 'The file names no release.',
-}
+export const unnamedRelease: Fact<string> = assumed(
+  minorOf(exactVersions[exactVersions.length - 1]),
+  'The file names no release.',
+)
 
 /** A removed setting alone does not make the release older: more often, it was left in the file. */
 export function releaseOf(text: string, pairs: readonly Pair[], groups: readonly Group[]): Fact<string> {
@@ -68,10 +66,9 @@ export function releaseOf(text: string, pairs: readonly Pair[], groups: readonly
   if (named) return named
   const log = groups.find((group) => group.origin.mayBeDefault && group.pairs.length >= MIN_LOGGED)
   const logged = log && releaseNamed(releaseOfLog(log))
-  if (logged) return { value: logged, basis: 'guess', evidence: 'This release fits the logged settings best.' }
+  if (logged) return guessed(logged, 'This release fits the logged settings best.')
   if (groups.some(({ component }) => component.startsWith('old-')))
-    return { value: '1.1', basis: 'default', evidence: 'This is the last release with the Scala clients.' }
-  if (groups.some(usesZooKeeper))
-    return { value: '3.9', basis: 'default', evidence: 'This is the last release with ZooKeeper.' }
+    return assumed('1.1', 'This is the last release with the Scala clients.')
+  if (groups.some(usesZooKeeper)) return assumed('3.9', 'This is the last release with ZooKeeper.')
   return unnamedRelease
 }

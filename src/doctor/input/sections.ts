@@ -7,7 +7,7 @@ import { rejectionsOf } from '../../kafka/verdicts/verdict.ts'
 import { componentNames } from '../headline.ts'
 import { hasComponent } from '../upgrade/releases.ts'
 import type { Group } from './components.ts'
-import { chosen, type Fact } from './context.ts'
+import { chosen, type Fact, noFramework } from './context.ts'
 import { SAMPLE_KEYS } from './deployment/image.ts'
 import { frameworkDefaults } from './frameworks/defaults.ts'
 import { isChecked } from './keys.ts'
@@ -98,9 +98,7 @@ type FileFacts = {
 function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { section: Section; open: Pair[] } {
   const { component, origin, identified } = group
   const { kafka } = file
-  const framework = options.framework
-    ? chosen(options.framework)
-    : (group.framework ?? { value: 'none', basis: 'default', evidence: 'Nothing shows a framework.' })
+  const framework = options.framework ? chosen(options.framework) : (group.framework ?? noFramework)
   const isDeployed = component === 'broker' && framework.value === (group.framework?.value ?? 'none')
   const defaults = [
     ...frameworkDefaults(framework.value, group, kafka),

@@ -1,6 +1,6 @@
 // Finds the containers of Compose and Kubernetes, and decides which of them start a broker.
 
-import { type Fact, type FrameworkId, frameworkNames } from '../context.ts'
+import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import { resolved } from '../placeholders.ts'
 import type { Leaf } from '../syntax/yamlLeaves.ts'
@@ -57,22 +57,21 @@ function startsServer(
   return hasListeners || names.filter((name) => BROKER_VARIABLE.test(name)).length > 1
 }
 
-const guess = (evidence: string): Fact<FrameworkId> => ({ value: 'none', basis: 'guess', evidence })
-
 /** The variables that a command sets or removes. */
 const assignedIn = (command: string): string[] =>
   [...command.matchAll(/\bKAFKA_(?:CFG_)?(\w+)=|unset KAFKA_(?:CFG_)?(\w+)/g)].map(([, set, unset]) => set ?? unset)
 
 function frameworkOf({ image, variables, line }: Declared, command: string, mounts: string): Fact<FrameworkId> {
   const value = knownImage(image)?.framework
-  if (command !== '' && !IMAGE_SCRIPT.test(command)) return guess('The container replaces the command of its image.')
-  if (!value) return guess(`The container in line ${line} has an image whose rules are not known.`)
+  if (command !== '' && !IMAGE_SCRIPT.test(command))
+    return guessed('none', 'The container replaces the command of its image.')
+  if (!value) return guessed('none', `The container in line ${line} has an image whose rules are not known.`)
   if (assignedIn(command).some((name) => variables.has(name)))
-    return guess('The command of the container changes its variables.')
+    return guessed('none', 'The command of the container changes its variables.')
   if (/(server|kafka)\.properties|\/mnt\/shared\/config/.test(mounts))
-    return guess('The container also gets a file with settings.')
+    return guessed('none', 'The container also gets a file with settings.')
   const name = value === 'none' ? 'an image that passes its variables on' : frameworkNames[value]
-  return { value, basis: 'file', evidence: `Line ${line} names ${name}.` }
+  return shown(value, `Line ${line} names ${name}.`)
 }
 
 function deploymentOf(container: Declared, command: string, mounts: string): Deployment {

@@ -1,7 +1,7 @@
 // What the name and the tag of a container image tell.
 
 import { exactVersions, minorOf, patchesOf } from '../../../kafka/versions.ts'
-import { type Fact, type FrameworkId, frameworkNames } from '../context.ts'
+import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
 import type { Default } from '../types.ts'
 
 type Image = {
@@ -54,7 +54,7 @@ export function imagesIn(text: string): { readonly reference: string; readonly l
 export function imageIn(text: string): Fact<FrameworkId> | undefined {
   const known = imagesIn(text).flatMap(({ reference, line }) => {
     const value = knownImage(reference)?.framework
-    return value ? [{ value, basis: 'file', evidence: `Line ${line} names ${frameworkNames[value]}.` } as const] : []
+    return value ? shown(value, `Line ${line} names ${frameworkNames[value]}.`) : []
   })
   return known.every(({ value }) => value === known[0].value && value !== 'none') ? known.at(0) : undefined
 }
@@ -103,6 +103,6 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
   const value = (isCertain || version.includes('.')) && releaseNamed(version, isConfluent ? 'confluent' : 'apache')
   if (!value) return undefined
   return isCertain
-    ? { value, basis: 'file', evidence: `The image in line ${line} contains it.` }
-    : { value, basis: 'guess', evidence: `The tag of the image in line ${line} looks like this release.` }
+    ? shown(value, `The image in line ${line} contains it.`)
+    : guessed(value, `The tag of the image in line ${line} looks like this release.`)
 }

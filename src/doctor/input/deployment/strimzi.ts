@@ -2,7 +2,7 @@
 
 import type { ConfigComponent } from '../../../kafka/verdicts/types.ts'
 import { compareVersions } from '../../../kafka/versions.ts'
-import type { Fact } from '../context.ts'
+import { type Fact, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import type { Default } from '../types.ts'
 import { brokersFact, countIn, type Document, type Part } from './document.ts'
@@ -51,14 +51,8 @@ export function strimziParts(document: Document, all: readonly Document[]): Part
   const line = document.at('kind')?.line ?? 1
   const version = document.at('spec.kafka.version') ?? document.at('spec.version')
   const release = releaseNamed(version?.value ?? '')
-  const kafka = release
-    ? ({ value: release, basis: 'file', evidence: `Line ${version?.line} names it.` } as const)
-    : undefined
-  const fact = <Value>(value: Value): Fact<Value> => ({
-    value,
-    basis: 'file',
-    evidence: `Line ${line} names a resource of Strimzi.`,
-  })
+  const kafka = release ? shown(release, `Line ${version?.line} names it.`) : undefined
+  const fact = <Value>(value: Value): Fact<Value> => shown(value, `Line ${line} names a resource of Strimzi.`)
   const part = (path: string, deployment: Deployment, implies?: Part['implies']): Part => ({
     document,
     path: path.split('.'),

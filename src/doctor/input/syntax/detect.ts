@@ -1,6 +1,6 @@
 // Turns a text into pairs with the reader of its syntax.
 
-import { chosen, type Fact, type Syntax } from '../context.ts'
+import { chosen, type Fact, type Syntax, shown } from '../context.ts'
 import type { Pair, Source } from '../pair.ts'
 import { readCode } from './code/read.ts'
 import { readHocon } from './hocon.ts'
@@ -19,7 +19,7 @@ const BYTE_ORDER_MARK =
   'Java reads the byte order mark as part of the first name, so Kafka ignores this line. Save the file without it.'
 
 const ASSIGNMENT = /^(export )?[\w.[\]-]+ ?=/
-const LOG: Fact<Syntax> = { value: 'log', basis: 'file', evidence: 'The text lists settings as Kafka prints them.' }
+const LOG: Fact<Syntax> = shown('log', 'The text lists settings as Kafka prints them.')
 
 function pairsIn({ text, options, note }: Source, { value: syntax, basis }: Fact<Syntax>): Pair[] {
   if (syntax === 'log') return readToolOutput(text)

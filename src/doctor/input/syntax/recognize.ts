@@ -1,6 +1,6 @@
 // Decides the syntax of a file from its name and its content.
 
-import type { Fact, Syntax } from '../context.ts'
+import { assumed, type Fact, type Syntax, shown } from '../context.ts'
 import { isKafkaKey } from '../keys.ts'
 
 /** The start of a file, and the start of each line, are enough to recognize it. */
@@ -57,11 +57,10 @@ const YAML_PARENT = /^\s*(- name: |(- )?[\w./"'-]+:(\s+([|>][-+]?|&\S+|\{.+))?\s
 const YAML_PAIR = /^(\s*[\w."'-]+:\s|---)/
 const YAML_CHILD = /^\s*- |^\s+[^\s=]+:(\s|$)/
 
-const NO_SIGN: Fact<Syntax> = { value: 'properties', basis: 'default', evidence: 'Nothing shows another syntax.' }
+const NO_SIGN: Fact<Syntax> = assumed('properties', 'Nothing shows another syntax.')
 
 const isSettingName = (name: string): boolean =>
   name === 'acks' || (name.includes('.') && (isKafkaKey(name) || name.includes('kafka.')))
-const shown = (value: Syntax, evidence: string): Fact<Syntax> => ({ value, basis: 'file', evidence })
 
 /** Also JSON with a mistake. A map in a program has other words than `true`, `false` and `null` outside its strings. */
 function isJson(text: string): boolean {
