@@ -8,8 +8,7 @@ import type { Run } from '../results/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { barsOf } from './bars.ts'
 import { unreadNotes, withCertainty } from './certainty.ts'
-import type { Fix } from './check.ts'
-import { type Configuration, defaultAssumptions, type Finding, type Runner } from './check.ts'
+import { type Configuration, defaultAssumptions, type Finding, NO_FIX_FOUND, type Runner } from './check.ts'
 import type { Recheck } from './combinedFix.ts'
 import { withCombinedFix } from './combinedFix.ts'
 import { bySeverity, type RunContext, rankFindings, runChecks } from './findings.ts'
@@ -21,7 +20,7 @@ import { withIntendedRun } from './intendedRun.ts'
 import { librdkafkaReport, librdkafkaVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
 import { repair } from './repair.ts'
-import type { Options, Report, SectionReport, UpgradeChange } from './report.ts'
+import type { Options, Report, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
 import { withoutHarm } from './trial.ts'
 import { unknownKeyFindings } from './unknownKeys.ts'
@@ -83,8 +82,11 @@ function prepare(input: Input, options: Options): { readonly subjects: readonly 
   }
 }
 
-const fixText = (section: Section, { changes, action }: Fix): string =>
-  [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n')
+function withDiff(finding: ReportedFinding, section: Section): ReportedFinding {
+  if (!finding.fix) return finding
+  const { changes, action } = finding.fix
+  return { ...finding, diff: [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n') }
+}
 
 function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draft {
   const lines = new Map(section.entries.map(({ key, line }) => [key, line]))
@@ -93,16 +95,13 @@ function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draf
     return line === undefined ? {} : { line }
   }
   const verdict = verdictOf(config)
-  const findings = rankFindings(found.findings).map((finding) => ({
-    ...finding,
-    ...lineOf(finding.keys),
-    ...(finding.fix && { diff: fixText(section, finding.fix) }),
-  }))
+  const findings = rankFindings(found.findings).map((finding) =>
+    withDiff({ ...finding, ...lineOf(finding.keys) }, section),
+  )
   const changes = [...(frame.to ? settingChanges(config, frame.to) : []), ...found.upgrade]
   const upgrade = bySeverity(changes).map((change) => ({ ...change, ...lineOf(change.keys) }))
   return {
     section,
-
     verdict,
     settings: settingLinesOf(section, config, verdict),
     bars: barsOf(config),
@@ -115,12 +114,7 @@ function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draf
 function sectionReport(draft: Draft, config: Configuration, frame: Frame, { ignore = [] }: Options): SectionReport {
   const { section } = draft
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
-  const dropped = ignoredFindings(section, config)
-    .map((finding) => withoutHarm(finding, config))
-    .map((finding) => ({
-      ...finding,
-      ...(finding.fix && { diff: fixText(section, finding.fix) }),
-    }))
+  const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
   const all = [...dropped, ...unpinnedImageFindings(config, frame.context), ...draft.findings].filter(({ id }) =>
     isWanted(id),
   )
@@ -160,8 +154,11 @@ export function quickReport(input: Input, options: Options): Report {
 /** Says why a problem has no run or no fix, unless its check does. */
 function withReasons(finding: Finding, noRun: string): Finding {
   if (finding.severity === 'fine') return finding
-  const noFix = 'None of the tried changes helps, so no fix is offered.'
-  return { ...(!finding.scenario && { noRun }), ...(finding.scenario && !finding.fix && { noFix }), ...finding }
+  return {
+    ...(!finding.scenario && { noRun }),
+    ...(finding.scenario && !finding.fix && { noFix: NO_FIX_FOUND }),
+    ...finding,
+  }
 }
 
 /** A rejected configuration cannot run, so the checks get the repaired one. */

@@ -57,7 +57,6 @@ export type Fix = {
   readonly changes: readonly Change[]
   /** A step outside the file, as a sentence: `Upgrade to Kafka 4.0.` */
   readonly action?: string
-
   /** `verdict`: Kafka accepts it, and no run shows its effect. */
   readonly verifiedBy: 'run' | 'verdict'
 }
@@ -76,6 +75,8 @@ export type Outcome = {
   /** What happens with the fix. */
   readonly withFix?: RichTextParts | undefined
 }
+
+export const NO_FIX_FOUND = 'None of the tried changes helps, so no fix is offered.'
 
 export type CheckTexts = {
   readonly id: string

@@ -6,12 +6,7 @@ import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import type { Section } from './input/types.ts'
 import type { Report } from './report.ts'
 
-type ContextLine = {
-  readonly label: string
-  readonly value: string
-
-  readonly evidence: string
-}
+type ContextLine = { readonly label: string; readonly value: string; readonly evidence: string }
 
 export const LIBRDKAFKA_SCOPE = 'The check covers the values, but not what happens when something fails.'
 

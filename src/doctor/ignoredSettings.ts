@@ -1,5 +1,6 @@
 // The finding about settings that an image or a framework does not pass on to Kafka.
 
+import { groupBy } from '../core/groupBy.ts'
 import { code } from '../core/text/richText.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { valueIn } from '../kafka/verdicts/verdict.ts'
@@ -19,8 +20,7 @@ const MAX_NAMED = 3
 
 /** One finding for each reason. It is risky if a setting that the checks use has another value than the file says. */
 export function ignoredFindings({ ignored, entries }: Section, config: GivenConfig): ReportedFinding[] {
-  return [...new Set(ignored.map(({ says }) => says))].map((says): ReportedFinding => {
-    const group = ignored.filter((each) => each.says === says)
+  return [...groupBy(ignored, ({ says }) => says)].map(([says, group]): ReportedFinding => {
     const names = group.slice(0, MAX_NAMED).flatMap(({ written }, n) => [n > 0 ? ', ' : '', code(written)])
     const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : ''
     const isUnset = ({ key }: Ignored): boolean => entries.every((entry) => entry.key !== key)

@@ -128,13 +128,7 @@ export async function runTrial<Measure>(
     if (!trial.isGood(after, fixed)) return undefined
     const [verdict] = await performWith(verifyAdvice(given, 0, [changed], { isIntended: true }), run.trials)
     if (verdict?.worse) return undefined
-
-    const fix: Fix = {
-      changes,
-      ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }),
-
-      verifiedBy: 'run',
-    }
+    const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
     return { scenario, before, after, fix, tradeOffs: verdict?.tradeOffs ?? [] }
   }
   const unfixed = { scenario: alone, before }

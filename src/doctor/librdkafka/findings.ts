@@ -5,7 +5,7 @@ import { mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import type { Config } from '../../kafka/librdkafka/types.ts'
 import { verdictOf } from '../../kafka/librdkafka/verdict.ts'
 import type { LibrdkafkaVersion } from '../../kafka/librdkafka/versions.ts'
-import type { Change } from '../check.ts'
+import { type Change, NO_FIX_FOUND } from '../check.ts'
 import { diffOf } from '../input/diff.ts'
 import { isPrivateKey } from '../input/keys.ts'
 import { isAddress } from '../input/librdkafkaClients.ts'
@@ -52,7 +52,7 @@ function findingOf(problem: Problem, found: readonly Change[] | undefined, secti
   const changes = found?.map((change) => ({ ...change, key: inFile(change.key) }))
   const noFix = isPrivateKey(problem.keys[0])
     ? 'The check does not change security settings, IDs or addresses.'
-    : problem.candidates.length > 0 && 'None of the tried changes helps, so no fix is offered.'
+    : problem.candidates.length > 0 && NO_FIX_FOUND
   return {
     ...texts,
     severity,

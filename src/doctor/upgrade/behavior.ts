@@ -60,7 +60,7 @@ async function firstReleaseWith(
   return since
 }
 
-/** Kafka must accept `config`, and `findings` are those of its checks.  */
+/** Kafka must accept `config`, and `findings` are those of its checks. */
 export async function behaviorChanges(
   config: Configuration,
   to: string,

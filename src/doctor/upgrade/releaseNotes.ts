@@ -25,7 +25,7 @@ const subjects: readonly (readonly [words: RegExp, applies: (config: Configurati
 const concerns = (sentence: string, config: Configuration): boolean =>
   subjects.every(([words, applies]) => !words.test(sentence) || applies(config))
 
-/** A line for each release after that of `config`, up to `to`.  */
+/** A line for each release after that of `config`, up to `to`. */
 export function releaseNotesOf(setup: Setup, config: Configuration, to: string): readonly string[] {
   const releases = labOf(setup).releases.filter(({ draft }) => !draft)
   const [first, last] = [config.kafka, to].map((kafka) => listedRelease(releases, kafka)?.id ?? kafka)

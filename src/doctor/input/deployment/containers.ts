@@ -1,5 +1,6 @@
 // Finds the containers of Compose and Kubernetes, and decides which of them start a broker.
 
+import { groupBy } from '../../../core/groupBy.ts'
 import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
 import type { Deployment } from '../pair.ts'
 import { resolved } from '../placeholders.ts'
@@ -123,12 +124,8 @@ function containerOf(document: Document, path: readonly string[], leaves: readon
 }
 
 export function containersIn(document: Document): Container[] {
-  const found = new Map<string, { readonly path: readonly string[]; readonly leaves: Leaf[] }>()
-  for (const leaf of document.leaves) {
-    const path = containerPath(leaf, document)
-    if (!path) continue
-    if (!found.has(path.join())) found.set(path.join(), { path, leaves: [] })
-    found.get(path.join())?.leaves.push(leaf)
-  }
-  return [...found.values()].map(({ path, leaves }) => containerOf(document, path, leaves))
+  return [...groupBy(document.leaves, (leaf) => containerPath(leaf, document)?.join()).values()].flatMap((leaves) => {
+    const path = containerPath(leaves[0], document)
+    return path ? containerOf(document, path, leaves) : []
+  })
 }

@@ -22,6 +22,7 @@ export type CodeMap = {
   readonly bases: Base[]
   /** The names of the functions and classes that it is passed to. */
   readonly users: string[]
+  /** A client has been created with it. */
   isInUse: boolean
 }
 

@@ -61,7 +61,7 @@ export function readCode(text: string, note: AddNote, name = ''): Pair[] {
     note(beyond.line, `Source code is read up to ${MAX_SETTINGS} settings. Use only a part of the file.`, 'unread')
     return []
   }
-  const configurations = configurationsOf(new Map(settings), ({ isInUse }) => isInUse)
+  const configurations = configurationsOf(new Map(settings))
   return configurations.flatMap(({ map, variants }, id) => {
     if (!variants.some((entries) => isKafkas(map, entries))) return []
     const hint = hintOf(map, map.entries)

@@ -48,10 +48,7 @@ type Configuration = { readonly map: CodeMap; readonly variants: readonly (reado
  * The configurations of the maps in `settings`, with what they take over from others. A map that is only a part of
  * others has none, because its settings may be valid only together with theirs.
  */
-export function configurationsOf(
-  settings: ReadonlyMap<CodeMap, readonly MapEntry[]>,
-  isClient: (map: CodeMap) => boolean,
-): Configuration[] {
+export function configurationsOf(settings: ReadonlyMap<CodeMap, readonly MapEntry[]>): Configuration[] {
   const byFunction = groupBy(settings.keys(), ({ block }) => {
     const home = functionAround(block)
     return home && functionName(home)
@@ -92,5 +89,5 @@ export function configurationsOf(
   }
 
   const all = [...variants].map(([map, lists]) => ({ map, variants: lists.map((own) => merged(map, own, 0)) }))
-  return all.filter(({ map }) => !parts.has(map) || isClient(map))
+  return all.filter(({ map }) => !parts.has(map) || map.isInUse)
 }
