@@ -49,11 +49,25 @@ export function choiceOf<Choice>(option: string, value: string, choices: Readonl
   throw new UsageError(`${option} must be ${formatList([...choices.keys()], 'or')}, not '${value}'.`)
 }
 
-/** Two aligned and indented columns. */
-export function formatColumns(rows: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...rows.map(([left]) => left.length))
-  return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`).join('\n')
+/** For `choiceOf`, if each name is its own choice. */
+export const choices = <Name extends string>(names: readonly Name[]): Map<string, Name> =>
+  new Map(names.map((name) => [name, name]))
+
+/** The option --format of a command whose formats fit into the placeholder. */
+export const formatOption = (formats: ReadonlyMap<string, unknown>) => ({
+  value: [...formats.keys()].join('|'),
+  help: 'the output format (default: text)',
+})
+
+/** Aligned columns, with `indent` before each row. */
+export function formatColumns(rows: readonly (readonly string[])[], indent = ''): string {
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
+  const padded = rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column])))
+  return padded.map((row) => indent + row.join('  ').trimEnd()).join('\n')
 }
 
 export const describeOptions = (table: OptionTable): string =>
-  formatColumns(Object.entries(table).map(([name, { value = '', help }]) => [`--${name} ${value}`, help]))
+  formatColumns(
+    Object.entries(table).map(([name, { value = '', help }]) => [`--${name} ${value}`, help]),
+    '  ',
+  )

@@ -45,7 +45,10 @@ const overview = `Timeout Lab for Apache Kafka simulates what happens when broke
 Usage: timeout-lab [COMMAND] [options]
 
 Commands:
-${formatColumns(listed.map(({ name, summary = '' }) => [name, summary]))}
+${formatColumns(
+  listed.map(({ name, summary = '' }) => [name, summary]),
+  '  ',
+)}
 
 ${SCENARIO_HELP}
 Each command has --help and --version.

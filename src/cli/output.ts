@@ -19,7 +19,7 @@ import type { Run } from '../results/run.ts'
 import { transcriptLines } from '../results/transcript.ts'
 import { encode } from '../scenario/link/link.ts'
 import { limits } from '../scenario/scenario.ts'
-import { choiceOf, type OptionValues } from './arguments.ts'
+import { choiceOf, choices, type OptionValues } from './arguments.ts'
 import { htmlFileOf } from './builtPage.ts'
 import { InputError, UsageError } from './command.ts'
 import { baseOption, teamAddress, urlOf } from './pageAddress.ts'
@@ -79,7 +79,7 @@ export const runFormats: ReadonlyMap<string, Format> = new Map([
   ['html', { options: ['base'], rowLimit: limits.rows, write: toHtml }],
 ])
 
-const themes = new Map((['light', 'dark'] as const).map((theme) => [theme, theme]))
+const themes = choices(['light', 'dark'])
 
 export const outputOptions = {
   events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },

@@ -1,7 +1,7 @@
 import { diagnosisOf, withRuns } from '../../diagnose/diagnosis.ts'
 import { toJson, toMarkdown, toText } from '../../diagnose/formats.ts'
 import { LogReader } from '../../diagnose/readLog.ts'
-import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
 import { openInput, streamText } from '../readText.ts'
@@ -10,7 +10,7 @@ import { runnerOf } from '../simulate.ts'
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson }))
 
 const options = {
-  format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' },
+  format: formatOption(formats),
   base: baseOption,
 } as const
 

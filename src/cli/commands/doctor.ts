@@ -12,18 +12,15 @@ import { frameworkIds, libraries, syntaxes } from '../../doctor/input/context.ts
 import { checkIds, nameOf, namesCheck } from '../../doctor/names.ts'
 import type { Options, Report } from '../../doctor/report.ts'
 import { newestLibrdkafka, recordedLibrdkafka } from '../../kafka/librdkafka/versions.ts'
-import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
+import { configComponents } from '../../kafka/verdicts/types.ts'
 import { exactVersions, kafkaVersionIn, patchesOf } from '../../kafka/versions.ts'
-import { choiceOf, describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
+import { choiceOf, choices, describeOptions, formatOption, type OptionValues, parseArguments } from '../arguments.ts'
 import { checkFile } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson, sarif: toSarif }))
-const components = new Map<string, ConfigComponent>(configComponents.map((name) => [name, name])).set(
-  'controller',
-  'broker',
-)
+const components = choices(configComponents).set('controller', 'broker')
 
 const assumption = (field: keyof Assumptions, help: string) => ({
   field,
@@ -40,7 +37,7 @@ const assumptionOptions = {
 }
 
 const options = {
-  component: { value: 'NAME', help: `${[...components.keys()].join(', ')}` },
+  component: { value: 'NAME', help: [...components.keys()].join(', ') },
   kafka: { value: 'VERSION', help: 'the release that reads the file (default: from the file, or the newest)' },
   syntax: { value: 'NAME', help: syntaxes.join(', ') },
   library: { value: 'NAME', help: libraries.join(', ') },
@@ -48,7 +45,7 @@ const options = {
   framework: { value: 'NAME', help: frameworkIds.join(', ') },
   brokers: { value: 'NUMBER', help: 'the number of brokers in the cluster' },
   to: { value: 'VERSION', help: 'also checks an upgrade to this release' },
-  format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' },
+  format: formatOption(formats),
   verbose: { help: 'adds the tables, the rules and the passed checks to text and md' },
   'fail-on': { value: 'SEVERITY', help: 'exits with 1 from broken (default), risky or notable' },
   ignore: { value: 'ID', multiple: true, help: 'leaves out a check, by its ID or name; can be repeated' },
@@ -85,9 +82,6 @@ Exit codes: 0 nothing is broken, 1 something is broken, 2 wrong usage, input tha
     return reports.some(({ failures }) => failures.length > 0) ? EXIT.unusable : EXIT.fine
   },
 }
-
-const choices = <Name extends string>(names: readonly Name[]): Map<string, Name> =>
-  new Map(names.map((name) => [name, name]))
 
 function parseReadOptions(values: OptionValues<typeof options>): ReadOptions {
   const chosen = <Name>(option: 'syntax' | 'library' | 'framework' | 'component', among: ReadonlyMap<string, Name>) =>

@@ -4,7 +4,7 @@ import { normalizeSpaces } from '../../results/transcript.ts'
 import type { Input } from '../../scenario/inputs/input.ts'
 import { inputsOf } from '../../scenario/inputs/inputs.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import { choiceOf, describeOptions, formatColumns, formatOption, parseArguments } from '../arguments.ts'
 import type { Command } from '../command.ts'
 import { EXIT } from '../command.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
@@ -16,7 +16,7 @@ const formats = new Map([
 ])
 
 const options = {
-  format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' },
+  format: formatOption(formats),
   ...scenarioOptions,
 } as const
 
@@ -59,19 +59,7 @@ function listAsText(scenario: Scenario): string {
     better,
     label,
   ])
-  return `${table([['INPUT', 'VALUE', 'ALLOWED', 'LABEL'], ...rows])}\n\n${table([['MEASURE', 'UNIT', 'BETTER', 'LABEL'], ...measures])}`
-}
-
-function table(rows: readonly (readonly string[])[]): string {
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widths[column]))
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n')
+  return `${formatColumns([['INPUT', 'VALUE', 'ALLOWED', 'LABEL'], ...rows])}\n\n${formatColumns([['MEASURE', 'UNIT', 'BETTER', 'LABEL'], ...measures])}`
 }
 
 /** A variant without a value has null, because JSON has no undefined. */

@@ -1,7 +1,6 @@
-import { labs } from '../../labs/index.ts'
 import { normalizeSpaces } from '../../results/transcript.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
-import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import { choiceOf, describeOptions, formatColumns, formatOption, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 
 const formats = new Map([
@@ -9,7 +8,7 @@ const formats = new Map([
   ['json', listAsJson],
 ])
 
-const options = { format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' } } as const
+const options = { format: formatOption(formats) } as const
 
 export const presets: Command = {
   name: 'presets',
@@ -26,11 +25,7 @@ export const presets: Command = {
 }
 
 function listAsText(): string {
-  const idWidth = Math.max(...allPresets.map(({ id }) => id.length))
-  const labWidth = Math.max(...labs.map(({ name }) => name.length))
-  return allPresets
-    .map(({ id, title, scenario }) => `${id.padEnd(idWidth)}  ${scenario.lab.padEnd(labWidth)}  ${title}`)
-    .join('\n')
+  return formatColumns(allPresets.map(({ id, scenario, title }) => [id, scenario.lab, title]))
 }
 
 function listAsJson(): string {
