@@ -22,7 +22,7 @@ import { limits } from '../scenario/scenario.ts'
 import { choiceOf, choices, type OptionValues } from './arguments.ts'
 import { htmlFileOf } from './builtPage.ts'
 import { InputError, UsageError } from './command.ts'
-import { baseOption, teamAddress, urlOf } from './pageAddress.ts'
+import { baseOption, shareableUrlOf, teamAddress } from './pageAddress.ts'
 
 const WIDTH = { least: 600, usual: 1000, most: 4000 }
 
@@ -59,9 +59,8 @@ function describeReferral(run: Run, base: string | undefined): string | undefine
   const lab = referralOf(run, comparedOf(run))
   const scenario = lab && convertedTo(lab, run.scenario)
   if (!scenario) return undefined
-  const link = encode(scenario)
-  if (link.length > limits.linkLength) return undefined
-  return `To see this scenario in the ${labOf(scenario).title} lab, open ${urlOf(link, base)}`
+  const url = shareableUrlOf(encode(scenario), base)
+  return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
 }
 
 async function toHtml(run: Run, { base }: Settings): Promise<Iterable<string>> {
@@ -119,8 +118,7 @@ function takeSnapshot(run: Run, base: string | undefined): Snapshot {
     const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, model.compile(scenario, variant))
     return { group: buildLanes(builder), opens }
   })
-  const link = checkedLink(run)
-  const url = link.length <= limits.linkLength ? urlOf(link, base) : undefined
+  const url = shareableUrlOf(checkedLink(run), base)
   return snapshotOf({ ...run, variants }, { url, date: today() })
 }
 

@@ -1,6 +1,7 @@
 // The address of the page in the links that commands print.
 
 import { ADDRESS_RULE, isLocalAddress, parseAddress } from '../scenario/link/address.ts'
+import { limits } from '../scenario/scenario.ts'
 import { InputError } from './command.ts'
 import { addressAt, DEFAULT_PORT } from './server.ts'
 
@@ -29,3 +30,7 @@ export const teamAddress = (base: string | undefined): string | undefined =>
   isLocalAddress(pageAddress(base)) ? undefined : pageAddress(base)
 
 export const urlOf = (fragment: string, base: string | undefined): string => `${pageAddress(base)}#${fragment}`
+
+/** Undefined if the link is too long to be shared. */
+export const shareableUrlOf = (fragment: string, base: string | undefined): string | undefined =>
+  fragment.length <= limits.linkLength ? urlOf(fragment, base) : undefined

@@ -5,13 +5,12 @@ import { setQuestion } from '../scenario/edit/edit.ts'
 import { encode } from '../scenario/link/link.ts'
 import { describeProblem } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { limits } from '../scenario/scenario.ts'
 import type { CardOptions } from '../sweep/card.ts'
 import type { Question } from '../sweep/question.ts'
 import { readQuestion } from '../sweep/question.ts'
 import { InputError } from './command.ts'
 import { today } from './output.ts'
-import { urlOf } from './pageAddress.ts'
+import { shareableUrlOf } from './pageAddress.ts'
 
 export const requireOption = {
   value: 'CONDITION',
@@ -37,8 +36,5 @@ export function questionOf(scenario: Scenario, { vary, require }: Given): Questi
 
 export const cardOptionsOf = (base: string | undefined): CardOptions => ({
   date: today(),
-  urlOf(scenario) {
-    const link = encode(scenario)
-    return link.length <= limits.linkLength ? urlOf(link, base) : undefined
-  },
+  urlOf: (scenario) => shareableUrlOf(encode(scenario), base),
 })
