@@ -20,7 +20,7 @@ import {
 } from '../../labs/replication/simulation/properties.ts'
 import { State } from '../../labs/replication/simulation/state.ts'
 import { configOf, type RecordedSettings } from './partition.ts'
-import { canonicalJson, type Difference, type NotBuilt, type Recording } from './recording.ts'
+import { canonicalJson, type Difference, endMismatch, type NotBuilt, type Recording } from './recording.ts'
 import { isObject } from './shape.ts'
 
 type Bounds = PartitionBounds & { readonly trackSeen: boolean }
@@ -57,9 +57,7 @@ type Fields = { readonly [field: string]: unknown }
 const partsOf = (entry: unknown): Fields => (isObject(entry) ? entry : {})
 
 export const isCheckerResults = (document: unknown): document is Document =>
-  typeof document === 'object' &&
-  document !== null &&
-  ['rows', 'counts', 'cells'].every((part) => Array.isArray((document as { readonly [part: string]: unknown })[part]))
+  isObject(document) && ['rows', 'counts', 'cells'].every((part) => Array.isArray(document[part]))
 
 /** Creates one case per count and per cell, without validating them. */
 export function casesOf(document: Document): Fields[] {
@@ -172,8 +170,6 @@ export function replayCell({ variant, input, end }: Recording): Difference | Not
   }
   return undefined
 }
-
-const endMismatch = (expected: unknown, got: unknown): Difference => ({ what: 'end', index: 0, expected, got })
 
 function specOf(variant: string, { knobs, order, bounds }: Input): PartitionSpec {
   return { variant: variant as ReplicationBehaviorId, config: configOf(knobs), order, bounds }

@@ -29,10 +29,11 @@ import * as kind from '../../models/client/trace/events.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { parallelBroker } from './parallelBroker.ts'
 import {
-  canonicalJson,
+  compareEnds,
   type Difference,
   type Draw,
   type Event,
+  finiteOrNull,
   firstDifference,
   type Recording,
   type Replay,
@@ -90,7 +91,7 @@ export const networkBehaviors: { readonly [variant: string]: ClientBehavior | Le
   ...legacyBehaviors,
 }
 
-export const isEarly = (behavior: ClientBehavior | LegacyBehavior): behavior is LegacyBehavior =>
+export const isLegacy = (behavior: ClientBehavior | LegacyBehavior): behavior is LegacyBehavior =>
   behavior.procedure === 'poll before 0.10.2'
 
 export const replayClientNetwork: Replay = (recording) => {
@@ -100,9 +101,9 @@ export const replayClientNetwork: Replay = (recording) => {
   const run = runClient(worldOf(input, behavior), random)
   const events = eventsOf(run.trace, input.polls)
   return (
-    firstDifference('events', recording.events, isEarly(behavior) ? reorderAsRecorded(events) : events) ??
+    firstDifference('events', recording.events, isLegacy(behavior) ? reorderAsRecorded(events) : events) ??
     difference() ??
-    endDifference(recording, run.end, isEarly(behavior) ? undefined : behavior)
+    endDifference(recording, run.end, isLegacy(behavior) ? undefined : behavior)
   )
 }
 
@@ -269,9 +270,8 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
   for (let row = 0; row < trace.rows; row++) {
     const rowKind = kindOf(trace, row)
-    const told = recordedFieldCounts[rowKind]
-    if (told === undefined || (rowKind === kind.POLL && !polls)) continue
-    events.push([timeOfRow(trace, row), declarationOf(trace, row).name, ...argumentsOf(trace, row, told)])
+    if (recordedFieldCounts[rowKind] === undefined || (rowKind === kind.POLL && !polls)) continue
+    events.push([timeOfRow(trace, row), declarationOf(trace, row).name, ...argumentsOf(trace, row)])
   }
   return events
 }
@@ -292,9 +292,10 @@ function reorderAsRecorded(events: Event[]): Event[] {
   return events
 }
 
-function argumentsOf(trace: Trace, row: number, told: number): unknown[] {
+/** What follows the name of a recorded event. */
+export function argumentsOf(trace: Trace, row: number): unknown[] {
   const values = declarationOf(trace, row)
-    .fields.slice(0, told)
+    .fields.slice(0, recordedFieldCounts[kindOf(trace, row)])
     .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
   const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
   switch (kindOf(trace, row)) {
@@ -314,8 +315,7 @@ function argumentsOf(trace: Trace, row: number, told: number): unknown[] {
 }
 
 export function plainValue(value: number, type: FieldType): unknown {
-  if (type === 'word') return words[value]
-  return Number.isFinite(value) ? value : null
+  return type === 'word' ? words[value] : finiteOrNull(value)
 }
 
 /** Compares only the fields in the recorded end state. The others are unknown for that variant. */
@@ -334,10 +334,8 @@ function endDifference(
     order: end.metadata.order,
     metadata: metadataEndState(end.metadata, behavior, expected.metadata ?? {}),
   }
-  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return compareEnds(expected, got)
 }
-
-const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** Before 0.11, a node's entry has no attempt counter or backoff. */
 export function nodeEndState(c: FinalClientState['connections'][number], behavior: ClientBehavior | undefined) {

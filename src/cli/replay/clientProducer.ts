@@ -32,9 +32,10 @@ import * as kind from '../../models/client/trace/events.ts'
 import * as producing from '../../models/client/trace/producerEvents.ts'
 import { limits } from '../../scenario/scenario.ts'
 import {
+  argumentsOf,
   configOf,
   hostOf,
-  isEarly,
+  isLegacy,
   msOrForever,
   nodeEndState,
   plainValue,
@@ -44,10 +45,11 @@ import {
 } from './clientNetwork.ts'
 import { parallelBroker } from './parallelBroker.ts'
 import {
-  canonicalJson,
+  compareEnds,
   type Difference,
   type Draw,
   type Event,
+  finiteOrNull,
   firstDifference,
   type Recording,
   type Replay,
@@ -138,8 +140,8 @@ function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] 
   )
   const random: RandomSource = {
     draw(at, name, node, k, argument, ...how) {
-      const told = words[name] === 'offset' ? Math.min(argument, MAX_OFFSET_BOUND) : argument
-      return others.random.draw(at, name, node, k, told, ...how)
+      const bound = words[name] === 'offset' ? Math.min(argument, MAX_OFFSET_BOUND) : argument
+      return others.random.draw(at, name, node, k, bound, ...how)
     },
     order: shuffles.random.order,
   }
@@ -152,8 +154,7 @@ function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] 
 export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
   const behavior: ClientBehavior | LegacyBehavior = networkBehaviors[id]
   const { settings } = input
-  const early = behavior.procedure === 'poll before 0.10.2'
-  const noRequestTimeout = early && behavior.requestExpiry === 'none'
+  const noRequestTimeout = isLegacy(behavior) && behavior.requestExpiry === 'none'
   const number = (key: string): number => Number(settings[key])
   const bootstrap = input.metadata.start === 'bootstrap'
   return {
@@ -161,7 +162,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
     behavior,
     config: configOf({ settings, maxInFlight: number('max.in.flight.requests.per.connection') }),
     selectOvershoot: ms(input.selectOvershootMs),
-    asksApiVersions: input.apiVersions && !early,
+    asksApiVersions: input.apiVersions && !isLegacy(behavior),
     hosts: input.brokers.map(({ id: broker, boot, timeline }, i) => hostOf({ broker, boot, timeline, ips: 1 }, i)),
     kernel: { ...compileKernel({ giveUpAfter: null }), connect: { givesUpAfter: msOrForever(input.kernelTimeoutMs) } },
     scripted: parallelBroker,
@@ -241,11 +242,11 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
       if (!seen(trace, row)) continue
     } else if (!producerKinds.has(rowKind) && recordedFieldCounts[rowKind] === undefined) continue
     if (rowKind === kind.POLL && !polls) continue
-    const told = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
-    if (told) events.push([timeOfRow(trace, row), ...told])
+    const event = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
+    if (event) events.push([timeOfRow(trace, row), ...event])
     events.push(...repeatedRetries(row))
     // A rebootstrap also requests a metadata update.
-    if (told?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
+    if (event?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
   }
   return events
 }
@@ -296,29 +297,13 @@ function metadataEventFilter(): (trace: Trace, row: number) => boolean {
   }
 }
 
+/** This recorder writes the batches of a request in place of its last field. */
 function networkEvent(trace: Trace, row: number): [string, ...unknown[]] {
-  const rowKind = kindOf(trace, row)
-  const { name, fields } = declarationOf(trace, row)
-  const values = fields
-    .slice(0, recordedFieldCounts[rowKind] ?? 0)
-    .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
-  const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
-  switch (rowKind) {
-    case kind.METADATA:
-      return values[0] === 'updated' || values[0] === 'rebootstrap'
-        ? [name, ...values, restFieldsOf(trace, row)]
-        : [name, ...values]
-    case kind.POLL:
-      return [name, ...values]
-    case kind.SEND: {
-      const batches = restFieldsOf(trace, row)
-      return [name, node, values[0], values[1], batches.length > 0 ? batches : null]
-    }
-    case kind.COMPLETED:
-      return [name, values[0], node, values[1]]
-    default:
-      return [name, node, ...values]
-  }
+  const { name } = declarationOf(trace, row)
+  const values = argumentsOf(trace, row)
+  if (kindOf(trace, row) !== kind.SEND) return [name, ...values]
+  const batches = restFieldsOf(trace, row)
+  return [name, ...values.slice(0, -1), batches.length > 0 ? batches : null]
 }
 
 function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
@@ -369,7 +354,6 @@ function endDifference(
   const expected = recording.end
   if (expected === undefined || !end.producer) return undefined
   const { closed, open, blocked, batches } = end.producer
-  const known = (value: number): number | null => (Number.isFinite(value) ? value : null)
   const got = {
     t: end.at,
     closed,
@@ -381,9 +365,9 @@ function endDifference(
       attempts,
     ]),
     nodes: Object.fromEntries(
-      end.connections.map((c) => [c.node, nodeEndState(c, isEarly(behavior) ? undefined : behavior)]),
+      end.connections.map((c) => [c.node, nodeEndState(c, isLegacy(behavior) ? undefined : behavior)]),
     ),
-    metadata: { requested: end.metadata.requested, lastRefresh: known(end.metadata.lastRefresh) },
+    metadata: { requested: end.metadata.requested, lastRefresh: finiteOrNull(end.metadata.lastRefresh) },
   }
-  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return compareEnds(expected, got)
 }

@@ -91,10 +91,10 @@ type CallerOptions = Pick<ProducerInput, 'calls'> &
   Partial<Pick<ProducerInput, 'recordsPerBatch'>> & { readonly start?: ProducerInput['metadata']['start'] }
 
 /** Runs a producer whose only broker accepts connections but never responds. */
-function traceOf({ variant }: Recording, { config }: Input, asking: CallerOptions, memory?: MemoryConfig): Trace {
+function traceOf({ variant }: Recording, { config }: Input, options: CallerOptions, memory?: MemoryConfig): Trace {
   const id = producerBehaviorIds[variant] as BehaviorId
   const release = recordedReleases[variant] as string
-  const { calls, recordsPerBatch = null, start = 'bootstrap' } = asking
+  const { calls, recordsPerBatch = null, start = 'bootstrap' } = options
   const effective = { ...config, ...validateWithMessages(release, config).effective }
   const maxBlock = Number(effective['max.block.ms'] ?? effective['metadata.fetch.timeout.ms'] ?? 60_000)
   const settings = { ...config, 'max.block.ms': maxBlock, 'metadata.fetch.timeout.ms': maxBlock }
@@ -157,8 +157,8 @@ const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === 
 /** new KafkaProducer: the exception, or the effective values of the settings that the recorder queried. */
 function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
   const release = recordedReleases[variant] as string
-  const odd = Object.keys(config).find((key) => !settingOf(release, key))
-  if (odd) return { what: 'not built', reason: `${odd} is not a supported setting.` }
+  const unsupported = Object.keys(config).find((key) => !settingOf(release, key))
+  if (unsupported) return { what: 'not built', reason: `${unsupported} is not a supported setting.` }
   const { verdict, effective, fields } = validateWithMessages(release, config)
   if (verdict === 'rejected') return [0, 'RETURN', 'rejected', ...exceptionChain(release, fields)]
   const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)

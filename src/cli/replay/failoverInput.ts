@@ -220,7 +220,7 @@ function timingOf({ given }: RecordedFailover, setup: CaseSetup, seed: number): 
         unfenceDelay: bootMs,
       }
     },
-    // With a delay for each broker, a follower can fetch before its leader knows the new epoch (rule 7).
+    // With a delay for each broker, a follower can fetch before its leader knows the new epoch.
     metadataDelay: (_, isResuming) => delayOf(seed, 'metadata', seed % 2 === 0 || isResuming ? ++draws : 0),
     caughtUpAt: (broker, now) => zero + (rejoinOf(broker, now - MAX_DELAY_MS)?.[0] ?? Infinity),
     shutdownEndsAt: given.leaves === undefined ? undefined : zero + given.leaves,

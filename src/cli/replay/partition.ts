@@ -13,7 +13,7 @@ import { Partition } from '../../labs/replication/simulation/partition.ts'
 import { playStepTexts, type ViolatedProperties } from '../../labs/replication/simulation/play.ts'
 import type { PlainState } from '../../labs/replication/simulation/stateText.ts'
 import { isFromRealBrokers, isObservation } from './partitionInput.ts'
-import { canonicalJson, type Difference, type NotBuilt, type Recording } from './recording.ts'
+import { canonicalJson, compareEnds, type Difference, endMismatch, type NotBuilt, type Recording } from './recording.ts'
 
 export type RecordedSettings = {
   readonly acks: number
@@ -74,10 +74,7 @@ function replayModel(
     const limit = last && exceededLimit(last.state, index, bounds)
     return limit ?? { what: 'events', index, expected: events[index], got: refused }
   }
-  const verdict = played.at(-1)?.verdict
-  return end === undefined || canonicalJson(end) === canonicalJson(verdict)
-    ? undefined
-    : { what: 'end', index: 0, expected: end, got: verdict }
+  return end === undefined ? undefined : compareEnds(end, played.at(-1)?.verdict)
 }
 
 /**
@@ -192,7 +189,7 @@ function endDifference(
   const model = { loss: verdict?.ackedLoss, blocked: verdict?.blocked }
   for (const field of ['loss', 'blocked'] as const) {
     if (agrees[field] && real[field] !== model[field]) {
-      return { what: 'end', index: 0, expected: { [field]: real[field] }, got: { [field]: model[field] } }
+      return endMismatch({ [field]: real[field] }, { [field]: model[field] })
     }
   }
   return undefined

@@ -3,6 +3,7 @@
 
 import type { RandomSource } from '../../core/engine/randomSource.ts'
 import { runToEnd } from '../../core/engine/simulation.ts'
+import { groupBy } from '../../core/groupBy.ts'
 import { instant, ms, NEVER } from '../../core/time.ts'
 import { rules } from '../../core/trace/rules.ts'
 import {
@@ -32,10 +33,11 @@ import * as rule from '../../labs/quorum/trace/rules.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { requestNames } from './quorumInput.ts'
 import {
-  canonicalJson,
+  compareEnds,
   type Difference,
   type Draw,
   type Event,
+  finiteOrNull,
   firstDifference,
   type Recording,
   type Replay,
@@ -147,8 +149,7 @@ function eventOf([at, what, node, until, resumes]: Input['faults'][number]): Nod
  */
 function recordedRandomPerNode(draws: readonly Draw[]) {
   const asked: Draw[] = []
-  const streams = new Map<string, Draw[]>()
-  for (const draw of draws) streams.set(draw[1], [...(streams.get(draw[1]) ?? []), draw])
+  const streams = groupBy(draws, ([, name]) => name)
   const random: RandomSource = {
     draw(at, name, node, _k, bound) {
       const stream = `n${node}.${words[name]}`
@@ -160,8 +161,6 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
   }
   return { random, difference: () => firstDifference('draws', draws, asked) }
 }
-
-const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
@@ -179,7 +178,7 @@ type EventBody = [kind: string, ...unknown[]]
 
 function eventAt(trace: Trace, row: number): EventBody | undefined {
   const node = trace.subjects[subjectOf(trace, row)]?.node
-  const field = (name: string): number | null => orNull(fieldOf(trace, row, name))
+  const field = (name: string): number | null => finiteOrNull(fieldOf(trace, row, name))
   const text = (name: string): string => wordAt(trace, row, name)
   const message = (): string => recordedNames.get(text('message')) as string
   switch (kindOf(trace, row)) {
@@ -237,9 +236,9 @@ function eventAt(trace: Trace, row: number): EventBody | undefined {
 /** The values after a message's number: its epoch and the fields specific to its kind. */
 function payloadAt(trace: Trace, row: number): unknown[] {
   const name = wordAt(trace, row, 'message')
-  const epoch = orNull(fieldOf(trace, row, 'epoch'))
+  const epoch = finiteOrNull(fieldOf(trace, row, 'epoch'))
   const error = wordAt(trace, row, 'error')
-  const rest = restFieldsOf(trace, row).map(orNull)
+  const rest = restFieldsOf(trace, row).map(finiteOrNull)
   switch (name) {
     case 'Fetch answer':
       return [epoch, error, ...rest.slice(0, 3), rest.length > 3 ? rest.slice(3) : null]
@@ -277,7 +276,7 @@ function endDifference(recording: Recording, { end }: QuorumRun, seesLeaders: bo
       node ? [node.role, node.epoch, leaderSeen(node, seesLeaders), node.logEnd, node.mark ?? null] : null,
     ]),
   )
-  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return compareEnds(expected, got)
 }
 
 const leaderSeen = ({ role, leader }: Exclude<FinalNodeState, undefined>, seesLeaders: boolean): number | null =>

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { errorMessage } from '../../core/errorMessage.ts'
+import { formatList } from '../../core/text/grammar.ts'
 import { casesOf, isCheckerResults } from './checkerResults.ts'
 import { asLibrdkafkaCase } from './librdkafka.ts'
 import type { Recording } from './recording.ts'
@@ -16,10 +17,10 @@ export function readRecordings(file: string): Recording[] | string {
     const text = new TextDecoder().decode(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)
     const document = parseDocument(text)
     const cases = isCheckerResults(document) ? casesOf(document) : parseCases(text).map(withEmptyLists)
-    const odd = cases.findIndex((entry) => !isRecording(entry))
-    return odd < 0
+    const invalid = cases.findIndex((entry) => !isRecording(entry))
+    return invalid < 0
       ? cases.filter(isRecording)
-      : `${file}: case ${odd + 1} lacks one of ${requiredKeys.slice(0, -1).join(', ')} and ${requiredKeys.at(-1)}.`
+      : `${file}: case ${invalid + 1} lacks one of ${formatList(requiredKeys)}.`
   } catch (error) {
     return `${file} cannot be read: ${errorMessage(error)}`
   }
@@ -60,5 +61,5 @@ function withEmptyLists(entry: unknown): unknown {
 const requiredKeys = ['id', 'layer', 'variant', 'input', 'draws', 'events']
 
 function isRecording(entry: unknown): entry is Recording {
-  return entry !== null && typeof entry === 'object' && requiredKeys.every((key) => key in entry)
+  return isObject(entry) && requiredKeys.every((key) => key in entry)
 }

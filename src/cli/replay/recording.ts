@@ -1,6 +1,7 @@
 // The format of a recorded case, shared by all layers.
 
 import { groupBy } from '../../core/groupBy.ts'
+import { isObject } from './shape.ts'
 
 export type Draw = readonly [at: number, name: string, argument: unknown, value: unknown]
 export type Event = readonly [at: number, kind: string, ...arguments: unknown[]]
@@ -70,10 +71,17 @@ export type Layer = {
 /** Serializes a value for comparison, with sorted keys and -0 as 0. */
 export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner: unknown) =>
-    inner !== null && typeof inner === 'object' && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
+    isObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1))) : inner,
   ) ?? 'nothing'
+
+/** Recordings write an infinite or unknown number as null. */
+export const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
+
+/** A difference in the state at the end of a case. */
+export const endMismatch = (expected: unknown, got: unknown): Difference => ({ what: 'end', index: 0, expected, got })
+
+export const compareEnds = (expected: unknown, got: unknown): Difference | undefined =>
+  canonicalJson(expected) === canonicalJson(got) ? undefined : endMismatch(expected, got)
 
 /** The first place where two lists differ. */
 export function firstDifference(

@@ -55,10 +55,13 @@ export const optional =
   (value, path) =>
     value === undefined || value === null ? undefined : shape(value, path)
 
-function firstError(complaints: Iterable<() => string | undefined>): string | undefined {
-  for (const complaint of complaints) {
-    const description = complaint()
-    if (description !== undefined) return description
+function firstError<Item>(
+  items: readonly Item[],
+  errorOf: (item: Item, index: number) => string | undefined,
+): string | undefined {
+  for (const [index, item] of items.entries()) {
+    const error = errorOf(item, index)
+    if (error !== undefined) return error
   }
   return undefined
 }
@@ -68,7 +71,7 @@ export const listOf =
   (shape: Shape): Shape =>
   (value, path) =>
     Array.isArray(value)
-      ? firstError(value.map((each: unknown, n) => () => shape(each, `${path}[${n}]`)))
+      ? firstError<unknown>(value, (each, n) => shape(each, `${path}[${n}]`))
       : mismatch('a list')(value, path)
 
 /** A list with one shape per position. Extra entries are allowed. */
@@ -76,7 +79,7 @@ export const tuple =
   (...shapes: readonly Shape[]): Shape =>
   (value, path) =>
     Array.isArray(value)
-      ? firstError(shapes.map((shape, n) => () => shape(value[n], `${path}[${n}]`)))
+      ? firstError(shapes, (shape, n) => shape(value[n], `${path}[${n}]`))
       : mismatch('a list')(value, path)
 
 export const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
@@ -87,13 +90,7 @@ export const object =
   (fields: { readonly [key: string]: Shape }): Shape =>
   (value, path) =>
     isObject(value)
-      ? firstError(
-          Object.entries(fields).map(
-            ([key, shape]) =>
-              () =>
-                shape(value[key], childPath(path, key)),
-          ),
-        )
+      ? firstError(Object.entries(fields), ([key, shape]) => shape(value[key], childPath(path, key)))
       : mismatch('an object')(value, path)
 
 /** An object whose values all have the given shape. If `known` is given, it lists the allowed keys. */
@@ -102,10 +99,7 @@ export const fieldsOf =
   (value, path) =>
     isObject(value)
       ? firstError(
-          Object.entries(value).map(
-            ([key, each]) =>
-              () =>
-                (known && oneOf(known)(key, `${path}: a field`)) ?? shape(each, childPath(path, key)),
-          ),
+          Object.entries(value),
+          ([key, each]) => (known && oneOf(known)(key, `${path}: a field`)) ?? shape(each, childPath(path, key)),
         )
       : mismatch('an object')(value, path)

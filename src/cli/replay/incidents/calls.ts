@@ -10,6 +10,7 @@ import { THREW } from '../../../models/client/trace/producerEvents.ts'
 import { SEND_TIMED_OUT_TOPIC } from '../../../models/client/trace/rules.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { compileLoopback } from '../loopbackWorld.ts'
+import { endMismatch } from '../recording.ts'
 import { fieldsOf, integerAtLeast, listOf, object, oneOf, optional, text, value } from '../shape.ts'
 import { type Incident, type IncidentKind, isInRange, type Range, range, releaseOf } from './incident.ts'
 
@@ -98,7 +99,7 @@ export const calls: IncidentKind = {
     const isSeen = seen.outcomes.some(
       ({ calls }) => calls.length === got.length && calls.every((call, n) => matches(got[n], call, toleranceMs)),
     )
-    return isSeen ? undefined : { what: 'end', index: 0, expected: seen.outcomes, got }
+    return isSeen ? undefined : endMismatch(seen.outcomes, got)
   },
 }
 

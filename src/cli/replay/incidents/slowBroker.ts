@@ -9,7 +9,7 @@ import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../models/client/results/recordIndex.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { compileLoopback, type WorldChange } from '../loopbackWorld.ts'
-import type { Difference } from '../recording.ts'
+import { type Difference, endMismatch } from '../recording.ts'
 import { fieldsOf, integerAtLeast, listOf, object, oneOf, optional, value } from '../shape.ts'
 import { type Incident, type IncidentKind, isInRange, type Range, range, releaseOf } from './incident.ts'
 
@@ -101,5 +101,5 @@ function differenceOf({ seen, toleranceMs }: SlowBroker, trace: Trace): Differen
     isInRange(got.written, seen.written, RECORD_TOLERANCE) &&
     isInRange(got.longestMs, seen.longestMs, toleranceMs) &&
     got.failed.every((exception) => Object.hasOwn(seen.failed, exception))
-  return matches ? undefined : { what: 'end', index: 0, expected: seen, got }
+  return matches ? undefined : endMismatch(seen, got)
 }
