@@ -48,7 +48,7 @@ export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel:
     probes: numbers.keepaliveProbes,
   }
   const usual = commonKernelDefaults.keepalive
-  const asItComes =
+  const hasDefaultKeepalive =
     keepalive.idle === usual.idle && keepalive.interval === usual.interval && keepalive.probes === usual.probes
   return {
     release,
@@ -57,7 +57,7 @@ export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel:
     ...(rtoMax !== commonKernelDefaults.rtoMax && { rtoMax }),
     ...(dataRetries !== commonKernelDefaults.dataRetries && { dataRetries }),
     ...(userTimeout !== 0 && { userTimeout }),
-    ...(!asItComes && { keepalive }),
+    ...(!hasDefaultKeepalive && { keepalive }),
     ...(wheel && { wheel }),
   }
 }

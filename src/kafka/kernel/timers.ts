@@ -4,6 +4,7 @@
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
 import { commonKernelDefaults, kernelDefaults } from './releases.ts'
 import { attemptSchedule } from './synSchedule.ts'
+import { sysctlsOf } from './sysctls.ts'
 import type { Kernel, KernelTimers, SynSchedule } from './types.ts'
 
 /** A scenario's kernel with all defaults filled in. */
@@ -14,12 +15,8 @@ export function compileKernel(kernel: Kernel): KernelTimers {
     const data = { retries: dataRetries, rtoMax, userTimeout: 0 }
     return { connect: { givesUpAfter }, data, keepalive, wheel: undefined }
   }
-  const { release, synRetries, linearTimeouts, wheel, keepalive = commonKernelDefaults.keepalive } = kernel
-  const {
-    rtoMax = commonKernelDefaults.rtoMax,
-    dataRetries = commonKernelDefaults.dataRetries,
-    userTimeout = 0,
-  } = kernel
+  const { release, wheel, keepalive = commonKernelDefaults.keepalive } = kernel
+  const { synRetries, linearTimeouts, rtoMax, dataRetries, userTimeout } = sysctlsOf(kernel)
   const { initialRto } = kernelDefaults(release)
   return {
     connect: { retries: synRetries, linear: linearTimeouts, initialRto, rtoMax, userTimeout },

@@ -234,12 +234,12 @@ function checkConstantWait(context: ValidationContext, wait: Wait, key: string, 
   if (capped && wait !== 'reconnect') context.warns.push('X7')
   const [winner, loser] = capped ? [maxKey, key] : [key, maxKey]
   // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
-  const ticks = capped && wait === 'reconnect'
-  const note: Note = ['constant wait', maxKey, key, value, winner, ...(ticks ? [base] : [])]
+  const stillPolls = capped && wait === 'reconnect'
+  const note: Note = ['constant wait', maxKey, key, value, winner, ...(stillPolls ? [base] : [])]
   context.fields.push({
     key: loser,
-    verdict: ticks ? 'accepted' : 'adjusted',
-    ...(!ticks && { value }),
+    verdict: stillPolls ? 'accepted' : 'adjusted',
+    ...(!stillPolls && { value }),
     note,
     rule: 'X7',
   })

@@ -8,9 +8,7 @@ import { propertiesOf, validateProperties } from './validation.ts'
 /** Returns a setting's value, or undefined if the release does not have the setting. */
 export type EffectiveSettings = (key: string) => Value | undefined
 
-/**
- * The configured or default values, after the rules that derive one setting from another (such as X1 in validation.ts).
- */
+/** The configured or default values, after the rules that derive one setting from another (crossValidation.ts). */
 export function effectiveSettings({ kafka, config }: Configured, component: Component = 'producer'): EffectiveSettings {
   const given = propertiesOf(config, component)
   const { effective } = validateProperties(kafka, given, component)

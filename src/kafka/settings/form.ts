@@ -39,7 +39,7 @@ export const settingText = (key: string, component: Component): SettingText =>
 
 /**
  * Setting these explicitly has an effect, even with the default value. Other settings follow them (X1), or Kafka
- * rejects what it would otherwise adjust (X2, X6). See validation.ts.
+ * rejects what it would otherwise adjust (X2, X6). See crossValidation.ts.
  */
 const keysWithEffectWhenSet = [
   'reconnect.backoff.ms',

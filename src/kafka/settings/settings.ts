@@ -1,5 +1,5 @@
 // The settings table, shared by the form, the parser, validation, the compiler and links. The definitions per release
-// are in recorded.ts, the presentation in form.ts, and the help texts in texts.ts.
+// are in recorded.ts. Labels and help texts are in declared/, and form.ts looks them up.
 
 import type { Problem } from '../../core/problem.ts'
 import {
