@@ -48,7 +48,7 @@ test.each([
   ['transactional.id=$ID enable.gapless.guarantee=true', 'notable enable.gapless.guarantee'],
   ['topic.name=a log.level=INFO', ''],
   ['kcat.quiet=true schema.registry.url=x go.events.channel.enable=true', ''],
-])('%s', (settings, expected) => expect(summaryOf(reportOf(settings))).toBe(expected))
+])('%s has the findings %j', (settings, expected) => expect(summaryOf(reportOf(settings))).toBe(expected))
 
 test('a finding names its versions, unless one is given', () => {
   const sentenceOf = (options: Options) => toPlainText(reportOf('retry.backoff.ms=2000', options).findings[0].sentence)

@@ -60,7 +60,7 @@ function recordedSaid({ verdict, effective = {}, constant = {}, unknown = [], wa
 }
 
 describe('validation matches the recordings of each supported release', () => {
-  test('there are cases', () => expect(cases.length).toBe(322))
+  test('all 322 recorded cases are loaded', () => expect(cases.length).toBe(322))
 
   // biome-ignore format: a case is one line.
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {

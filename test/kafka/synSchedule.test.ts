@@ -21,7 +21,7 @@ const recorded: { syn: Measured[]; wheel_model: { timeout_windows: Window[] } } 
 const { syn } = recorded
 const windows = recorded.wheel_model.timeout_windows
 
-test('there are measurements', () => expect(syn.length).toBe(22))
+test('all 22 measured SYN schedules are loaded', () => expect(syn.length).toBe(22))
 
 const onTime = timersOf(undefined)
 

@@ -167,7 +167,7 @@ describe('notes', () => {
       'session.timeout.ms=9000 and heartbeat.interval.ms=30',
     ],
     ['many placeholders', 'linger.ms={a}\nretries={b}\nacks={c}', 'linger.ms, retries and acks'],
-  ])('one is about %s', (_, text, says) =>
+  ])('a note is about %s', (_, text, says) =>
     expect(readInput(text).notes).toMatchObject([{ says: expect.stringContaining(says) }]),
   )
 
@@ -175,7 +175,7 @@ describe('notes', () => {
     `${CHANNEL}shop.currency=EUR`,
     'db.url=x\nkafka.linger.ms=5',
     'spring.kafka.producer.acks=1\nspring.kafka.topic=t',
-  ])('the other properties in %j get none', (text) => expect(readInput(text).notes).toEqual([]))
+  ])('the other properties in %j get no note', (text) => expect(readInput(text).notes).toEqual([]))
 
   test('configurations beyond the limit are unread', () => {
     const log = Array.from({ length: 101 }, (_, n) => `ProducerConfig values:\n\tlinger.ms = ${n + 10}\n`).join('')

@@ -153,7 +153,7 @@ describe('notes', () => {
     ['PK\u0003\u0004\0\0', 1, 'binary'],
     ['acks: 1\nretries: 3 # few', 2, 'read as YAML'],
     ['', 1, 'No Kafka settings'],
-  ])('%j has one for line %i: %s', (text, line, says) => {
+  ])('%j has a note for line %i: %s', (text, line, says) => {
     expect(readInput(text).notes).toContainEqual(expect.objectContaining({ line, says: expect.stringContaining(says) }))
   })
 
