@@ -1,6 +1,6 @@
 // Replays a configuration in every recorded release. Compares every field of the verdict except Kafka's message.
 
-import { readProperties } from '../../doctor/input/properties.ts'
+import { readProperties } from '../../doctor/input/syntax/properties.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
 import { hasConfigDef } from '../../kafka/verdicts/judgment.ts'
 import { recordedReleases } from '../../kafka/verdicts/recorded.ts'

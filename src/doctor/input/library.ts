@@ -4,7 +4,7 @@ import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
 import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown } from './context.ts'
 import { libraryUsedIn } from './imports.ts'
 import { isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
-import { splitName } from './librdkafkaNames.ts'
+import { splitName } from './librdkafka/names.ts'
 import type { Pair, Source } from './pair.ts'
 import { lineNumberAt } from './pair.ts'
 

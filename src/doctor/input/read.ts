@@ -2,14 +2,14 @@
 
 import { formatCount } from '../../core/text/grammar.ts'
 import { assumed, chosen, type ReadOptions } from './context.ts'
-import { noteOtherSources } from './elsewhere.ts'
 import { javaSections } from './java.ts'
 import { libraryOf } from './library.ts'
-import { librdkafkaSections } from './librdkafka.ts'
+import { librdkafkaSections } from './librdkafka/sections.ts'
+import { noteOtherSources } from './otherSources.ts'
 import type { AddNote } from './pair.ts'
-import { MALFORMED } from './properties.ts'
 import { unnamedRelease } from './release.ts'
 import { readPairs } from './syntax/detect.ts'
+import { MALFORMED } from './syntax/properties.ts'
 import type { FileContext, Input, InputNote } from './types.ts'
 
 const MAX_LENGTH = 20_000_000

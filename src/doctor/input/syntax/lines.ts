@@ -1,8 +1,8 @@
 // Reads properties and environment variables, which may be mixed.
 
 import type { AddNote, Pair } from '../pair.ts'
-import { isContinued, type Property, readProperties } from '../properties.ts'
 import { isProfileKey } from '../spring.ts'
+import { isContinued, type Property, readProperties } from './properties.ts'
 import { variablesIn } from './variables.ts'
 
 const VARIABLE_LINE = /^\s*((export|set|ENV|docker|podman|sudo)\s|--?[a-z]|(-\s+)?["']?[A-Z][A-Z\d]*_\w+=)/

@@ -2,8 +2,8 @@
 
 import { componentIn, isChecked } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
-import { isContinued } from '../properties.ts'
 import { readLinesAfter } from './lines.ts'
+import { isContinued } from './properties.ts'
 import { variablesIn } from './variables.ts'
 
 const SCRIPT = /^(#!|FROM )/

@@ -1,7 +1,7 @@
 // Reads the assignments in one line of an env file, a shell script or a Dockerfile.
 
 import type { AddNote, Pair } from '../pair.ts'
-import { isContinued } from '../properties.ts'
+import { isContinued } from './properties.ts'
 
 const NAME = /[A-Z][A-Z\d]*_\w+/.source
 const WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|\$\([^()]*\)|\$\{[^{}]*\}|`[^`]*`|[^\s"';&|\\])*/.source

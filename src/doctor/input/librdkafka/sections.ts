@@ -1,10 +1,10 @@
 // Turns the pairs of a file for librdkafka into sections.
 
-import { groupBy } from '../../core/groupBy.ts'
-import { capitalize } from '../../core/text/grammar.ts'
-import { definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
-import { componentNames, componentWithArticle } from '../headline.ts'
-import { noFramework } from './context.ts'
+import { groupBy } from '../../../core/groupBy.ts'
+import { capitalize } from '../../../core/text/grammar.ts'
+import { definitionOf, mainNameOf } from '../../../kafka/librdkafka/definitions.ts'
+import { componentNames, componentWithArticle } from '../../headline.ts'
+import { noFramework } from '../context.ts'
 import {
   intendedLibrdkafkaKey,
   isJavaClientKey,
@@ -13,12 +13,12 @@ import {
   looksLikeSetting,
   MAX_KEY_LENGTH,
   startsLikeClientKey,
-} from './keys.ts'
-import { type ClientPairs, clientsOf, isAddress } from './librdkafkaClients.ts'
-import { isTakenByBinding, splitName, textOf } from './librdkafkaNames.ts'
-import type { AddNote, Pair, Source } from './pair.ts'
-import { librdkafkaEntryOf } from './redact.ts'
-import type { Section } from './types.ts'
+} from '../keys.ts'
+import type { AddNote, Pair, Source } from '../pair.ts'
+import { librdkafkaEntryOf } from '../redact.ts'
+import type { Section } from '../types.ts'
+import { type ClientPairs, clientsOf, isAddress } from './clients.ts'
+import { isTakenByBinding, splitName, textOf } from './names.ts'
 
 const MAX_PAIRS = 20_000
 const MAX_SCOPES = 100

@@ -1,10 +1,10 @@
 // Gives the pairs of a file the names and values that librdkafka gets from its bindings.
 
-import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
-import { strategies } from '../../kafka/librdkafka/rules.ts'
-import { isJavaClientKey, keyOfProperty, MAX_KEY_LENGTH, squash } from './keys.ts'
-import type { Pair } from './pair.ts'
-import { resolved } from './placeholders.ts'
+import { definitionOf } from '../../../kafka/librdkafka/definitions.ts'
+import { strategies } from '../../../kafka/librdkafka/rules.ts'
+import { isJavaClientKey, keyOfProperty, MAX_KEY_LENGTH, squash } from '../keys.ts'
+import type { Pair } from '../pair.ts'
+import { resolved } from '../placeholders.ts'
 
 /** The bindings, kcat, plugins and the clients of the schema registry take these before librdkafka sees them. */
 const BINDING_KEY =

@@ -1,6 +1,6 @@
 // Reads a text as java.util.Properties.load does, and keeps the line numbers.
 
-import type { InputNote } from './types.ts'
+import type { InputNote } from '../types.ts'
 
 export type Property = { readonly key: string; readonly value: string; readonly line: number }
 

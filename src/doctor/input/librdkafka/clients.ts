@@ -1,12 +1,12 @@
 // Decides which client of librdkafka gets each map of a file.
 
-import { type Client, definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
-import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
-import { componentWithArticle } from '../headline.ts'
-import { assumed, chosen, type Fact, type ReadOptions, shown } from './context.ts'
-import { componentIn } from './keys.ts'
-import type { Pair, Source } from './pair.ts'
-import { lineNumberAt } from './pair.ts'
+import { type Client, definitionOf, mainNameOf } from '../../../kafka/librdkafka/definitions.ts'
+import type { ConfigComponent } from '../../../kafka/verdicts/types.ts'
+import { componentWithArticle } from '../../headline.ts'
+import { assumed, chosen, type Fact, type ReadOptions, shown } from '../context.ts'
+import { componentIn } from '../keys.ts'
+import type { Pair, Source } from '../pair.ts'
+import { lineNumberAt } from '../pair.ts'
 
 export type ClientPairs = { readonly component: Fact<ConfigComponent>; readonly pairs: readonly Pair[] }
 type Scope = readonly (Pair & { readonly prefix: string })[]
