@@ -25,6 +25,10 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
     expect(preset.question).toMatch(/^[A-Z\d].*\?$/)
   })
 
+  test('has variant names that fit into a sentence', () => {
+    for (const { name } of preset.scenario.variants) expect(name).not.toMatch(/^(?!Kafka|Linux|Zoo)[A-Z][a-z]+\b/)
+  })
+
   test('names a problem and at most 6 inputs', () => {
     expect(preset.problem).toMatch(/^\S+ \S/)
     expect(preset.inputs?.length).toBeLessThanOrEqual(6)

@@ -24,7 +24,7 @@ const API = 'default.api.timeout.ms'
 const NOT_PRESENT = 'TimeoutException: Topic not present in metadata after 60000 ms'
 
 const always = (kind: string): Fault[] => [{ at: 0, kind, node: 0, on: true }]
-const defaults = variant('Defaults', '3.9')
+const defaults = variant('default settings', '3.9')
 const withoutFault = (name: string): Variant => ({ ...variant(name, '3.9'), world: { faults: [[0, false]] } })
 const firstSend = produceWorkload([sendAt()], { topicKnown: false })
 
@@ -42,7 +42,7 @@ export const incidentPresets: readonly Preset[] = [
     inputs: ['call.1.at', DELIVERY, MAX_BLOCK],
     until: 130_000,
     world: produceWorld(1, firstSend, always('wrong address')),
-    variants: [variant('Wrong address', '3.9'), withoutFault('Right address')],
+    variants: [variant('a wrong address', '3.9'), withoutFault('the right address')],
   }),
   requestPreset({
     id: 'idle-connection',
@@ -56,7 +56,7 @@ export const incidentPresets: readonly Preset[] = [
     inputs: ['fault.1.idleFor', 'call.2.at', IDLE, REQUEST],
     until: 330_000,
     world: produceWorld(1, { ...firstSend, calls: [sendAt(), sendAt(260_000)] }, always('drop idle')),
-    variants: [defaults, variant('Short idle timeout', '3.9', { [IDLE]: 180_000 })],
+    variants: [defaults, variant('a short idle timeout', '3.9', { [IDLE]: 180_000 })],
   }),
   requestPreset({
     id: 'missing-topic',
@@ -75,7 +75,7 @@ export const incidentPresets: readonly Preset[] = [
       produceWorkload([{ at: 0, what: 'send', count: 3 }], { topicKnown: false, oneThread: true }),
       always('no topic'),
     ),
-    variants: [defaults, variant('Fail fast', '3.9', { [MAX_BLOCK]: 5000 })],
+    variants: [defaults, variant('5 s metadata timeout', '3.9', { [MAX_BLOCK]: 5000 })],
   }),
   requestPreset({
     id: 'tls-mismatch',
@@ -89,7 +89,7 @@ export const incidentPresets: readonly Preset[] = [
     inputs: [MAX_BLOCK],
     until: 70_000,
     world: produceWorld(1, firstSend, always('tls mismatch')),
-    variants: [variant('Different protocols', '3.9'), withoutFault('Same protocol')],
+    variants: [variant('different protocols', '3.9'), withoutFault('the same protocol')],
   }),
   requestPreset({
     id: 'fast-producer',
@@ -108,7 +108,7 @@ export const incidentPresets: readonly Preset[] = [
       [],
       { service: 1000 },
     ),
-    variants: [defaults, variant('Larger batches', '3.9', { 'batch.size': 65_536 })],
+    variants: [defaults, variant('larger batches', '3.9', { 'batch.size': 65_536 })],
   }),
   requestPreset({
     id: 'no-coordinator',
@@ -133,6 +133,6 @@ export const incidentPresets: readonly Preset[] = [
         calls: (['assign', 'seek', 'poll', 'commitSync'] as const).map((what) => ({ at: 0, what })),
       },
     }),
-    variants: [defaults, { ...variant('Fail fast', '3.9'), config: { consumer: { [API]: 10_000 } } }],
+    variants: [defaults, { ...variant('10 s API timeout', '3.9'), config: { consumer: { [API]: 10_000 } } }],
   }),
 ]
