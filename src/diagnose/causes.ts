@@ -123,6 +123,7 @@ export const causes = {
   'empty-proxy': {
     text: 'A proxy accepts the connection, but has no broker behind it',
     confirm: `\`nc -vz HOST PORT\` succeeds, and ${API_VERSIONS} fails.`,
+    longer: 'A longer timeout helps only if a broker is back in time.',
   },
   'idle-dropped': {
     text: 'A load balancer or NAT dropped the idle connection',
@@ -238,6 +239,7 @@ export const causes = {
   'application-hangs': {
     text: 'The application hangs in a call to another system',
     confirm: 'The consumer’s `last-poll-seconds-ago` keeps growing, and `jstack PID` shows the call.',
+    longer: 'A longer timeout helps only if the call returns in time.',
     setups: ({ at, after }) => ({
       groups: [fault('slow batch', { at }), fault('slow batch', { at, until: 2 * after('max.poll.interval.ms') })],
     }),
@@ -264,6 +266,7 @@ export const causes = {
   'rebalance-waits': {
     text: 'The rebalance waits for a consumer that is in a long batch',
     confirm: `${GROUP} --state\` stays at PreparingRebalance, and the consumers’ \`rebalance-latency-max\` is high.`,
+    longer: `${IF_LONGER} the batch.`,
     setups: ({ at }) => ({
       groups: [
         {
@@ -278,6 +281,7 @@ export const causes = {
   'no-coordinator': {
     text: 'The group has no coordinator',
     confirm: `${topics('--topic __consumer_offsets')} finds nothing, or a partition without a leader. See \`offsets.topic.replication.factor\`.`,
+    longer: 'A longer timeout helps only if the coordinator is back in time.',
     setups: () => ({ requests: [ofAll('no coordinator')] }),
   },
   'offsets-min-isr': {
@@ -289,6 +293,7 @@ export const causes = {
   'no-majority': {
     text: 'The controllers have no majority',
     confirm: `${QUORUM} --status\` fails, and \`ActiveControllerCount\` is 0 on all controllers.`,
+    longer: 'A longer timeout helps only if a majority is back in time.',
     setups: ({ at }) => ({ quorum: [{ faults: [1, 2].map((node) => ({ kind: 'stop', node, at })) }] }),
   },
   'controller-address': {
@@ -300,6 +305,7 @@ export const causes = {
   zookeeper: {
     text: 'ZooKeeper is down, slow or cut off',
     confirm: 'On the broker’s host, `zookeeper-shell.sh HOST:PORT ls /brokers/ids` fails or is slow.',
+    longer: 'A longer timeout helps only if ZooKeeper responds in time.',
   },
   'slow-sink': {
     text: 'The connector writes to its target slowly',
