@@ -50,6 +50,7 @@ describe('an error is reported with its path', () => {
     ['an unknown fault kind', (s) => (s.world.faults[0].kind = 'earthquake'), 'world.faults.0.kind', /"earthquake" is not known/],
     ['a direction on a fault that has none', (s) => (s.world.faults[0].way = 'to broker'), 'world.faults.0.way', /cut link/],
     ['an error source on a fault that has none', (s) => (s.world.faults[0].by = 'ARP'), 'world.faults.0.by', /only to faults of kind "unreachable"/],
+    ['a fault kind of another lab', (s) => (s.world.faults[0].kind = 'slow batch'), 'world.faults.0.kind', /has no fault "slow batch"/],
     ['an unknown error source', (s) => Object.assign(s.world.faults[0], { kind: 'unreachable', by: 'carrier' }), 'world.faults.0.by', /"carrier" is not known/],
     ['extra latency of a cut link', (s) => Object.assign(s.world.faults[0], { kind: 'cut link', slower: 5 }), 'world.faults.0.slower', /only to faults of kind "slow link"/],
     ['an extra latency of 0', (s) => Object.assign(s.world.faults[0], { kind: 'slow link', slower: 0 }), 'world.faults.0.slower', /at least 1 ms/],

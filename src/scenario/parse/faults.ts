@@ -1,6 +1,7 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
-import { labOf } from '../../labs/index.ts'
+import { formatList } from '../../core/text/grammar.ts'
+import { labOf, labs } from '../../labs/index.ts'
 import {
   faultHasDuration,
   faultKindsIn,
@@ -51,7 +52,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
     const field = (key: string) => childPath(path, key)
     const at = reader.integer(fields.get('at'), field('at'), fieldBounds.faultAt, 0)
     const until = optionalField(fields, path, 'until', (value, where) => readUntil(value, where, at, reader))
-    const kind = reader.oneOf<string>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
+    const kind = readKind(fields.get('kind'), field('kind'), lab, reader)
     if (kind) reportInapplicableFields(fields, path, kind, lab, reader)
     const hasNode = !(kind && faultWordingOf({ lab }, kind)?.target)
     const node = hasNode ? reader.integer(fields.get('node'), field('node'), faultNodeBoundsOf(labOf({ lab })), 0) : 0
@@ -117,6 +118,20 @@ function readToldAfter(input: unknown, path: string, message: unknown, reader: R
       'Remove this field, or choose a request.',
     )
   return reader.integer(input, path, fieldBounds.toldAfter, 0)
+}
+
+/** The problem of a kind that belongs to other labs names them. */
+function readKind(input: unknown, path: string, lab: Lab, reader: Reader): string | undefined {
+  const kinds = faultKindsIn({ lab })
+  const owners = labs.filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
+  if (owners.length === 0 || kinds.length === 0 || owners.includes(labOf({ lab })))
+    return reader.oneOf(input, path, kinds)
+  const others = formatList(
+    owners.map(({ name }) => `"${name}"`),
+    'or',
+  )
+  reader.add(path, `This lab has no fault "${input}".`, `Use the lab ${others}, or the fault ${formatChoices(kinds)}.`)
+  return undefined
 }
 
 /** Reports the fields that the fault's kind does not have. */
