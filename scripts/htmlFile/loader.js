@@ -78,5 +78,12 @@ function startWorker() {
   self.addEventListener('message', (event) => start(event).catch(reportError), { once: true })
 }
 
-if (globalThis.document) startPage().catch(reportError)
+/** The picture of the result stays, with the reason above it. */
+function reportDamage(error) {
+  const text = 'This file is damaged, or the browser is too old. It can show only this picture of the result.'
+  document.querySelector('main')?.prepend(Object.assign(document.createElement('p'), { role: 'alert', textContent: text }))
+  reportError(error)
+}
+
+if (globalThis.document) startPage().catch(reportDamage)
 else startWorker()

@@ -103,6 +103,16 @@ test('a file is saved again with its view and steps, and their text stays text',
   expect(await plain.page.getByRole('img').evaluate((image) => image.naturalWidth)).toBe(1000)
 })
 
+test('a damaged file says so, and still shows its result', async ({ browser }) => {
+  const path = test.info().outputPath('damaged.html')
+  const html = command('run', 'two-dead-of-three', '--format', 'html', '--quick')
+  writeFileSync(path, html.replace(/(id="packed-assets"[^>]*>.{400}).{400}/, '$1'))
+  const page = await browser.newPage()
+  await page.goto(pathToFileURL(path).href)
+  await expect(page.getByRole('alert')).toContainText('This file is damaged')
+  await expect(headline(page)).toContainText(/262\ss/)
+})
+
 test('the file of a sweep opens the sweep, the course and the configuration check', async ({ page, browser }) => {
   await openLab(page)
   await page.getByRole('tab', { name: 'Sweep' }).click()
