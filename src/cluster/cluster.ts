@@ -32,6 +32,8 @@ export type Action = {
   readonly label: string
   /** The instant at which its effect shows, if that is after the cursor. */
   readonly showsAt?: number
+  /** It adds no fault, so it also works at the limit of faults. */
+  readonly endsFaults?: true
   apply(scenario: Scenario): Scenario
 }
 

@@ -68,7 +68,13 @@ export class FaultTarget {
     const isNew = ({ kind, peer }: Offer): boolean => active.every((each) => each.kind !== kind || each.peer !== peer)
     return [
       ...(active.length > 0
-        ? [{ label: 'Restore', apply: (scenario: Scenario) => active.reduceRight(end, scenario) }]
+        ? [
+            {
+              label: 'Restore',
+              endsFaults: true as const,
+              apply: (scenario: Scenario) => active.reduceRight(end, scenario),
+            },
+          ]
         : []),
       ...this.offers.filter(isNew).map((offer) => ({ ...faultAction(offer, start), showsAt: start })),
     ]

@@ -56,12 +56,7 @@ export function Selection({ run, picked, isEditable, onClose }: Props) {
       <p>{text}</p>
       {isEditable &&
         actions.map((action) => (
-          <button
-            key={action.label}
-            type="button"
-            disabled={isFull && action.label !== 'Restore'}
-            onClick={() => act(action)}
-          >
+          <button key={action.label} type="button" disabled={isFull && !action.endsFaults} onClick={() => act(action)}>
             {action.label}
           </button>
         ))}
