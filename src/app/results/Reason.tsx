@@ -1,9 +1,10 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import { reasonOf } from '../../results/reason.ts'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { showSeed, useAnalysis } from '../state/analysis.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
+import { showSeed } from '../state/suggestedEdits.ts'
 import { Referral } from './Referral.tsx'
 
 /** The lines below the headline. They need many runs, so they follow it, in space that is reserved for them. */

@@ -1,9 +1,10 @@
 import { variantName } from '../../results/variantNames.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { addChange, useAnalysis, variantToReplace } from '../state/analysis.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
+import { addChange, variantToReplace } from '../state/suggestedEdits.ts'
 
 /** The changes with the largest effect on a variant's result. Each was run. */
 export function WhatChanges({ run, variant }: { readonly run: Run; readonly variant: number }) {

@@ -4,19 +4,14 @@ import { create } from 'zustand'
 
 import { analysisOf } from '../../analysis/analyze.ts'
 import { errorMessage } from '../../core/errorMessage.ts'
-import type { Analysis, TestedChange } from '../../results/analysis.ts'
+import type { Analysis } from '../../results/analysis.ts'
 import type { Compared } from '../../results/result.ts'
 import type { Experiment } from '../../results/trial.ts'
 import { performWith } from '../../results/trial.ts'
-import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
-import { inputOf } from '../../scenario/inputs/inputs.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import { limits } from '../../scenario/scenario.ts'
 import { pool } from '../../worker/pagePool.ts'
-import { edit } from './edits.ts'
 import { comparedIn } from './results.ts'
 import type { Run } from './state.ts'
-import { appState, setAppState, useAppState } from './state.ts'
+import { useAppState } from './state.ts'
 
 /** While the user types or drags, the next edit is likely to come within this time. */
 const GESTURE_PAUSE_MS = 200
@@ -71,24 +66,3 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promi
 /** Rejects if a run fails or the signal is aborted. */
 export const performInPool = <Result>(experiment: Experiment<Result>, signal: AbortSignal): Promise<Result> =>
   performWith(experiment, (trials) => pool.runTrials(trials, signal))
-
-/** Shows the run with another seed. It applies to all variants, so that they stay comparable. */
-export function showSeed(seed: number): void {
-  edit((scenario) => inputOf(scenario, 'seed')?.set(scenario, [...scenario.variants.keys()], seed) ?? scenario)
-}
-
-/** The variant that makes room for a new one at the limit: the last that is neither compared nor the original. */
-export const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>
-  variants.length < limits.variants ? undefined : [...variants.keys()].findLast((index) => !kept.includes(index))
-
-/** Adds a copy of a variant with a change, and compares the two. A change that all variants share applies to all. */
-export function addChange(run: Run, variant: number, { apply, isShared }: TestedChange): void {
-  if (isShared) return edit((scenario) => apply(scenario, variant))
-  const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().compared)])
-  const original = replaced !== undefined && replaced < variant ? variant - 1 : variant
-  edit((scenario) => {
-    const copied = copyVariant(replaced === undefined ? scenario : removeVariant(scenario, replaced), original)
-    return apply(copied, original + 1)
-  })
-  setAppState({ compared: [original, original + 1] })
-}
