@@ -67,7 +67,7 @@ test.each(allPresets)(
   },
 )
 
-test('a timeout that is noticed late has its limit and its end', () => {
+test('a timeout that is detected late has its limit and its end', () => {
   const [late, onTime] = firstView(preset('exact-boundary')).shown.map((group) =>
     marksOf(laneOf(group, 'batch 0'), 'bracket').find(({ label }) => label.startsWith('request')),
   )

@@ -298,7 +298,7 @@ export const groupPresets: readonly Preset[] = [
     title: 'Records are processed twice after a crash',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
     background:
-      'The next owner of a partition starts at the last committed offset. With auto-commit, a crash repeats the work of up to auto.commit.interval.ms plus 1 batch. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
+      'With auto-commit, a crash repeats the work of up to auto.commit.interval.ms plus 1 batch. With commitSync() after each batch, it repeats at most 1 batch. Neither prevents all duplicates, so processing should be idempotent.',
     measure: 'duplicates',
     problem: CONSUMER_FAILS,
     keywords: ['duplicates', 'duplicate messages', 'at least once', 'enable.auto.commit', 'commitSync'],

@@ -32,7 +32,6 @@ function replicationPreset({ schedule, order = 'ABC', ...definition }: PresetDef
   const workload: Replication = { kind: 'replication', order, schedule }
   return preset({
     ...definition,
-
     lab: 'replication',
     seed: 1,
     until: endOfSchedule(workload),

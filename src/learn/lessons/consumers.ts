@@ -115,7 +115,7 @@ export const consumers: Lesson = {
     },
     {
       scene: task,
-      text: 'Your turn. Some batches take 6 minutes, but a crash must be noticed quickly.',
+      text: 'Your turn. Some batches take 6 minutes, but a crash must be detected quickly.',
       task: {
         inputs: [SESSION, POLL],
         checks: [

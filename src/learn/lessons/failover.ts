@@ -142,7 +142,7 @@ export const failover: Lesson = {
     },
     {
       scene: frozen,
-      text: 'Your turn. The leader freezes. Shorten the outage.',
+      text: 'Your turn. The leader freezes. Shorten the outage. A retry before the election waits at the frozen broker again.',
       task: {
         inputs: [SESSION, REQUEST],
         checks: [
