@@ -115,17 +115,16 @@ function sectionReport(draft: Draft, config: Configuration, frame: Frame, { igno
   const { section } = draft
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
   const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
-  const all = [...dropped, ...unpinnedImageFindings(config, frame.context), ...draft.findings].filter(({ id }) =>
-    isWanted(id),
-  )
+  const all = [...dropped, ...unpinnedImageFindings(config, frame.context), ...draft.findings]
+  const weighed = withCertainty(all, frame, section, config)
   const judged = {
     ...draft,
-    findings: bySeverity(withCertainty(all, frame, section, config)),
+    findings: bySeverity(weighed.filter(({ id }) => isWanted(id))),
     upgrade: isWanted('upgrade') ? draft.upgrade : [],
   }
   return {
     ...judged,
-    headline: headlineOf(config, judged, frame),
+    headline: headlineOf(config, judged, weighed, frame),
     severity: bySeverity([...judged.findings, ...judged.upgrade]).at(0)?.severity ?? 'fine',
     settings: withOrigins(section, draft.settings),
     // The bars would show defaults for the settings that were not read.

@@ -30,24 +30,32 @@ export function countFindings(findings: readonly { readonly severity: Severity }
   return `${list} ${counts.at(-1)?.count === 1 ? 'finding' : 'findings'}`
 }
 
+const isBroken = ({ severity }: { readonly severity: Severity }): boolean => severity === 'broken'
+
 type Judged = Pick<SectionReport, 'verdict' | 'findings' | 'upgrade'>
 
-/** Without a period. It counts the findings only if the report is complete. */
-export function headlineOf(config: GivenConfig, judged: Judged, frame: Omit<Report, 'sections'>): string {
+/**
+ * Without a period. It counts the findings only if the report is complete. `allFindings` includes those that the user
+ * leaves out, because they still show whether a rejection is certain.
+ */
+export function headlineOf(
+  config: GivenConfig,
+  judged: Judged,
+  allFindings: Judged['findings'],
+  frame: Omit<Report, 'sections'>,
+): string {
   const reader = frame.librdkafka ? `librdkafka ${frame.librdkafka}` : `Kafka ${config.kafka}`
   const name = config.given['process.roles']?.trim() === 'controller' ? 'controller' : componentNames[config.component]
   const { verdict, findings, upgrade } = judged
   const counts = countFindings(findings)
   if (frame.notes.some(({ unread }) => unread))
     return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
-  const isBroken = findings.some(({ severity }) => severity === 'broken')
   if (verdict.verdict === 'rejected')
-    return `${reader} ${isBroken ? 'rejects' : 'may reject'} this ${name} configuration`
+    return `${reader} ${allFindings.some(isBroken) ? 'rejects' : 'may reject'} this ${name} configuration`
   const accepts = `${reader} accepts this ${name} configuration`
   if (verdict.later) return `${accepts}, but fails later`
-  if (isBroken) return `${accepts}, but it does not work`
-  if (upgrade.some(({ severity }) => severity === 'broken'))
-    return `${accepts}, but it does not work in Kafka ${frame.to}`
+  if (findings.some(isBroken)) return `${accepts}, but it does not work`
+  if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`
   if (!frame.complete) return accepts
   if (counts) return `${accepts}, with ${counts}`
   // Without runs, most checks do not apply.

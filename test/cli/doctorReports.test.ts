@@ -182,6 +182,14 @@ test.each([
   expect((await checkFiles({ 'producer.properties': text }, ...options)).code).toBe(code)
 })
 
+test.each([
+  ['producer.properties', BROKEN, 'rejects'],
+  ['application-prod.properties', `spring.kafka.producer.properties.${BROKEN}`, 'may reject'],
+])('--ignore does not change how certain the rejection of %s is', async (name, text, verb) => {
+  const { stdout } = await checkFiles({ [name]: text }, '--ignore', 'delivery-timeout')
+  expect(stdout).toContain(`Kafka 4.4 ${verb} this producer configuration`)
+})
+
 test('several files give one report, which names those that cannot be checked', async () => {
   const files = { 'a.properties': CLEAN, 'b.txt': 'Dear reader,', 'c.properties': BROKEN }
   const { code, stdout } = await checkFiles(files)
