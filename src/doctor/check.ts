@@ -113,6 +113,9 @@ export type SmokeResult = { readonly works: boolean; readonly says: string }
 /** A run that every usable configuration passes. */
 export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario): SmokeResult }
 
+/** The name of the only variant in a smoke test of a fix. */
+export const CORRECTED = 'your corrected configuration'
+
 export type LabDoctor = {
   readonly checks: readonly Check[]
   /** Empty if the lab is not about the component. */

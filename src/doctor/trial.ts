@@ -12,6 +12,7 @@ import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
 import type { Change, Configuration, Fix, Outcome, Runner, Setup, SmokeResult, SmokeTest } from './check.ts'
+import { CORRECTED } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { harmOf } from './harm.ts'
 
@@ -104,7 +105,7 @@ export async function runSmokeTest(
   config: Configuration,
   run: Runner,
 ): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
-  const scenario = scenarioOf(test, { 'your corrected configuration': config })
+  const scenario = scenarioOf(test, { [CORRECTED]: config })
   return scenario && { ...test.measure((await run(scenario)).traces[0], scenario), scenario }
 }
 

@@ -61,6 +61,11 @@ test('a finding that rests on a guess is at most risky, until an option confirms
   expect((await checkFiles(files, '--library', 'java')).code).toBe(1)
 })
 
+test('the run of an uncertain rejection says that it has the fix', async () => {
+  const { stdout } = await checkFiles({ 'application-prod.properties': `spring.kafka.producer.properties.${BROKEN}` })
+  expect(stdout).toMatch(/Risky.*\[delivery-timeout\].*Run with the fix: /s)
+})
+
 test.each([
   ['Writer.java', 'Properties p = new Properties();\np.load(in);\np.put("delivery.timeout.ms", "VALUE");'],
   ['application-prod.properties', 'spring.kafka.producer.properties.delivery.timeout.ms=VALUE'],

@@ -5,7 +5,7 @@ import { code, joinWithAnd, type RichTextParts, strong } from '../../core/text/r
 import type { Scenario } from '../../scenario/scenario.ts'
 import { formatLimit } from '../bars/parts.ts'
 import type { Fix, Severity } from '../check.ts'
-import { isAtLeast } from '../check.ts'
+import { CORRECTED, isAtLeast } from '../check.ts'
 import { contextLinesOf } from '../contextLines.ts'
 import { nameOf } from '../names.ts'
 import type { Bar, Report, ReportedFinding, SectionReport, SettingLine } from '../report.ts'
@@ -46,7 +46,7 @@ function findingBlocks(finding: ReportedFinding, isVerbose: boolean): Block[] {
   if (withFix) blocks.push(paragraph(...withFix))
   if (noFix) blocks.push(paragraph(noFix))
   const items = isVerbose ? [`Rule: ${rule}`, `Source: ${source}`].map(plainItem) : []
-  const isFixAlone = severity === 'broken' && fix && scenario?.variants.length === 1
+  const isFixAlone = fix && scenario?.variants[0].name === CORRECTED
   if (scenario) items.push({ text: [`${isFixAlone ? 'Run with the fix' : 'Run'}: ${scenario.title}.`], scenario })
   else if (noRun && isVerbose) items.push(plainItem(noRun))
   return items.length > 0 ? [...blocks, { kind: 'list', items }] : blocks
