@@ -65,3 +65,17 @@ test.for(cases)('%s: %s', async ([id, , config, severity, says = '', fix = '']) 
   const fixed = await examine(id, applyFix(config, outcome.fix))
   expect(fixed?.severity ?? 'fine').toBe('fine')
 })
+
+test('a longer delivery timeout states its trade-off once', async () => {
+  const outcome = await examine('failover', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }))
+  expect(toPlainText(outcome?.withFix ?? [])).toMatch(
+    /^The record is delivered after \S+ s\. Trade-off: [^.]* fails after 40 s instead of 5 s\.$/,
+  )
+})
+
+test('a shorter delivery timeout states that the earlier sends fail', async () => {
+  const outcome = await examine('M4', producer('4.4', {}, { resendAfter: 10_000 }))
+  expect(toPlainText(outcome?.withFix ?? [])).toBe(
+    'The log has 1 copy of the record. Trade-off: the producer fails 11 records (TimeoutException).',
+  )
+})

@@ -67,9 +67,7 @@ export const resendCheck: Check = {
         ` still keeps a record when ${resends}. `,
         `After ${formatDuration((count - 1) * every)} without a leader, the ${inLog(trial.before)}`,
       ],
-      scenario: trial.scenario,
-      fix: trial.fix,
-      withFix: trial.after === undefined ? undefined : [`The ${inLog(trial.after)}`],
+      ...evidenceOf(trial, NOT_SIMULATED, (after) => `The ${inLog(after)}`),
     }
   },
 }

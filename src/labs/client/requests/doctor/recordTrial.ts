@@ -3,7 +3,8 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../../core/time.ts'
 import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
+import type { Configuration, Setup } from '../../../../doctor/check.ts'
+import { evidenceOf } from '../../../../doctor/sentences.ts'
 import type { FixResult } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
@@ -83,14 +84,5 @@ export function describeFate({ outcome, took, copies }: RecordFate): string {
 }
 
 /** The run and the fix of a trial, as parts of an outcome. */
-export const recordEvidenceOf = ({
-  scenario,
-  fix,
-  noFix,
-  after,
-}: FixResult<RecordFate>): Pick<Outcome, 'scenario' | 'fix' | 'noFix' | 'withFix'> => ({
-  scenario,
-  fix,
-  ...(noFix && { noFix }),
-  withFix: after && [`The record ${describeFate(after)}.`],
-})
+export const recordEvidenceOf = (trial: FixResult<RecordFate>): ReturnType<typeof evidenceOf> =>
+  evidenceOf(trial, NOT_SIMULATED, (after) => `The record ${describeFate(after)}.`)
