@@ -34,6 +34,11 @@ test('refused connections are counted', () => {
   expect(summarizeRange(modelOf(refused).events, refused, { from: 0, to: 300 })).toMatch(/ · \d+ connections refused/)
 })
 
+test('a connection of a client without the READY state is counted', () => {
+  const old = traceOf(clientScenario(1, 300, [['0.9']]))
+  expect(summarizeRange(modelOf(old).events, old, { from: 0, to: 300 })).toMatch(/ · \d+ connections? ready/)
+})
+
 test('both ends of the range are included', () => {
   const first = notableRows(setupBound).find((row) => timeOfRow(setupBound, row) > 100) ?? 0
   const at = timeOfRow(setupBound, first)

@@ -2,6 +2,7 @@
 
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { isReadyState } from '../../../core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
@@ -55,7 +56,7 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case producerKind.KNOWN_AGAIN:
       return 'duplicate batch detected'
     case kind.STATE:
-      return wordAt(trace, row, 'to') === 'READY' ? 'connection ready' : undefined
+      return isReadyState(wordAt(trace, row, 'to')) ? 'connection ready' : undefined
     default:
       return undefined
   }
