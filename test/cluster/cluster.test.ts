@@ -11,10 +11,12 @@ import { kindOf, wordAt } from '../../src/core/trace/trace.ts'
 import { palettes } from '../../src/image/palette.ts'
 import { headlessLabs } from '../../src/labs/headless.ts'
 import { labOf } from '../../src/labs/index.ts'
+import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { parse } from '../../src/library/index.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { setNodeCount } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { limits } from '../../src/scenario/scenario.ts'
 
 function clusterOf(scenario, variant = 0) {
   const run = runScenario(scenario, { extend: false })
@@ -188,6 +190,15 @@ describe('edits in the picture', () => {
     const scenario = preset('unclean-election')
     const crashed = act(scenario, clusterOf(scenario).cluster.nodes[3].actionsAt(1000), 'Crash')
     expect(crashed.world.workload.schedule).toBe(scenario.world.workload.schedule.replace('p; ', 'p; c B; '))
+  })
+
+  test.each([
+    [limits.steps - 1, true],
+    [limits.steps, false],
+  ])('a schedule of %i steps has room for another: %s', (count, hasRoom) => {
+    const scenario = setReplication(blank('replication'), { schedule: Array(count).fill('f B').join('; ') })
+    const { nodes } = clusterOf(scenario).cluster
+    expect(nodes.some((node) => node.actionsAt?.(1000).length > 0)).toBe(hasRoom)
   })
 
   test.each([

@@ -9,6 +9,7 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Tone } from '../../core/lanes/lane.ts'
+import { limits } from '../../scenario/scenario.ts'
 import { outcomesAt, stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { scheduleOf, setReplication } from './scenario/edit.ts'
@@ -54,6 +55,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
   const snapshots = snapshotsOf(question, steps)
   const stepAt = (at: number): number => Math.min(stepOfInstant(at), steps.length)
   const offer = (label: string, step: Step, at: number): Action[] => {
+    if (steps.length >= limits.steps) return []
     const words = formatSchedule([step])
     const choice = snapshots[stepAt(at)].choices.find((each) => each.words.split('[')[0] === words)
     return choice && !choice.refusal ? [stepAction(label, stepAt(at), 0, step)] : []
