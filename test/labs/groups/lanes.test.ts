@@ -172,3 +172,12 @@ test('a large group has lanes for the consumers that matter, and one for the oth
   )
   expect(lanes.find(({ id, role }) => id.startsWith('partition') && role === 'minor')?.labels).toContain('consumer 181')
 })
+
+test('the summary covers the time that a stopped simulation did not reach', () => {
+  const world = { ...worldOf([fault('crash', 10_000)]), rowLimit: 50 }
+  expect(marksOf(draw(world).group, 'group', 'span').at(-1)).toMatchObject({
+    from: run(world).trace.until,
+    to: world.until,
+    label: 'simulation stopped · limit of 50 events',
+  })
+})

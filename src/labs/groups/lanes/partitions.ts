@@ -55,7 +55,7 @@ export class PartitionLanes {
     const from = Math.min(gaps[0]?.from ?? trace.until, histories[0]?.changes[0]?.at ?? trace.until)
     const name = formatCount(world.partitions, 'partition')
     return [
-      { id: 'group', name, about: '', role: 'summary', ...summaryOf(trace, gaps, from, trace.until) },
+      { id: 'group', name, about: '', role: 'summary', ...summaryOf(trace, gaps, from, world.until) },
       ...histories.flatMap((history, partition): Lane[] => {
         if (main.includes(partition)) return [{ ...laneOf(trace, partition, history), role: 'minor' }]
         const isBuilt = partition < (isPartial ? PARTIAL_LANES : MAX_LANES)
