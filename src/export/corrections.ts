@@ -87,6 +87,11 @@ export const corrections: readonly Correction[] = [
     text: 'The sticky assignors hand out free partitions in the same order as in Kafka.',
     labs: ['groups'],
   },
+  {
+    id: 'pre-vote-at-start',
+    text: 'From Kafka 4.0, a follower of a stable leader rejects pre-votes from the start of the run, because it has already fetched.',
+    labs: ['quorum'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change a scenario's results. */

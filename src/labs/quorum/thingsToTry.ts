@@ -106,8 +106,8 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Add 2 voters',
       apply: set('nodes', 5),
-      outcome: 'The first successor still starts at once. Kafka 4.4 has no leader for {v3.leaderless}.',
-      expected: ['v3.elections = 1', 'v3.leaderless < 100 ms'],
+      outcome: 'In Kafka 4.4, followers reject the first pre-vote. The quorum has no leader for {v3.leaderless}.',
+      expected: ['v3.elections = 1', 'v3.leaderless = 175 ms'],
     },
   ],
   'one-way-cuts': [

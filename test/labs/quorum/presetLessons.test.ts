@@ -208,11 +208,11 @@ describe('what the hints of the presets promise', () => {
     expect(burnt(later)).toEqual([1, 1, 1, 1])
   })
 
-  test('clean-resign: of five the first successor still leads', () =>
+  test('clean-resign: of five the first successor leads, and with pre-vote the second', () =>
     expect(came(addNode(addNode(of('clean-resign'), false), false)).map(([first]) => first)).toEqual([
       '130 n2 Leader 2',
       '130 n2 Leader 2',
-      '150 n2 Leader 2',
+      '275 n3 Leader 2',
     ]))
 
   test('five-voters: with one more follower the leader stays', () =>

@@ -56,6 +56,11 @@ describe('a follower of an idle leader', () => {
   })
 })
 
+test.each([100, 620])('followers of a stable leader that resigns at %i ms reject the first pre-vote', (at) => {
+  const world = worldOfEra('kraft-4.4', 2_000, { voters: [1, 2, 3, 4, 5], events: [nodeEvent(at, 1, 'resign')] })
+  expect(rolesOf(traceOf(world), 2).slice(0, 2)).toEqual([`${at + 10} Prospective 1`, `${at + 30} Follower 1`])
+})
+
 test('a returning node replaces a healthy leader, unless it has pre-vote', () => {
   const cuts = [1, 2].flatMap((other) => [cut(3, other, 0, 8_000), cut(other, 3, 0, 8_000)])
   const led = (era: Era): string[] => rolesOf(traceOf(worldOfEra(era, 12_000, { cuts })), 1)

@@ -41,6 +41,7 @@ export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
       leaderState.lastFetch.fill(0)
       if (leaderState.tickAt === 0) leaderState.tickAt = Math.trunc(fetchTimeout / 2)
     } else {
+      node.hasFetched = true
       node.fetchDeadline = fetchTimeout
       node.updateVoterAt = updateVoterPeriod(node)
     }
