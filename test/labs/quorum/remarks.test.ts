@@ -6,12 +6,12 @@ import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import {
   leastTimeoutsFor,
   proposedBoundMarks,
-  quorumFaultRemarks,
   type SuggestedTimeouts,
   timeoutAdviceFor,
   withTimeouts,
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
+import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'

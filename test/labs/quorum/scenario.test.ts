@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../../src/core/problem.ts'
 import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import {
   addNode,
   removeQuorumNode,
@@ -14,6 +13,7 @@ import {
   setQuorum,
   setVoters,
 } from '../../../src/labs/quorum/scenario/edit.ts'
+import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'

@@ -1,0 +1,36 @@
+// Warnings about faults that cannot have an effect.
+
+import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { endOf, type Scenario } from '../../../scenario/scenario.ts'
+import { quorumBehaviorOf } from './compile.ts'
+
+export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
+  return scenario.world.faults.flatMap((fault, index) => {
+    const text = noEffectReason(fault, scenario)
+    return text === undefined ? [] : [{ fault: index, text }]
+  })
+}
+
+const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
+
+/** Undefined if the fault may have an effect. */
+function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
+  const { nodes } = scenario.world
+  const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
+  if (gone !== undefined) return `There is no node n${gone + 1}. The fault applies when you add that node.`
+  if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer)
+    return 'The fault has no effect, because an observer is never the leader.'
+  if (kind === 'lose message' && nodes.length === 1) return 'The fault has no effect, because there is no other node.'
+  return lateFaultRemark(at, endOf(scenario)) ?? (message && neverSentReason(message, scenario))
+}
+
+/** Explains that no variant sends this kind of message. Undefined if one may. */
+function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
+  const behaviors = variants.map(quorumBehaviorOf)
+  if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none'))
+    return 'No variant sends this message. Pre-vote was added in Kafka 4.0.'
+  if (message.startsWith('UpdateRaftVoter') && behaviors.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
+    return 'No variant sends this message. Followers send UpdateRaftVoter since Kafka 4.1.'
+  return undefined
+}
