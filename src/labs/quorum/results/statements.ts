@@ -20,7 +20,7 @@ import { maxLatency } from './formula.ts'
 import { outageAt, quorumHistory, stateBefore } from './history.ts'
 import { busyLoopDuration } from './metric.ts'
 import { firstTrigger } from './result.ts'
-import { quorumWorldOf } from './variantRuns.ts'
+import { quorumWorldOf } from './variantWorlds.ts'
 import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {

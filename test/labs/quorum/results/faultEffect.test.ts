@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
-import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantRuns.ts'
+import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantWorlds.ts'
 import { unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import { wasFaultEncountered } from '../../../../src/results/faultEffect.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
