@@ -59,6 +59,8 @@ export type Fix = {
   readonly action?: string
   /** `verdict`: Kafka accepts it, and no run shows its effect. */
   readonly verifiedBy: 'run' | 'verdict'
+  /** Sentences with the numbers that it makes worse. A finding has them in `withFix` instead. */
+  readonly tradeOffs?: readonly string[]
 }
 
 export type Outcome = {

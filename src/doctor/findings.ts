@@ -12,6 +12,7 @@ import {
   severities,
 } from './check.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
+import { withTradeOffs } from './sentences.ts'
 import { withChanges, withoutHarm } from './trial.ts'
 import { unitCheck } from './units.ts'
 
@@ -69,7 +70,7 @@ export async function runChecks(
     const { id, title } = check
     const outcome = await check.examine(config, run).catch((error) => fail(title, error))
     // Several labs can have the same check. The first that shows it in a run counts.
-    if (outcome && !findings.get(id)?.scenario) findings.set(id, findingOf(check, outcome, config))
+    if (outcome && !findings.get(id)?.scenario) findings.set(id, findingOf(check, withTradeOffs(outcome), config))
   }
   return [...findings.values()]
 }

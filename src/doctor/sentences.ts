@@ -20,5 +20,13 @@ export function evidenceOf<Measure>(
   const { scenario, fix, noFix, after } = result
   return after === undefined
     ? { scenario, ...(noFix && { noFix }) }
-    : { scenario, fix, withFix: [[describeFixed(after), describeTradeOffs(result.tradeOffs)].join(' ').trim()] }
+    : { scenario, fix, withFix: [describeFixed(after)] }
+}
+
+/** Moves the trade-offs of a fix into the text about its run, so that no check can leave them out. */
+export function withTradeOffs(outcome: Outcome): Outcome {
+  if (!outcome.fix?.tradeOffs) return outcome
+  const { tradeOffs, ...fix } = outcome.fix
+  const { withFix = [] } = outcome
+  return { ...outcome, fix, withFix: [...withFix, `${withFix.length > 0 ? ' ' : ''}${describeTradeOffs(tradeOffs)}`] }
 }

@@ -37,8 +37,6 @@ export type FixResult<Measure> = {
   readonly fix?: Fix
   /** Why the first candidate must not be offered, if there is no fix. */
   readonly noFix?: string
-  /** Sentences with the numbers that the fix makes worse. */
-  readonly tradeOffs?: readonly string[]
 }
 
 /** The names of the variants. They are lowercase, because headlines use them inside a sentence. */
@@ -130,7 +128,7 @@ export async function runTrial<Measure>(
     const [verdict] = await performWith(verifyAdvice(given, 0, [changed], { isIntended: true }), run.trials)
     if (verdict?.worse) return undefined
     const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-    return { scenario, before, after, fix, tradeOffs: verdict?.tradeOffs ?? [] }
+    return { scenario, before, after, fix: verdict?.tradeOffs.length ? { ...fix, tradeOffs: verdict.tradeOffs } : fix }
   }
   const unfixed = { scenario: alone, before }
   if (trial.isGood(before, config)) return unfixed

@@ -1,6 +1,7 @@
 // Runs a single check of the configuration check.
 
 import { type Assumptions, type Configuration, defaultAssumptions, type Outcome } from '../../src/doctor/check.ts'
+import { withTradeOffs } from '../../src/doctor/sentences.ts'
 import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
@@ -39,7 +40,7 @@ export async function examine(id: string, config: Configuration): Promise<Outcom
   let outcome: Outcome | undefined
   for (const check of checks.filter(({ components }) => components.includes(config.component)))
     outcome ??= await check.examine(config, runDirectly)
-  return outcome
+  return outcome && withTradeOffs(outcome)
 }
 
 /** `acks=all -retries`, where `-` removes a key. A step outside the file comes first. Empty without a fix. */
