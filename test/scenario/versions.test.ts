@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { withOptions } from '../../src/cli/scenarioOptions.ts'
 import { releaseById } from '../../src/kafka/releases.ts'
-import { missingClientProblem } from '../../src/kafka/settings/settings.ts'
+import { settingKeys } from '../../src/kafka/settings/form.ts'
+import { missingClientProblem, settingOf } from '../../src/kafka/settings/settings.ts'
 import { exactVersions, minorOf } from '../../src/kafka/versions.ts'
 import { componentOf, labOf } from '../../src/labs/index.ts'
 import { describeReleaseBasis } from '../../src/results/releaseBasis.ts'
@@ -109,3 +110,18 @@ test('the command line takes several Kafka versions and a kernel', () => {
   expect(stdout).toContain('Linux 4.18.0 (follows Linux 3.7 to 6.4)')
   expect(stdout).toContain('Kafka 3.5 follows the recordings of 3.5.2.')
 }, 30_000)
+
+test.each(['producer', 'consumer', 'admin', 'controller', 'topic', 'group'])(
+  'a patch release has each %s setting of the one before it',
+  (component) => {
+    const seriesOf = (version) => version.slice(0, version.lastIndexOf('.'))
+    const keysOf = (version) => settingKeys.filter((key) => settingOf(version, key, component))
+    const lost = exactVersions.flatMap((version, n) =>
+      seriesOf(exactVersions[n - 1] ?? '') === seriesOf(version)
+        ? keysOf(exactVersions[n - 1]).flatMap((key) => (keysOf(version).includes(key) ? [] : `${version} ${key}`))
+        : [],
+    )
+    expect(keysOf('4.2.0')).not.toEqual([])
+    expect(lost).toEqual([])
+  },
+)
