@@ -2,7 +2,7 @@
 // numbers come from the recordings in test/golden/quorum.spec.jsonl.gz. Each preset lists its G number.
 
 import { describe, expect, test } from 'vitest'
-import { quorumPresets } from '../../../src/labs/quorum/presets.ts'
+import { quorumPresets } from '../../../src/labs/quorum/presets/quorum.ts'
 import { proposedBoundMarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import { addNode, setLinkLatency, setQuorum } from '../../../src/labs/quorum/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'

@@ -7,8 +7,8 @@ import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
 import { endOf } from '../../../scenario/scenario.ts'
+import { loseMessage } from '../presets/parts.ts'
 import { leastTimeoutsFor } from '../scenario/advice.ts'
-import { loseMessage } from '../scenario/presetParts.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {
   formatDisruptions,

@@ -1,8 +1,8 @@
 // The quorum presets that open with a sweep.
 
 import { type Preset, WHICH_VALUE } from '../../../scenario/preset.ts'
-import { quorumPreset, release, worldWithQuorum } from './presetParts.ts'
-import { FETCH } from './settingKeys.ts'
+import { FETCH } from '../scenario/settingKeys.ts'
+import { quorumPreset, release, worldWithQuorum } from './parts.ts'
 
 export const sweepPresets: readonly Preset[] = [
   quorumPreset({

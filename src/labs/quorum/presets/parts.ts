@@ -5,7 +5,7 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
 import { noClientDefaults, type Variant, type World } from '../../../scenario/scenario.ts'
-import { defaultQuorumNode, type Quorum } from './types.ts'
+import { defaultQuorumNode, type Quorum } from '../scenario/types.ts'
 
 type Settings = NonNullable<Config['controller']>
 

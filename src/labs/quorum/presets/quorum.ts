@@ -1,8 +1,9 @@
 // The preset scenarios of the quorum lab. Random draws cannot be scripted here, so seeds and settings are chosen to
 // produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
-import type { Preset } from '../../scenario/preset.ts'
-import { followerPresets } from './scenario/followerPresets.ts'
+import type { Preset } from '../../../scenario/preset.ts'
+import { ELECTION, FETCH, REQUEST } from '../scenario/settingKeys.ts'
+import { followerPresets } from './followers.ts'
 import {
   CANDIDATE_LOG,
   CHECK_QUORUM_LOG,
@@ -20,8 +21,7 @@ import {
   withFaults,
   withLatency,
   worldWithQuorum,
-} from './scenario/presetParts.ts'
-import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
+} from './parts.ts'
 
 export const quorumPresets: readonly Preset[] = [
   quorumPreset({

@@ -1,8 +1,8 @@
-// The presets about observers and UpdateRaftVoter. See presets.ts for the case numbers.
+// The presets about observers and UpdateRaftVoter. See quorum.ts for the case numbers.
 
 import type { Preset } from '../../../scenario/preset.ts'
-import { cutLinks, FOLLOWER_PROBLEM, quorumPreset, release, worldWithQuorum } from './presetParts.ts'
-import { FETCH, REQUEST } from './settingKeys.ts'
+import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
+import { cutLinks, FOLLOWER_PROBLEM, quorumPreset, release, worldWithQuorum } from './parts.ts'
 
 export const followerPresets: readonly Preset[] = [
   // G29.

@@ -1,7 +1,7 @@
 // Revision 2 of quorum presets.
 
 import type { Revisions } from '../../../scenario/preset.ts'
-import { FETCH } from './settingKeys.ts'
+import { FETCH } from '../scenario/settingKeys.ts'
 
 export const quorumRevisions: Revisions = {
   // With this seed, both compared releases are near their median.
