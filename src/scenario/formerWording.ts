@@ -6,8 +6,7 @@ const hashOf = (text: string): string => fnvText(FNV_START, text).toString(36).s
 
 /**
  * Each row has a preset's link name, the hash of its title, and the hashes of its variant names in order. `-` skips a
- * title that stays, or a variant that was named after its release. Add a row when you reword a preset. Hashes keep the
- * first script small.
+ * variant that was named after its release. Add a row when you reword a preset. Hashes keep the first script small.
  */
 const rows: readonly (readonly string[])[] = [
   'two-dead d9bq 6w1l iejw',
@@ -87,12 +86,6 @@ const rows: readonly (readonly string[])[] = [
   'elr-max lqmc bovh js0n m1ka',
   'unclean2 jahn gf2b a5id wq8s',
   'zombie dipl u3hq l43u bovh x836',
-  'advertised - vrnc 3inf',
-  'idle - jvph e9n4',
-  'no-topic - jvph jl9b',
-  'plaintext - v48d ysqh',
-  'too-fast - jvph uadk',
-  'no-coord - jvph jl9b',
 ].map((row) => row.split(' '))
 
 /** The link name of the preset that once had this title. */
