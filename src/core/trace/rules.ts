@@ -37,6 +37,8 @@ export function defineRulesFrom(first: number) {
 /** All rules, indexed by number. */
 export const rules: readonly Rule[] = table
 
+export const ruleByNumber = (number: number): Rule => table[number]
+
 const rule = defineRulesFrom(0)
 
 export const NO_RULE = rule('none', 'client')

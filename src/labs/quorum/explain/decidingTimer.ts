@@ -4,7 +4,7 @@ import { formatMillis } from '../../../core/text/duration.ts'
 import { formatList } from '../../../core/text/grammar.ts'
 import { linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { type DecidedBy, type Rule, rules } from '../../../core/trace/rules.ts'
+import { type DecidedBy, type Rule, ruleByNumber } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -34,8 +34,6 @@ export type TimerDecision = {
   readonly lead?: string
   readonly description?: RichTextParts
 }
-
-const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
 export function decidedBy(trace: Trace, row: number, world: QuorumWorld): TimerDecision {
   const own = directDecision(trace, row) ?? timerDecision(trace, row, world)

@@ -2,7 +2,7 @@
 // run, newest first. It includes the poll that detected a timeout and the event that armed the timer. Events that only
 // pass a cause on are skipped.
 
-import { type Rule, rules } from '../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -209,7 +209,7 @@ function armingRule(trace: Trace, row: number): Rule {
   const isLinear =
     fieldOf(trace, row, 'nth') > 0 &&
     fieldOf(trace, row, 'nextAt') - timeOfRow(trace, row) === timeOfRow(trace, row) - timeOfRow(trace, before)
-  return rules[isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED] as Rule
+  return ruleByNumber(isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED)
 }
 
 /** The rule to cite for an event. An event without its own rule uses the rule of what led to it. */
@@ -221,9 +221,9 @@ function citedRule(trace: Trace, row: number): Rule {
     case producerKind.CALLBACK:
       return ruleOf(trace, row) === rules[rule.NO_RULE] && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
     case kind.RECEIVE:
-      return rules[rule.RESPONSE_HANDLED] as Rule
+      return ruleByNumber(rule.RESPONSE_HANDLED)
     case kind.CHANNEL_READY:
-      return rules[rule.TCP_UP] as Rule
+      return ruleByNumber(rule.TCP_UP)
     default:
       return ruleOf(trace, row)
   }

@@ -1,7 +1,7 @@
 // Finds what decided the wait that an event ended, and the value of that setting in a variant.
 
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import { type Rule, rules } from '../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -72,7 +72,7 @@ function decidingRule(trace: Trace, row: number, records: RecordWaits | undefine
     const what = kindOf(trace, armedBy)
     // A backoff is decided by the event that started it.
     if (what === kind.METADATA) return ruleOf(trace, armedBy)
-    if (what === kind.STATE) return rules[RECONNECT_BACKOFF] as Rule
+    if (what === kind.STATE) return ruleByNumber(RECONNECT_BACKOFF)
     // Nothing woke the loop early, so the poll timeout decided.
     if (what === kind.POLL) return ruleOf(trace, armedBy)
   }
@@ -92,7 +92,7 @@ function synRule(trace: Trace, row: number): Rule {
   const wait = timeOfRow(trace, row) - timeOfRow(trace, before)
   const isLinear =
     fieldOf(trace, row, 'nth') > 1 && wait === timeOfRow(trace, before) - timeOfRow(trace, armedByOf(trace, before))
-  return rules[isLinear ? SYN_RETRANSMITTED : SYN_DOUBLED] as Rule
+  return ruleByNumber(isLinear ? SYN_RETRANSMITTED : SYN_DOUBLED)
 }
 
 /**

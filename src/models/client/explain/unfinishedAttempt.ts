@@ -2,7 +2,7 @@
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import { NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
+import { NO_RULE, type Rule, ruleByNumber } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from '../results/connectionAttempts.ts'
@@ -27,13 +27,13 @@ export function explainUnfinishedAttempt(
   if (attempt?.end !== 'open' || (attempt.readyAt !== undefined && !attempt.asking)) return undefined
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
-    const rule = rules[UNBOUNDED_WAIT] as Rule
+    const rule = ruleByNumber(UNBOUNDED_WAIT)
     return { rule, description: ['The wait continues at the end of the run. ', clientRuleText(rule).description] }
   }
   const at = formatMillis(deadlineOf(trace, attempt, ender))
   const detection = ender === KERNEL_GAVE_UP ? '' : ' The next poll after that would detect it.'
   return {
-    rule: rules[ender] as Rule,
+    rule: ruleByNumber(ender),
     description: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],
   }
 }

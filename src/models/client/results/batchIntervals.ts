@@ -3,7 +3,7 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { groupBy } from '../../../core/groupBy.ts'
-import { type Rule, rules } from '../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -239,8 +239,6 @@ const isContinued = (last: WaitInterval, details: IntervalDetails): boolean =>
   last.attempt === details.attempt &&
   last.forMetadata === details.forMetadata &&
   last.behind === details.behind
-
-export const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
 /** The index of the last attempt that started at or before `at`, or -1. `attempts` must be in order. */
 const lastStartedIndex = (attempts: readonly ConnectionAttempt[], at: number): number =>

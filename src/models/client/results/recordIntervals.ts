@@ -2,7 +2,7 @@
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
-import { type Rule, rules } from '../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -17,13 +17,7 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
-import {
-  IntervalBuilder,
-  type IntervalDetails,
-  type IntervalKind,
-  ruleByNumber,
-  type WaitInterval,
-} from './batchIntervals.ts'
+import { IntervalBuilder, type IntervalDetails, type IntervalKind, type WaitInterval } from './batchIntervals.ts'
 import { expiryRule } from './connectionAttempts.ts'
 import { awaitedConnection, producerIdRowsOf } from './producerId.ts'
 import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from './recordIndex.ts'

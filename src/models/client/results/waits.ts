@@ -1,7 +1,7 @@
 // Totals the time of a run up to a row by what decided each wait. Connection setup time is attributed to what ended the
 // attempt. The rest is attributed to the rule that set the poll timeout.
 
-import { type DecidedBy, LATENCY, NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
+import { type DecidedBy, LATENCY, NO_RULE, type Rule, ruleByNumber } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL } from '../trace/events.ts'
@@ -135,8 +135,6 @@ class WaitAccumulator {
     return this.waits.sort((a, b) => b.total - a.total)
   }
 }
-
-const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
 /**
  * The part of a run to analyze (row count and end time), and the rule by which a setup timeout would end an attempt.

@@ -2,7 +2,7 @@
 // its attempts, the backoffs between them, and an admin client's initial wait for metadata. They add up exactly to the
 // call's lifetime.
 
-import { type Rule, rules } from '../../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -19,7 +19,6 @@ import { previousPoll } from '../../../../models/client/explain/previousPoll.ts'
 import {
   IntervalBuilder,
   type IntervalDetails,
-  ruleByNumber,
   type WaitInterval,
 } from '../../../../models/client/results/batchIntervals.ts'
 import { expiryRule } from '../../../../models/client/results/connectionAttempts.ts'
