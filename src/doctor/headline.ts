@@ -1,6 +1,6 @@
 // The first sentence of a section's report.
 
-import { formatList } from '../core/text/grammar.ts'
+import { formatList, withArticle } from '../core/text/grammar.ts'
 import type { ConfigComponent, GivenConfig } from '../kafka/verdicts/types.ts'
 import type { Severity } from './check.ts'
 import type { Report, SectionReport } from './report.ts'
@@ -17,8 +17,7 @@ export const componentNames: { readonly [component in ConfigComponent]: string }
 }
 
 /** `a producer`, `an admin client`. */
-export const componentWithArticle = (component: ConfigComponent): string =>
-  `${component === 'admin' ? 'an' : 'a'} ${componentNames[component]}`
+export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
 
 /** `1 risky and 2 notable findings`. Undefined if all are fine. */
 export function countFindings(findings: readonly { readonly severity: Severity }[]): string | undefined {

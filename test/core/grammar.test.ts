@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { capitalize, formatList, formatOrdinal } from '../../src/core/text/grammar.ts'
+import { capitalize, formatList, formatOrdinal, withArticle } from '../../src/core/text/grammar.ts'
 
 test('ordinals have the right suffix', () =>
   expect([1, 2, 3, 4, 10, 11, 12, 13, 21, 112].map(formatOrdinal).join(' ')).toBe(
@@ -15,3 +15,8 @@ test.each(['n1 resigns', 'send() fails', 'linger.ms expires', 'acks=1', 'tcp_ret
 )
 
 test('a list ends with its conjunction', () => expect(formatList(['a', 'b', 'c'], 'or')).toBe('a, b or c'))
+
+test.each(['a TimeoutException', 'an IllegalStateException', 'a producer', 'an admin client'])(
+  'the article of "%s" follows its first letter',
+  (text) => expect(withArticle(text.replace(/^an? /, ''))).toBe(text),
+)
