@@ -75,7 +75,11 @@ export function createWorkerClient(
     send(request) {
       latest = request
       clearTimeout(watch)
-      if (failures >= MAX_FAILURES) port = connected()
+      if (failures >= MAX_FAILURES) {
+        // This worker gets 1 try, and also takes the requests that come before its first response.
+        failures = MAX_FAILURES - 1
+        port = connected()
+      }
       watch = setTimeout(() => fail('The worker does not respond.'), RESPONSE_TIMEOUT_MS)
       port.postMessage(request)
     },
