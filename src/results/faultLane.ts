@@ -6,8 +6,9 @@ import { capitalize, formatList } from '../core/text/grammar.ts'
 import { labOf } from '../labs/index.ts'
 import { faultHasDuration, hostName } from '../scenario/faultFields.ts'
 import type { Fault } from '../scenario/faults.ts'
-import { isFaultEnabledIn, nameFault } from '../scenario/faultTexts.ts'
+import { nameFault } from '../scenario/faultTexts.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { isFaultEnabledIn } from '../scenario/variantWorld.ts'
 import type { Run } from './run.ts'
 
 type Entry = { readonly from: number; readonly to: number; readonly tone: Tone; readonly label: string }

@@ -7,13 +7,14 @@ import { settingKeys } from '../kafka/settings/form.ts'
 import { INT_MAX, settingOf } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { componentOf } from '../labs/index.ts'
-import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
+import { describeFault } from '../scenario/faultTexts.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
 import { changedInputsOf } from '../scenario/inputs/inputs.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../scenario/switches.ts'
 import { shortSwitchText } from '../scenario/switchLabels.ts'
+import { isFaultEnabledIn } from '../scenario/variantWorld.ts'
 
 /** A name lists at most this many differences. */
 const MAX_PARTS = 2

@@ -1,4 +1,4 @@
-// Fault descriptions and helpers shared by the fault list and the timeline.
+// Describes faults in words.
 
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { formatOrdinal, withArticle } from '../core/text/grammar.ts'
@@ -6,8 +6,7 @@ import { labOf } from '../labs/index.ts'
 import { faultHasDuration, faultKindOf, faultLabel, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { messageLabel } from './faults.ts'
-import type { Node, Scenario, Variant } from './scenario.ts'
-import { endOf } from './scenario.ts'
+import type { Node } from './scenario.ts'
 
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 
@@ -65,22 +64,3 @@ export function describeFault(fault: Fault, nodes: readonly Node[], lab: string)
 export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
   describeFault(fault, nodes, lab) +
   (formatFaultInterval(fault, lab) === '' && !faultWordingOf({ lab }, fault.kind) ? ' from 0 s' : '')
-
-/** Whether a fault is enabled in a variant. */
-export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>
-  world?.faults?.find(([fault]) => fault === index)?.[1] ?? on
-
-/** The index of the first node without a fault, or 0 if all have one. */
-export function firstHealthyNode({ world: { nodes, faults } }: Scenario): number {
-  const sound = nodes.findIndex((_, node) => !faults.some((fault) => fault.node === node))
-  return Math.max(sound, 0)
-}
-
-/**
- * Places a copy of a fault so that it does not overlap the original: right after it, or on the next broker if the
- * original does not end within the run.
- */
-export function placementOfCopy({ at, until, node }: Fault, scenario: Scenario): Partial<Fault> {
-  if (until !== undefined && until < endOf(scenario)) return { at: until, until: until + until - at }
-  return { node: (node + 1) % scenario.world.nodes.length }
-}

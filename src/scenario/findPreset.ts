@@ -2,9 +2,9 @@
 
 import { labOf, labs } from '../labs/index.ts'
 import type { Lab } from '../labs/lab.ts'
-import { isFaultEnabledIn } from './faultTexts.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
+import { isFaultEnabledIn } from './variantWorld.ts'
 
 const latestOf = ({ presets }: Lab): readonly Preset[] =>
   presets.filter(({ id, revision }) => !presets.some((other) => other.id === id && other.revision > revision))

@@ -2,6 +2,7 @@
 
 import { assert } from '../core/assert.ts'
 import type { Lab } from '../labs/lab.ts'
+import type { Fault } from './faults.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
 /** The shared world with the variant's overrides applied. */
@@ -17,6 +18,10 @@ export function worldOf(scenario: Scenario, variant: number): World {
     faults: own.size === 0 ? world.faults : world.faults.map((fault, i) => ({ ...fault, on: own.get(i) ?? fault.on })),
   }
 }
+
+/** Whether a fault is enabled in a variant. */
+export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>
+  world?.faults?.find(([fault]) => fault === index)?.[1] ?? on
 
 /** The random seed of a variant. */
 export const seedOf = (scenario: Scenario, variant: number): number =>

@@ -6,11 +6,12 @@ import { formatNumber } from '../core/text/number.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { labOf } from '../labs/index.ts'
-import { describeFault, isFaultEnabledIn } from '../scenario/faultTexts.ts'
+import { describeFault } from '../scenario/faultTexts.ts'
 import { formatInputValue, type Input } from '../scenario/inputs/input.ts'
 import { changedInputsOf } from '../scenario/inputs/inputs.ts'
 import { changedSwitches, switchValue } from '../scenario/switches.ts'
 import { shortSwitchText } from '../scenario/switchLabels.ts'
+import { isFaultEnabledIn } from '../scenario/variantWorld.ts'
 import type { Sweep } from './sweep.ts'
 
 /** The cluster, the faults by number, and each variant's release and changed values. */

@@ -3,16 +3,13 @@
 import { subjectOf } from '../../../core/trace/trace.ts'
 import { labOf } from '../../../labs/index.ts'
 import { addFault, copyFault, removeFault, updateFault } from '../../../scenario/edit/edit.ts'
+import { firstHealthyNode, placementOfCopy } from '../../../scenario/edit/faultPlacement.ts'
 import { setFaultInAllVariants } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn, faultLabel, faultWordingOf } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import {
-  accessibleFaultLabel,
-  firstHealthyNode,
-  isFaultEnabledIn,
-  placementOfCopy,
-} from '../../../scenario/faultTexts.ts'
+import { accessibleFaultLabel } from '../../../scenario/faultTexts.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
 import { panToCenter } from '../../../timeline/axis/view.ts'
 import type { FaultActions } from '../../../timeline/faults/actions.ts'
 import type { TimelineFault } from '../../../timeline/faults/band.ts'

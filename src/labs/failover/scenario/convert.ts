@@ -3,9 +3,9 @@
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { removeFault } from '../../../scenario/edit/edit.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { isFaultEnabledIn } from '../../../scenario/faultTexts.ts'
 import { parse } from '../../../scenario/parse/parse.ts'
 import { limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
 import { failoverFaults, isClusterFault } from '../faults.ts'
 import { defaultFailover, type Failover, failoverBounds } from './types.ts'
 

@@ -2,7 +2,7 @@
 
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import { code } from '../../../../core/text/richText.ts'
-import { isFaultEnabledIn } from '../../../../scenario/faultTexts.ts'
+import { isFaultEnabledIn } from '../../../../scenario/variantWorld.ts'
 import type { LabModel } from '../../../model.ts'
 import { outcomeOf } from '../headline/outcome.ts'
 
