@@ -1,6 +1,7 @@
 // Finds Kafka's messages, release and settings in a log of any length, with bounded memory. Of the log's text, the
 // result has only times.
 
+import { groupBy } from '../core/groupBy.ts'
 import { namedReleaseIn } from '../doctor/input/release.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { compareVersions } from '../kafka/versions.ts'
@@ -53,7 +54,7 @@ const MAX_UNKNOWN_LINES = 5
 /** A pattern sees this many characters before and after its clue. */
 const AROUND = 400
 
-const byClue = new Map(messages.map(({ clue }) => [clue, messages.filter((each) => each.clue === clue)]))
+const byClue = groupBy(messages, ({ clue }) => clue)
 const CLUE = new RegExp([...byClue.keys()].map((clue) => clue.replace(/[.()]/g, '\\$&')).join('|'), 'g')
 const TIME = /(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/
 const EPOCH = /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})\b|"epochSecond": ?(\d{10})\b/

@@ -1,5 +1,6 @@
 // The lane above the variants. It shows the faults of a scenario, or the steps of its schedule.
 
+import { groupBy } from '../core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../core/lanes/columns.ts'
 import type { Lane, Tone } from '../core/lanes/lane.ts'
 import { capitalize, formatList } from '../core/text/grammar.ts'
@@ -58,8 +59,7 @@ function faultEntries(scenario: Scenario, until: number): Entry[] {
     const { length } = variants.filter((variant) => isFaultEnabledIn(variant, index, fault))
     if (length === 0 || fault.node >= world.nodes.length || fault.at > until) return []
     const share = length < variants.length ? ` · in ${length} of ${variants.length} variants` : ''
-    const name = nameFault(fault, world.nodes, lab)
-    const label = (/^n\d/.test(name) ? name : capitalize(name)) + share
+    const label = capitalize(nameFault(fault, world.nodes, lab)) + share
     return [{ from: fault.at, to: endOf(fault), tone: 'fault', label, host: hostName(fault.node, world.nodes, lab) }]
   })
   return (entries.length > USUAL_ROWS ? merged(entries) : entries).sort((a, b) => a.from - b.from)
@@ -70,8 +70,7 @@ function merged(entries: readonly FaultEntry[]): Entry[] {
   const rest = ({ label, host }: FaultEntry): string =>
     label.toLowerCase().startsWith(host.toLowerCase()) ? label.slice(host.length) : label
   const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
-  return [...new Set(entries.map(keyOf))].map((key) => {
-    const [first, ...others] = entries.filter((entry) => keyOf(entry) === key)
+  return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
     const hosts = [...new Set([first, ...others].map(({ host }) => host))]
     const names = hosts.length > MAX_NAMED_HOSTS ? `${hosts[0]} and ${hosts.length - 1} others` : formatList(hosts)
     return hosts.length > 1 ? { ...first, label: `Each of ${names}${rest(first)}` } : first

@@ -6,6 +6,7 @@
 // difference. A longest common subsequence would treat a run that is 50 ms later as identical, but timing is what the
 // user wants to compare.
 
+import { groupBy } from '../core/groupBy.ts'
 import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../core/text/richText.ts'
 import { type EventKind, FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
 import { fieldAt, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
@@ -213,15 +214,9 @@ function unmatched(
   b: EventCursor,
   ofB: readonly number[],
 ): [number[], number[]] {
-  const waiting = new Map<string, number[]>()
   // Fast path for the most common case: only one run has events at this instant.
   if (ofA.length === 0 || ofB.length === 0) return [[...ofA], [...ofB]]
-  for (const row of ofB.toReversed()) {
-    const key = b.keyOf(row)
-    const likes = waiting.get(key)
-    if (likes) likes.push(row)
-    else waiting.set(key, [row])
-  }
+  const waiting = groupBy(ofB.toReversed(), (row) => b.keyOf(row))
   const left = ofA.filter((row) => waiting.get(a.keyOf(row))?.pop() === undefined)
   return [left, [...waiting.values()].flat().sort((x, y) => x - y)]
 }

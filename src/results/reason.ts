@@ -1,10 +1,10 @@
 // The line below the headline. It names a cause only if an analysis has tested it.
 
+import { groupBy } from '../core/groupBy.ts'
 import { formatCount, formatList } from '../core/text/grammar.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import { asSentence, joinRichText } from '../core/text/richText.ts'
 import { hostName } from '../scenario/faultFields.ts'
-import type { Fault } from '../scenario/faults.ts'
 import { describeFault } from '../scenario/faultTexts.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { isFaultEnabledIn } from '../scenario/variantWorld.ts'
@@ -37,11 +37,10 @@ export function describeFaults(
   indexes: readonly number[],
   most: number = MAX_NAMED_FAULTS,
 ): string {
-  const groups = new Map<string, Fault[]>()
-  for (const fault of indexes.map((index) => world.faults[index])) {
-    const key = JSON.stringify({ ...fault, on: true, node: fault.kind === 'lose message' ? fault.node : 0 })
-    groups.set(key, [...(groups.get(key) ?? []), fault])
-  }
+  const groups = groupBy(
+    indexes.map((index) => world.faults[index]),
+    (fault) => JSON.stringify({ ...fault, on: true, node: fault.kind === 'lose message' ? fault.node : 0 }),
+  )
   const clauses = [...groups.values()].slice(0, most).map(([first, ...others]) => {
     const hosts = others.map(({ node }) => hostName(node, world.nodes, lab))
     const who = hosts.length > 3 ? `${hosts.length} others` : formatList(hosts)

@@ -1,13 +1,12 @@
 // Says when a run ends before its outcome is known, and what a longer run shows.
 
-import { severities } from '../core/measure.ts'
 import { formatDuration, formatPreciseDuration } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
 import type { Measured } from '../runs/outcome.ts'
 import { isSettled } from '../runs/outcome.ts'
 import { limits } from '../scenario/scenario.ts'
 import { headlineText, sentenceOf } from './headline.ts'
-import { rankOf } from './measures.ts'
+import { isBad, rankOf } from './measures.ts'
 import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -27,7 +26,7 @@ function describeOngoing({ scenario }: Run, { progress }: Measured): string | un
 function changesResult({ readings, longer }: Run, variant: number): boolean {
   return Object.entries(longer?.readings[variant] ?? {}).some(([id, later]) => {
     const now = readings[variant][id]
-    return Math.max(rankOf(later), rankOf(now)) >= severities.indexOf('problem') && later?.value !== now?.value
+    return (isBad(later) || isBad(now)) && later?.value !== now?.value
   })
 }
 

@@ -1,10 +1,9 @@
 // Builds the sawtooth track that shows the time left on a timer that is reset repeatedly. Each tooth lasts from one
 // reset to the next.
 
+import { NEVER } from '../time.ts'
 import { type Labels, TrackColumns } from './columns.ts'
 import type { Track } from './lane.ts'
-
-const FOREVER = Number.POSITIVE_INFINITY
 
 export class TimeLeftColumns {
   private readonly teeth: TrackColumns
@@ -25,12 +24,12 @@ export class TimeLeftColumns {
 
   /** The deadline of the current tooth, or NEVER if the timer is not running. */
   get deadline(): number {
-    return this.open < 0 ? FOREVER : (this.deadlines[this.open] as number)
+    return this.open < 0 ? NEVER : (this.deadlines[this.open] as number)
   }
 
   /** Starts a tooth when the timer is set. */
   set(at: number, row: number, deadline: number): void {
-    this.open = this.teeth.push(at, FOREVER, 'setting', this.label, row)
+    this.open = this.teeth.push(at, NEVER, 'setting', this.label, row)
     this.deadlines[this.open] = deadline
   }
 

@@ -99,7 +99,7 @@ export const boundsHint = (field: FieldName | Bounds): string => `Use a whole nu
 
 /** The problem with a number in a field, or undefined if it is valid. */
 export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | undefined {
-  const hint = `Use a whole number ${rangeOf(bounds)}.`
+  const hint = boundsHint(bounds)
   const { name, min, max } = bounds
   if (!Number.isFinite(n)) return { path, what: `${name} must be a number.`, hint }
   if (!Number.isInteger(n))
