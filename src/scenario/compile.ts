@@ -27,10 +27,8 @@ type Options = {
 
 /** The scenario must have passed `parse`, and `model` must be that of its lab. */
 export function planOf(model: LabModel, scenario: Scenario, { rowLimit, extend = true }: Options = {}): Plan {
-  const { lab, until, variants, world } = scenario
+  const { lab, until, variants } = scenario
   const inputsOf = (of: Scenario): RunInput[] => variants.map((_, variant) => model.compile(of, variant, rowLimit))
-  const faults = variants.flatMap((_, variant) => worldOf(scenario, variant).faults)
-  const times = faults.flatMap(({ on, node, at, until: end = at }) => (on && node < world.nodes.length ? end : []))
   return {
     lab,
     until,
@@ -38,6 +36,16 @@ export function planOf(model: LabModel, scenario: Scenario, { rowLimit, extend =
     ...(extend &&
       until !== 'auto' &&
       !labOf(scenario).steps && { openInputs: inputsOf({ ...scenario, until: 'auto' }) }),
-    faultsEndAt: Math.max(0, ...times),
+    faultsEndAt: faultsEndOf(scenario),
   }
+}
+
+/** When the last fault of any variant starts or ends, in ms. */
+export function faultsEndOf(scenario: Scenario): number {
+  const { variants, world } = scenario
+  const faults = variants.flatMap((_, variant) => worldOf(scenario, variant).faults)
+  return Math.max(
+    0,
+    ...faults.flatMap(({ on, node, at, until = at }) => (on && node < world.nodes.length ? until : [])),
+  )
 }

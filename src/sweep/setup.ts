@@ -5,10 +5,12 @@ import { faultsOf, withoutFaults } from '../analysis/changes.ts'
 import { movableFaults, withFaultsLater } from '../analysis/conditions.ts'
 import { trialOf } from '../analysis/tester.ts'
 import type { Readings } from '../core/measure.ts'
+import { ceilToSeconds } from '../core/time.ts'
 import { type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import type { Condition } from '../labs/model.ts'
 import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
+import { faultsEndOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
 import type { Question } from './question.ts'
@@ -168,13 +170,7 @@ export class Setup {
   trialOf(tested: Case): Trial {
     const scenario = this.scenarioOf(tested)
     const own = scenario.until === 'auto' ? 0 : scenario.until
-    const faultsEndAt = Math.max(
-      0,
-      ...faultsOf(scenario)
-        .map((n) => scenario.world.faults[n])
-        .map(({ at, until = at }) => until),
-    )
-    const enough = Math.min(Math.ceil((faultsEndAt + AFTER_FAULTS_MS) / 1000) * 1000, limits.untilMs)
+    const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
     const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }
     const open: Scenario = this.hasFixedLength ? scenario : { ...scenario, until: 'auto' }
     return trialOf(this.question.model, { scenario: open }, length, MAX_RUN_EVENTS)
