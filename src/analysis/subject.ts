@@ -2,11 +2,10 @@
 
 import type { Readings } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import { differenceOf, isBad, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
+import { differenceOf, isBad, isChosenMeasure, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
-import { sourcePresetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import type { Length } from './tester.ts'
@@ -83,6 +82,6 @@ function measureToExplain(run: Run, readings: Readings, isLonger: boolean): stri
   const main = measureOf(run)
   const [worst = main] = measuresBySeverity({ scenario, readings: [readings] })
   if (isLonger && readings[main]?.severity === 'none') return worst
-  const isChosen = main === (scenario.measure ?? sourcePresetOf(scenario)?.measure) && rankOf(readings[main]) > 0
+  const isChosen = isChosenMeasure(scenario, main) && rankOf(readings[main]) > 0
   return readings[main] && (isChosen || isBad(readings[main]) || !isBad(readings[worst])) ? main : worst
 }

@@ -8,7 +8,8 @@ import { formatNumber } from '../core/text/number.ts'
 import { differsFromPreset, sourcePresetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatStop } from './instants.ts'
-import { amountOf, differenceOf, measureOf, measuresBySeverity, rankOf, toneOf } from './measures.ts'
+import type { Results } from './measures.ts'
+import { amountOf, differenceOf, isChosenMeasure, measureOf, measuresBySeverity, rankOf, toneOf } from './measures.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -17,7 +18,6 @@ import { variantNamesOf } from './variantNames.ts'
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
 
 type Sentence = Headline['sentence']
-type Results = Pick<Run, 'scenario' | 'readings'>
 
 /** The headline about the compared variants: one sentence without its period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
@@ -72,7 +72,7 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   const ranked = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
   const worst = (id: string): number => Math.max(rankOf(ofA[id]), rankOf(ofB[id]))
   const chosen = measureOf(results)
-  const isChosen = chosen === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
+  const isChosen = isChosenMeasure(scenario, chosen)
   // What occurs only in a third variant says nothing about these two.
   const main = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
   if (main === undefined) return undefined

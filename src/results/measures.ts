@@ -8,12 +8,13 @@ import { formatNumber } from '../core/text/number.ts'
 import type { RunEndReason } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../scenario/findPreset.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { formatStop } from './instants.ts'
 import type { Compared, ResultTone, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 
-type Results = Pick<Run, 'scenario' | 'readings'>
+export type Results = Pick<Run, 'scenario' | 'readings'>
 
 /** Values that differ by less than this fraction count as about the same. */
 const NOTABLE_FRACTION = 0.05
@@ -46,6 +47,10 @@ export function measureOf(results: Results): string {
   const needed = worst(ranked[0]) === severities.indexOf('failure') ? worst(ranked[0]) : 1
   return keepsPremise(preset, scenario) && worst(preset.measure) >= needed ? preset.measure : ranked[0]
 }
+
+/** Whether the user or the preset asks for a measure. Otherwise it is only compared if it is the most serious one. */
+export const isChosenMeasure = (scenario: Scenario, id: string): boolean =>
+  id === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
 
 /** How much two readings differ: 2 in kind, 1 in amount or wording, 0 hardly or not at all. */
 export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
