@@ -11,7 +11,6 @@ import { version } from './version.ts'
 export function toMarkdownCard(snapshot: Snapshot): string {
   const { compared, url, date } = snapshot
   const summary = summaryOf(snapshot)
-  const link = url === undefined ? 'The scenario is too long for a link' : markdownLink('Open this run', url)
   const blocks = [
     `### ${line([summary.headline])}`,
     line(reasonOf(snapshot, compared)),
@@ -20,9 +19,15 @@ export function toMarkdownCard(snapshot: Snapshot): string {
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
     line([summary.setup.join(' ')]),
     markdownTable(rowsOf(summary).map((row) => row.map((cell) => withoutAutolinks([cell])))),
-    `${link} · Simulated with Timeout Lab ${version} on ${date}`,
+    cardFooter('Open this run', url, date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+/** The last line of a card. `url` is undefined if the scenario is too long for a link. */
+export function cardFooter(label: string, url: string | undefined, date: string): string {
+  const link = url === undefined ? 'The scenario is too long for a link' : markdownLink(label, url)
+  return `${link} · Simulated with Timeout Lab ${version} on ${date}`
 }
 
 function rowsOf({ variants, differences }: Summary): RichTextPart[][] {

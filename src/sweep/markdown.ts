@@ -1,8 +1,7 @@
 // The review card as GitHub Flavored Markdown. A curve is a Mermaid chart, and a map is a table.
 
 import { markdownCodeBlock, markdownLink, markdownTable } from '../core/text/markdown.ts'
-import { line } from '../export/markdown.ts'
-import { version } from '../export/version.ts'
+import { cardFooter, line } from '../export/markdown.ts'
 import type { Remark } from './answer.ts'
 import { formatPosition, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
@@ -45,15 +44,13 @@ export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): str
       ? [`#### ${line([variants.length > 1 ? `Chart: ${variant.name}` : 'Chart'])}`, ...parts]
       : []
   })
-  const url = urlOf(scenarioOfSweep(sweep))
-  const link = url === undefined ? 'The scenario is too long for a link' : markdownLink('Open this sweep', url)
   const blocks = [
     `### ${line([headline])}`,
     line([summary]),
     title.trim() && line([`Scenario: ${title}`]),
     ...sections.flatMap(({ heading, items }) => [`#### ${line([heading])}`, items.map(itemOf).join('\n')]),
     ...charts,
-    `${link} · Simulated with Timeout Lab ${version} on ${date}`,
+    cardFooter('Open this sweep', urlOf(scenarioOfSweep(sweep)), date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
