@@ -77,7 +77,7 @@ function encodeEdits(preset: Preset, pieces: readonly (readonly [key: string, va
   if (pieces.length === 0) return CODEC + name
   // The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
   const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
-  return `${link}.${checksum(percentDecode(link) ?? link)}`
+  return `${link}.${checksum(percentDecode(link))}`
 }
 
 function encodeCompressed(stored: object): string {
@@ -171,7 +171,7 @@ function splitChecksum(text: string): { readonly body: string; readonly sound: b
 
 function decodeEdits(text: string): Decoded {
   // If the percent-encoding is malformed, the checksum cannot match either.
-  const seal = splitChecksum(percentDecode(text) ?? text)
+  const seal = splitChecksum(percentDecode(text))
   const raw = seal ? text.slice(0, text.lastIndexOf('.')) : text
   const [head = '', ...edits] = raw.split('&')
   const preset = namedPreset(head.slice('c1.e.'.length))
@@ -212,7 +212,7 @@ function parseParams(params: LinkParams, text: string, seal: ReturnType<typeof s
 function parseParam(piece: string): readonly [string, string] {
   const [key = '', ...value] = piece.split('=')
   const text = value.join('=').replaceAll('+', ' ')
-  return [key, percentDecode(text) ?? text]
+  return [key, percentDecode(text)]
 }
 
 /** The first problem, and how many more there are. */

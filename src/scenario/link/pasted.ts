@@ -83,7 +83,7 @@ function checkedLinks(text: string): readonly Found[] {
         if (bySum.has(sum)) break
         const body = rest.slice(0, index)
         const link = `${body}.${sum}`
-        if (checksum(percentDecode(body) ?? body) === sum) bySum.set(sum, { link, after: rest.slice(link.length) })
+        if (checksum(percentDecode(body)) === sum) bySum.set(sum, { link, after: rest.slice(link.length) })
       }
     }
   }
