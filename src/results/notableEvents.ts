@@ -14,9 +14,9 @@ export function notableRows(trace: Trace): Int32Array {
   const rows = new Int32Array(trace.rows)
   let count = 0
   for (let row = 0; row < trace.rows; row++) if (!isQuiet(kindOf(trace, row))) rows[count++] = row
-  const telling = rows.slice(0, count)
-  cache.set(trace, telling)
-  return telling
+  const notable = rows.slice(0, count)
+  cache.set(trace, notable)
+  return notable
 }
 
 /** The number of rows strictly before an instant. `rows` must be in ascending order. */

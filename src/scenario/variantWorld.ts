@@ -34,5 +34,5 @@ export function variantOf(scenario: Scenario, index: number): Variant {
 }
 
 /** The fields that a variant can override in a lab, besides settings and behavior. */
-export const variantWorldOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
+export const overridableFieldsOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
   world === 'none' ? [] : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter'] as const) : [])]

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventQueue } from '../../src/core/engine/eventQueue.ts'
 
-test('entries are ordered by time, class, key and insertion', () => {
+test('entries are ordered by time, rank, key and insertion', () => {
   const entry = fc.record({ at: fc.nat(5), rank: fc.nat(3), key: fc.nat(2) })
   fc.assert(
     fc.property(fc.array(entry, { maxLength: 600 }), (entries) => {

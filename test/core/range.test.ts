@@ -6,7 +6,7 @@ import { clipRange, type Range, rangeBetween } from '../../src/core/range.ts'
 
 const RUN = 1000
 
-describe('between', () => {
+describe('rangeBetween', () => {
   test.each<readonly [name: string, a: number, b: number, range: Range]>([
     ['the range spans the 2 times', 100, 300, { from: 100, to: 300 }],
     ['their order does not matter', 300, 100, { from: 100, to: 300 }],
@@ -31,7 +31,7 @@ describe('between', () => {
   })
 })
 
-describe('partWithin', () => {
+describe('clipRange', () => {
   test.each<readonly [name: string, range: Range, part: Range | undefined]>([
     ['a range within the run is unchanged', { from: 10, to: 20 }, { from: 10, to: 20 }],
     ['a range is clipped at the end', { from: 900, to: 1200 }, { from: 900, to: RUN }],

@@ -8,13 +8,13 @@ type InnerTrack = InnerLaneColumns['tracks'][number]
 /** The number of inner lanes shown at once. More would be unreadable. */
 export const MAX_INNER_LANES = 50
 
-/** The index of the first inner lane to show: `asked`, or the start of the last page if `asked` is out of range. */
+/** The index of the first inner lane to show: `wanted`, or the start of the last page if `wanted` is out of range. */
 export function innerPageStart({ inside }: Lane, wanted: number): number {
   const count = inside?.names.length ?? 0
   return wanted < count ? wanted : Math.max(count - MAX_INNER_LANES, 0)
 }
 
-/** Up to `count` inner lanes, starting at index `asked`. */
+/** Up to `count` inner lanes, starting at index `wanted`. */
 export function innerLanesOf(lane: Lane, wanted: number, count = MAX_INNER_LANES): Lane[] {
   const { labels, inside } = lane
   if (!inside) return []

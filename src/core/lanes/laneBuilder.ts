@@ -39,7 +39,7 @@ export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder
 }
 
 /** Runs a builder to completion and returns the lanes. */
-export function buildLanes(drawing: LaneBuilder): LaneGroup {
-  while (!drawing.advance(Number.POSITIVE_INFINITY));
-  return drawing.finish()
+export function buildLanes(builder: LaneBuilder): LaneGroup {
+  while (!builder.advance(Number.POSITIVE_INFINITY));
+  return builder.finish()
 }

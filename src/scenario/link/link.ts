@@ -163,25 +163,25 @@ const TRUNCATED_LINK = 'The end of this link is missing.'
 const missingChecksumMessage = (text: string): string =>
   /\.[0-9a-f]{8}([^.]{1,40}|&[^&]*)$/.test(text) ? EXTRA_TEXT : TRUNCATED_LINK
 
-/** The text before the checksum, and whether the checksum matches. Undefined if there is no checksum. */
-function splitChecksum(text: string): { readonly body: string; readonly sound: boolean } | undefined {
-  const [, body, seal] = /^(.*)\.([0-9a-f]{8})$/s.exec(text) ?? []
-  return body === undefined ? undefined : { body, sound: checksum(body) === seal }
+/** Whether the checksum at the end of a text matches. Undefined if there is none. */
+function verifyChecksum(text: string): { readonly matches: boolean } | undefined {
+  const [, body, sum] = /^(.*)\.([0-9a-f]{8})$/s.exec(text) ?? []
+  return body === undefined ? undefined : { matches: checksum(body) === sum }
 }
 
 function decodeEdits(text: string): Decoded {
   // If the percent-encoding is malformed, the checksum cannot match either.
-  const seal = splitChecksum(percentDecode(text))
-  const raw = seal ? text.slice(0, text.lastIndexOf('.')) : text
+  const sum = verifyChecksum(percentDecode(text))
+  const raw = sum ? text.slice(0, text.lastIndexOf('.')) : text
   const [head = '', ...edits] = raw.split('&')
   const preset = namedPreset(head.slice('c1.e.'.length))
   if (!preset) return unknownPresetFailure(head.slice('c1.e.'.length))
   // The last parameter of a truncated link may be incomplete.
-  const change = new Map((seal ? edits : edits.slice(0, -1)).map(parseParam))
+  const change = new Map((sum ? edits : edits.slice(0, -1)).map(parseParam))
   const [key, value] = KEEP_WORDING
   const keepsWording = change.get(key) === value
   if (keepsWording) change.delete(key)
-  const decoded = parseParams(mergeParams(linkParamsOf(preset.scenario), change), text, seal)
+  const decoded = parseParams(mergeParams(linkParamsOf(preset.scenario), change), text, sum)
   return keepsWording ? decoded : mapScenario(decoded, (scenario) => rewordEdits(scenario, preset, change))
 }
 
@@ -190,21 +190,21 @@ function mapScenario(decoded: Decoded, map: (scenario: Scenario) => Scenario): D
   return decoded.kept ? { ...decoded, kept: map(decoded.kept) } : decoded
 }
 
-function parseParams(params: LinkParams, text: string, seal: ReturnType<typeof splitChecksum>): Decoded {
-  const { input, strange } = inputFromParams(params)
+function parseParams(params: LinkParams, text: string, sum: ReturnType<typeof verifyChecksum>): Decoded {
+  const { input, unknownKeys } = inputFromParams(params)
   const parsed = parse(input)
-  if (!seal) return partialRecovery(missingChecksumMessage(text), salvage(input), 'The readable part')
-  if (!seal.sound)
+  if (!sum) return partialRecovery(missingChecksumMessage(text), salvage(input), 'The readable part')
+  if (!sum.matches)
     return partialRecovery(
       'This link was changed, so its checksum does not match.',
       salvage(input),
       'The readable part',
     )
-  if ('scenario' in parsed && strange.length === 0) return parsed
+  if ('scenario' in parsed && unknownKeys.length === 0) return parsed
   const what =
     'problems' in parsed
       ? summarizeProblems(parsed.problems)
-      : `This link has an unknown parameter: ${strange[0]?.slice(0, 40)}.`
+      : `This link has an unknown parameter: ${unknownKeys[0]?.slice(0, 40)}.`
   return partialRecovery(what, salvage(input), 'The valid part')
 }
 
@@ -224,9 +224,9 @@ function summarizeProblems(problems: readonly Problem[]): string {
 }
 
 function decodeCompressed(text: string, rest: string): Decoded {
-  const seal = splitChecksum(text)
-  if (!seal) return decodeFailure(missingChecksumMessage(text), COPY_AGAIN)
-  if (!seal.sound) return decodeFailure('This link is damaged, so its checksum does not match.', COPY_AGAIN)
+  const sum = verifyChecksum(text)
+  if (!sum) return decodeFailure(missingChecksumMessage(text), COPY_AGAIN)
+  if (!sum.matches) return decodeFailure('This link is damaged, so its checksum does not match.', COPY_AGAIN)
   const bytes = fromBase64url(rest.slice(0, rest.lastIndexOf('.')))
   const json = bytes && inflated(bytes)
   if (json === undefined)

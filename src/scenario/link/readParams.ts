@@ -82,8 +82,11 @@ function openedIn(text: string | undefined): unknown {
   return [lane, toZeroBased(numberOrText(first))]
 }
 
-/** Converts parameters to input for `parse`. `strange` lists the unknown keys. */
-export function inputFromParams(pieces: LinkParams): { readonly input: unknown; readonly strange: readonly string[] } {
+/** Converts parameters to input for `parse`. */
+export function inputFromParams(pieces: LinkParams): {
+  readonly input: unknown
+  readonly unknownKeys: readonly string[]
+} {
   const left = new Map(pieces)
   const take = (key: string): string | undefined => {
     const value = left.get(key)
@@ -113,7 +116,7 @@ export function inputFromParams(pieces: LinkParams): { readonly input: unknown; 
     view: viewIn(take),
   })
   const input = { ...head, world, variants, ...chosen }
-  return { input, strange: [...left.keys()] }
+  return { input, unknownKeys: [...left.keys()] }
 }
 
 function viewIn(take: TakeParam): Input | undefined {

@@ -3,7 +3,7 @@
 import { defaultKernel, type Kernel } from '../../kafka/kernel/types.ts'
 import { labOf } from '../../labs/index.ts'
 import { noClientDefaults, type Variant, type Workload, type World } from '../scenario.ts'
-import { variantWorldOf } from '../variantWorld.ts'
+import { overridableFieldsOf } from '../variantWorld.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
 import { fieldBounds } from './fields.ts'
 import { readKernel } from './kernel.ts'
@@ -75,7 +75,7 @@ export function readVariantWorld(
   lab: string,
   reader: Reader,
 ): Variant['world'] {
-  const fields = reader.fields(input, path, variantWorldOf(labOf({ lab })))
+  const fields = reader.fields(input, path, overridableFieldsOf(labOf({ lab })))
   if (!fields) return undefined
   const world = {
     ...optionalField(fields, path, 'kernel', (value, where) => readKernel(value, where, reader)),

@@ -5,7 +5,7 @@ import type { Lab } from '../../labs/lab.ts'
 import { fieldBounds } from '../parse/fields.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
 import { limits, type Variant } from '../scenario.ts'
-import { variantWorldOf } from '../variantWorld.ts'
+import { overridableFieldsOf } from '../variantWorld.ts'
 import { choice, definition, flag, integer, type LabSchema, list, object, pair, type Schema, text } from './parts.ts'
 import { configSchema } from './settings.ts'
 
@@ -46,7 +46,7 @@ export function variantsSchema(lab: Lab, own: LabSchema): Schema {
     knobs: object('The behavior switches that differ from the release.', Object.fromEntries(switches)),
     world: object(
       'A different cluster or network for this variant.',
-      Object.fromEntries(variantWorldOf(lab).map((field) => [field, overrides[field]])),
+      Object.fromEntries(overridableFieldsOf(lab).map((field) => [field, overrides[field]])),
     ),
     parked: { description: 'Settings that the page keeps for other releases. They have no effect.', type: 'object' },
   }

@@ -2,7 +2,7 @@ import { lazy, type RefObject, useRef, useState } from 'react'
 import { labOf } from '../../../labs/index.ts'
 import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
 import { limits } from '../../../scenario/scenario.ts'
-import { variantWorldOf } from '../../../scenario/variantWorld.ts'
+import { overridableFieldsOf } from '../../../scenario/variantWorld.ts'
 import { FieldError } from '../../controls/Field.tsx'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
@@ -77,7 +77,7 @@ export function VariantForms() {
 
 /** Buttons that open a variant's behavior and network forms, and chips for its overrides. */
 function Tools({ variant, index }: VariantProps) {
-  const variantWorld = variantWorldOf(useAppState(({ draft }) => labOf(draft.scenario)))
+  const variantWorld = overridableFieldsOf(useAppState(({ draft }) => labOf(draft.scenario)))
   const [showsBehavior, showBehavior] = useState(false)
   const [showsWorld, showWorld] = useState(() => invalidIndexUnder(/^variants\.(\d+)\.world/) === index)
   const part = useRef<HTMLDivElement>(null)
