@@ -63,7 +63,7 @@ describe('an invalid value is reported at its path', () => {
     ['a way that is listed twice', (s) => (s.world.workload.links = [{ from: 0, to: 1, latency: 5 }, { from: 0, to: 1, latency: 6 }]), 'world.workload.links.1', /listed twice/],
     ['a link without a length', (s) => (s.world.workload.links = [{ from: 0, to: 1 }]), 'world.workload.links.0.latency', /missing/],
     ['a bound that is neither shown nor not', (s) => (s.world.workload.proposedBound = 1000), 'world.workload.proposedBound', /true or false/],
-    ['a fault of a client', (s) => (s.world.faults[0] = { at: 0, kind: 'black hole', node: 0, on: true }), 'world.faults.0.kind', /"black hole" is not known/],
+    ['a fault of a client', (s) => (s.world.faults[0] = { at: 0, kind: 'black hole', node: 0, on: true }), 'world.faults.0.kind', /has no fault "black hole"/],
     ['a segment of TCP to lose', (s) => (s.world.faults[0].message = 'SYN'), 'world.faults.0.message', /"SYN" is not known/],
     ['a link to itself that fails', (s) => (s.world.faults[0].peer = 0), 'world.faults.0.peer', /no link to itself/],
     ['the other node beyond the limit', (s) => (s.world.faults[0].peer = 20), 'world.faults.0.peer', /at most 19/],

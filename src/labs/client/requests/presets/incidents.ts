@@ -75,7 +75,7 @@ export const incidentPresets: readonly Preset[] = [
       produceWorkload([{ at: 0, what: 'send', count: 3 }], { topicKnown: false, oneThread: true }),
       always('no topic'),
     ),
-    variants: [defaults, variant('5 s metadata timeout', '3.9', { [MAX_BLOCK]: 5000 })],
+    variants: [defaults, variant('a short timeout', '3.9', { [MAX_BLOCK]: 5000 })],
   }),
   requestPreset({
     id: 'tls-mismatch',
@@ -133,6 +133,6 @@ export const incidentPresets: readonly Preset[] = [
         calls: (['assign', 'seek', 'poll', 'commitSync'] as const).map((what) => ({ at: 0, what })),
       },
     }),
-    variants: [defaults, { ...variant('10 s API timeout', '3.9'), config: { consumer: { [API]: 10_000 } } }],
+    variants: [defaults, { ...variant('a short timeout', '3.9'), config: { consumer: { [API]: 10_000 } } }],
   }),
 ]
