@@ -87,9 +87,9 @@ const bindImportsOnce = (): Plugin => ({
   transform(code, id) {
     if (!/^src\/(?!app\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id)))) return undefined
     const bind = (_: string, names: string, from: string, offset: number): string =>
-      `import * as module$${offset} from ${from}; const ${names.replaceAll(' as ', ': ')} = module$${offset}`
+      `import * as module$${offset} from ${from}; const ${names.replace(/\* as (\w+)/, '{ ...$1 }').replaceAll(' as ', ': ')} = module$${offset}`
     // No line moves, so the source map stays valid.
-    return { code: code.replace(/^import (\{[^}\n]+\}) from ("\.[^"]+")/gm, bind), map: null }
+    return { code: code.replace(/^import (\{[^}\n]+\}|\* as \w+) from ("\.[^"]+")/gm, bind), map: null }
   },
 })
 
