@@ -46,6 +46,9 @@ function dividedBy(a: Pair, b: Pair): Pair {
 /** ln 2 to 106 bits. */
 const LN2: Pair = [0.6931471805599453, 2.3190468138462996e-17]
 
+/** 1/45, 1/43, ..., 1. */
+const ATANH_FACTORS = Array.from({ length: 23 }, (_, n) => dividedBy([1, 0], [45 - 2 * n, 0]))
+
 /** Natural logarithm of a positive number, as a pair: x = m 2^e, ln m = 2 atanh((m - 1) / (m + 1)). */
 function logPair(x: number): Pair {
   let mantissa = x
@@ -55,7 +58,7 @@ function logPair(x: number): Pair {
   const s = dividedBy(sum(mantissa, -1), sum(mantissa, 1))
   const square = times(s, s)
   let series: Pair = [0, 0]
-  for (let n = 45; n >= 1; n -= 2) series = plus(times(series, square), dividedBy([1, 0], [n, 0]))
+  for (const factor of ATANH_FACTORS) series = plus(times(series, square), factor)
   return plus(times(LN2, [exponent, 0]), times([2, 0], times(s, series)))
 }
 

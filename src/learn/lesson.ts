@@ -4,6 +4,7 @@
 
 import { assert } from '../core/assert.ts'
 import type { Tone } from '../core/lanes/lane.ts'
+import { memoize } from '../core/memoize.ts'
 import { fromValue } from '../scenario/file.ts'
 import { describeProblem } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -68,20 +69,15 @@ export type Lesson = {
   readonly steps: readonly Step[]
 }
 
-const scenarios = new WeakMap<Scene, Scenario>()
-
 /** The same object for each call. Throws if the scene is not valid. */
-export function scenarioOfScene(scene: Scene): Scenario {
-  const known = scenarios.get(scene)
-  if (known) return known
+export const scenarioOfScene = memoize((scene: Scene): Scenario => {
   const read = fromValue(scene.scenario)
   assert(
     'scenario' in read && !read.warnings,
     [...('problems' in read ? read.problems : []), ...(read.warnings ?? [])].map(describeProblem).join(),
   )
-  scenarios.set(scene, read.scenario)
   return read.scenario
-}
+})
 
 /** In ms. */
 export const instantOf = (expression: string | undefined, source: Source): number =>

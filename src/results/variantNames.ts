@@ -1,5 +1,6 @@
 // The names under which variants are shown. A scenario keeps the names that it stores.
 
+import { memoize } from '../core/memoize.ts'
 import { formatMillis } from '../core/text/duration.ts'
 import { formatCount, formatList } from '../core/text/grammar.ts'
 import { releaseName } from '../kafka/releases.ts'
@@ -23,17 +24,11 @@ const MAX_LIST_LENGTH = 40
 
 const UNLIMITED_RETRIES = 'unlimited retries'
 
-const cache = new WeakMap<Scenario, readonly string[]>()
-
 /**
  * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
  * states what differs. Variants that differ in nothing get their numbers.
  */
-export function variantNamesOf(scenario: Scenario): readonly string[] {
-  const names = cache.get(scenario) ?? nameVariants(scenario)
-  cache.set(scenario, names)
-  return names
-}
+export const variantNamesOf = memoize((scenario: Scenario): readonly string[] => nameVariants(scenario))
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
 

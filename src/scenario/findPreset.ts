@@ -56,8 +56,8 @@ const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) 
 /** Compares plain data. The order of keys does not matter. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return a === b
-  const [ofA, ofB] = [new Map(Object.entries(a)), Object.entries(b)]
-  return ofA.size === ofB.length && ofB.every(([key, value]) => isEqual(ofA.get(key), value))
+  const keys = Object.keys(b)
+  return keys.length === Object.keys(a).length && keys.every((key) => isEqual(Reflect.get(a, key), Reflect.get(b, key)))
 }
 
 export const sameWorld = (a: Scenario, b: Scenario): boolean => a.world === b.world || isEqual(a.world, b.world)

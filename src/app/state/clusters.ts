@@ -2,10 +2,10 @@
 
 import { buildCluster } from '../../cluster/build.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { memoizePerRun } from './perRun.ts'
+import { memoize } from '../../core/memoize.ts'
 import type { Run } from './state.ts'
 
-const built = memoizePerRun(() => new Map<number, Cluster>())
+const built = memoize(() => new Map<number, Cluster>())
 
 export function clusterIn(run: Run, variant: number): Cluster {
   const cluster = built(run).get(variant) ?? buildCluster(run, variant, run.variants[variant].group)

@@ -1,9 +1,9 @@
 // Compares the events of two variants on demand. Typical runs are compared at once. Long runs continue in slices, so
 // that the page stays responsive.
 
+import { memoize } from '../../core/memoize.ts'
 import { Comparison } from '../../results/firstDifference.ts'
 import type { Compared } from '../../results/result.ts'
-import { memoizePerRun } from './perRun.ts'
 import type { Run } from './state.ts'
 
 /** The number of events compared before yielding to the browser. This takes a few milliseconds. */
@@ -20,7 +20,7 @@ export class PairComparison extends Comparison {
   }
 }
 
-const cacheOf = memoizePerRun(() => new Map<string, PairComparison>())
+const cacheOf = memoize(() => new Map<string, PairComparison>())
 
 /** The comparison of two variants, which may not be done yet. Undefined if there is only one variant. */
 export function comparisonOf(run: Run, [first, second]: Compared): PairComparison | undefined {

@@ -1,14 +1,14 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
+import { memoize } from '../../core/memoize.ts'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { chooseCompared, shortResultsOf } from '../../results/measures.ts'
 import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
-import { memoizePerRun } from './perRun.ts'
 import type { Run } from './state.ts'
 
 /** The result of each variant. */
-export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoizePerRun(({ model, traces, scenario }) =>
+export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoize(({ model, traces, scenario }: Run) =>
   traces.map((trace, variant) => model.resultOf(trace, scenario, variant)),
 )
 
@@ -23,16 +23,16 @@ export const headlineTimes = (run: Run): (number | undefined)[] =>
   })
 
 /** The lanes of each variant, including those that the worker has left out. */
-export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoizePerRun(({ model, variants, traces, scenario }) =>
+export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoize(({ model, variants, traces, scenario }: Run) =>
   variants.map(({ group }, variant) =>
     group.isPartial && model.allLanes ? model.allLanes(traces[variant], model.compile(scenario, variant)) : group,
   ),
 )
 
 /** The result of each variant in a few words. */
-export const bandResultsOf: (run: Run) => readonly ShortResult[] = memoizePerRun(shortResultsOf)
+export const bandResultsOf: (run: Run) => readonly ShortResult[] = memoize(shortResultsOf)
 
-const defaultCompared: (run: Run) => Compared = memoizePerRun(chooseCompared)
+const defaultCompared: (run: Run) => Compared = memoize(chooseCompared)
 
 /** The variants that the headline is about: the user's choice if the run has both, else the default. */
 export const comparedIn = (run: Run, chosen?: Compared): Compared =>

@@ -1,14 +1,14 @@
 // The state that the timeline reads in each frame, without a React render.
 
+import { memoize } from '../../core/memoize.ts'
 import { chainOf } from '../../results/view.ts'
 import type { TimelineViewState, ViewStateSource } from '../../timeline/renderer.ts'
-import { memoizePerRun } from '../state/perRun.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
 import { cursorTime, markedRange, selectedEvent, visibleRange } from '../state/view/view.ts'
 
 type Chain = TimelineViewState['chain']
 
-const chainsOf = memoizePerRun(() => new WeakMap<EventRef, Chain>())
+const chainsOf = memoize(() => new WeakMap<EventRef, Chain>())
 
 function cachedChain(run: Run, event: EventRef): Chain {
   const { variant, row } = event

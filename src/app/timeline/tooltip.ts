@@ -1,5 +1,6 @@
 // The text of a tooltip: the event, its time, and the time since the previous event and the last fault.
 
+import { memoize } from '../../core/memoize.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rowsOfKind, type Trace, timeOfRow } from '../../core/trace/trace.ts'
@@ -30,10 +31,7 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
   return { title: run.model.events.sentence(trace, row), lines }
 }
 
-const faultRows = new WeakMap<Trace, readonly number[]>()
+const faultRowsOf = memoize((trace: Trace): readonly number[] => rowsOfKind(trace, FAULT))
 
-function lastFault(trace: Trace, row: number): number | undefined {
-  const faults = faultRows.get(trace) ?? rowsOfKind(trace, FAULT)
-  faultRows.set(trace, faults)
-  return faults.findLast((fault) => fault <= row)
-}
+const lastFault = (trace: Trace, row: number): number | undefined =>
+  faultRowsOf(trace).findLast((fault) => fault <= row)

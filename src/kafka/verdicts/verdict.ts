@@ -1,5 +1,6 @@
 // What a release does with a complete configuration: it parses each value, then applies the rules of the component.
 
+import { memoize } from '../../core/memoize.ts'
 import { withBase } from './base.ts'
 import { definitionsOf, keysOf, recordedReleaseOf } from './definitions.ts'
 import type { Judgment } from './judgment.ts'
@@ -36,11 +37,7 @@ function unknownKeys({ component, given, base }: GivenConfig, judgment: Judgment
   return Object.keys(given).filter((key) => !isKnown(key))
 }
 
-const judgments = new WeakMap<GivenConfig, Judgment>()
-
-function judgmentOf(config: GivenConfig): Judgment {
-  const known = judgments.get(config)
-  if (known) return known
+const judgmentOf = memoize((config: GivenConfig): Judgment => {
   const { component } = config
   const kafka = recordedReleaseOf(config.kafka)
   const judgment: Judgment = {
@@ -61,9 +58,8 @@ function judgmentOf(config: GivenConfig): Judgment {
   if (definitionsOf(component, kafka).size > 0) rules[component](judgment)
   // The configuration class is complete before a constructor starts.
   judgment.rejections.sort((a, b) => Number(a.stage !== 'config') - Number(b.stage !== 'config'))
-  judgments.set(config, judgment)
   return judgment
-}
+})
 
 /** Unlike Kafka, it continues after a rejection, with the rules whose own inputs are valid. */
 export function verdictOf(config: GivenConfig): Verdict {

@@ -8,6 +8,7 @@
 // that. A digest of the results may follow a link (check.ts). Decoding ignores it.
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
+import { memoize } from '../../core/memoize.ts'
 import type { Problem } from '../../core/problem.ts'
 import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
@@ -53,13 +54,15 @@ export function encode(scenario: Scenario): string {
   return compressed.length < readable.length ? compressed : readable
 }
 
+const paramsOfPreset = memoize(({ scenario }: Preset): LinkParams => linkParamsOf(scenario))
+
 /** Writes the differences from the preset that gives the shortest link. An earlier revision wins a tie, so links stay. */
 function encodeReadable(scenario: Scenario): string {
   const params = linkParamsOf(scenario)
   const { preset, change, link } = relatedPresets(scenario)
     .filter((preset) => scenario.vary || !preset.scenario.vary)
     .map((preset) => {
-      const change = diffParams(params, linkParamsOf(preset.scenario))
+      const change = diffParams(params, paramsOfPreset(preset))
       return { preset, change, link: encodeEdits(preset, [...change]) }
     })
     .reduce((a, b) => ((b.link.length - a.link.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
@@ -181,7 +184,7 @@ function decodeEdits(text: string): Decoded {
   const [key, value] = KEEP_WORDING
   const keepsWording = change.get(key) === value
   if (keepsWording) change.delete(key)
-  const decoded = parseParams(mergeParams(linkParamsOf(preset.scenario), change), text, sum)
+  const decoded = parseParams(mergeParams(paramsOfPreset(preset), change), text, sum)
   return keepsWording ? decoded : mapScenario(decoded, (scenario) => rewordEdits(scenario, preset, change))
 }
 

@@ -2,7 +2,7 @@
 // ranges.
 
 import type { Track } from '../../core/lanes/lane.ts'
-import { memoizePerTrack } from './perTrack.ts'
+import { memoize } from '../../core/memoize.ts'
 
 const BLOCK = 64
 
@@ -10,7 +10,7 @@ const timeLeftAtEnd = ({ deadline, to }: Track, i: number): number =>
   Math.max((deadline?.[i] ?? 0) - (to[i] as number), 0)
 
 /** The minimum time left in each block of 64 teeth. */
-const blocksOf = memoizePerTrack((track) => {
+const blocksOf = memoize((track: Track) => {
   const blocks = new Float64Array(Math.ceil(track.to.length / BLOCK)).fill(Number.POSITIVE_INFINITY)
   for (let i = 0; i < track.to.length; i++) {
     const block = Math.floor(i / BLOCK)

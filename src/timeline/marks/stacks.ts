@@ -3,9 +3,9 @@
 
 import { upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
+import { memoize } from '../../core/memoize.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { Box } from '../layout.ts'
-import { memoizePerTrack } from './perTrack.ts'
 
 /** From bottom to top: tones for progress, then tones for waiting. */
 const STACK_ORDER = [
@@ -36,7 +36,7 @@ type Stack = {
   readonly most: number
 }
 
-export const stackOf = memoizePerTrack(buildStack)
+export const stackOf = memoize(buildStack)
 
 function buildStack({ from, to, tone }: Track): Stack {
   const at = instantsOf(from, to)

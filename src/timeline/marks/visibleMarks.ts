@@ -3,8 +3,8 @@
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
+import { memoize } from '../../core/memoize.ts'
 import type { Axis } from '../axis/axis.ts'
-import { memoizePerTrack } from './perTrack.ts'
 
 export type MarkVisitor = {
   /** Called for a mark that is drawn individually. */
@@ -63,7 +63,7 @@ const MAX_EARLIER_MARKS = 64
  */
 type Ends = { readonly apart: boolean; readonly latest: Float64Array }
 
-const endsOf = memoizePerTrack(({ from, to }): Ends => {
+const endsOf = memoize(({ from, to }: Track): Ends => {
   const latest = new Float64Array(Math.ceil(to.length / BLOCK)).fill(Number.NEGATIVE_INFINITY)
   let apart = true
   for (let i = 0; i < to.length; i++) {
@@ -121,7 +121,7 @@ const rank = Uint8Array.from(tones, (tone) => TONE_PRIORITY.indexOf(tone))
 const byRank = Uint8Array.from(TONE_PRIORITY, (tone) => tones.indexOf(tone))
 
 /** Prefix sums per tone: the number of marks before each index. */
-const toneCountsOf = memoizePerTrack((track): readonly (Uint32Array | undefined)[] => {
+const toneCountsOf = memoize((track: Track): readonly (Uint32Array | undefined)[] => {
   const counts: (Uint32Array | undefined)[] = TONE_PRIORITY.map(() => undefined)
   for (let i = 0; i < track.tone.length; i++) {
     const place = rank[track.tone[i] as number] as number
@@ -159,7 +159,7 @@ export function isDense(track: Track, { view, width }: Axis): boolean {
 }
 
 /** Prefix sums: the number of lost messages before each index. */
-const lostCountsOf = memoizePerTrack(({ lost }) => {
+const lostCountsOf = memoize(({ lost }: Track) => {
   const tally = new Uint32Array(lost.length + 1)
   for (let i = 0; i < lost.length; i++) tally[i + 1] = (tally[i] as number) + (lost[i] as number)
   return tally

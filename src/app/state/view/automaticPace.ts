@@ -3,10 +3,10 @@
 import type { ClusterMessage } from '../../../cluster/cluster.ts'
 import type { Schedule } from '../../../cluster/pace.ts'
 import { advance, scheduleOf } from '../../../cluster/pace.ts'
+import { memoize } from '../../../core/memoize.ts'
 import type { Range } from '../../../core/range.ts'
 import { labOf } from '../../../labs/index.ts'
 import { clusterIn } from '../clusters.ts'
-import { memoizePerRun } from '../perRun.ts'
 import { comparedIn } from '../results.ts'
 import type { AppState } from '../state.ts'
 
@@ -16,7 +16,7 @@ export type Advance = (state: AppState, range: Range, at: number, elapsed: numbe
 /** In real ms. */
 const STEP_DURATION = 1500
 
-const schedulesOf = memoizePerRun(() => new Map<string, Schedule>())
+const schedulesOf = memoize(() => new Map<string, Schedule>())
 
 export const advanceAutomatically: Advance = ({ run, compared, hideRoutine }, range, at, elapsed) => {
   if (!run) return at

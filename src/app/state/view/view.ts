@@ -1,16 +1,16 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
+import { memoize } from '../../../core/memoize.ts'
 import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { countBefore, notableRows } from '../../../results/notableEvents.ts'
 import type { Compared } from '../../../results/result.ts'
 import { initialEvent } from '../../../results/view.ts'
-import { memoizePerRun } from '../perRun.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
 import { revealedFor } from './visibleLanes.ts'
 
-const defaultSelectionsOf = memoizePerRun(() => new WeakMap<Compared, EventRef>())
+const defaultSelectionsOf = memoize(() => new WeakMap<Compared, EventRef>())
 
 function defaultSelection(run: Run, compared: Compared): EventRef {
   const event = defaultSelectionsOf(run).get(compared) ?? initialEvent(run, compared)

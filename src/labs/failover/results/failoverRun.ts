@@ -1,6 +1,7 @@
 // A run together with its input and its measurements. It has no texts, because the worker uses it too.
 
 import { groupBy } from '../../../core/groupBy.ts'
+import { memoize } from '../../../core/memoize.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'
@@ -26,14 +27,8 @@ export type FailoverRun = RecordOutcomes & {
   partsOf(outage: Outage): Part[]
 }
 
-const cache = new WeakMap<Trace, FailoverRun>()
-
 /** Cached by trace. */
-export function failoverRun(trace: Trace, input: FailoverInput): FailoverRun {
-  const run = cache.get(trace) ?? measure(trace, input)
-  cache.set(trace, run)
-  return run
-}
+export const failoverRun = memoize((trace: Trace, input: FailoverInput): FailoverRun => measure(trace, input))
 
 function measure(trace: Trace, input: FailoverInput): FailoverRun {
   const outcomes = recordOutcomesOf(trace, input)

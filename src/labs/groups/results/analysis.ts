@@ -1,6 +1,7 @@
 // Measures a run from its trace. It has no texts, because the worker uses it too.
 
 import { groupBy } from '../../../core/groupBy.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import {
   fieldOf,
@@ -18,14 +19,8 @@ import { SLOW_COMMIT } from '../trace/rules.ts'
 import { GapFinder, lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
 
-const cache = new WeakMap<Trace, GroupMetrics>()
-
 /** The measurements of a run, cached by trace. */
-export function analyzeRun(trace: Trace, world: GroupWorld): GroupMetrics {
-  const metrics = cache.get(trace) ?? measure(trace, world)
-  cache.set(trace, metrics)
-  return metrics
-}
+export const analyzeRun = memoize((trace: Trace, world: GroupWorld): GroupMetrics => measure(trace, world))
 
 function measure(trace: Trace, world: GroupWorld): GroupMetrics {
   const rowsOf = indexRows(trace)

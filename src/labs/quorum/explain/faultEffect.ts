@@ -1,5 +1,6 @@
 // Which fault dropped a message, and whether a fault changed anything in a quorum.
 
+import { memoize } from '../../../core/memoize.ts'
 import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
 import {
   armedByOf,
@@ -26,14 +27,9 @@ export function faultOfLoss(trace: Trace, row: number): number {
   return cutRows(trace).findLast((cut) => cut < row && dropsMessage(trace, cut, row)) ?? named
 }
 
-const cutRowCache = new WeakMap<Trace, readonly number[]>()
-
-function cutRows(trace: Trace): readonly number[] {
-  const rows =
-    cutRowCache.get(trace) ?? rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') === 'cut link')
-  cutRowCache.set(trace, rows)
-  return rows
-}
+const cutRows = memoize((trace: Trace): readonly number[] =>
+  rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') === 'cut link'),
+)
 
 function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
   if (fieldOf(trace, cut, 'until') <= timeOfRow(trace, lost)) return false

@@ -1,6 +1,7 @@
 // Finds the elections of a run, each with its trigger, its winner and whether it was necessary.
 
 import { lowerBound } from '../../../core/binarySearch.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
 import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -60,14 +61,10 @@ export type Election = {
   readonly isHeard: boolean
 }
 
-const electionCache = new WeakMap<Trace, readonly Election[]>()
-
 /** Cached per trace, so `world` must be the same in all calls for a trace. */
-export function electionsOf(trace: Trace, world: QuorumWorld): readonly Election[] {
-  const found = electionCache.get(trace) ?? readElections(trace, world)
-  electionCache.set(trace, found)
-  return found
-}
+export const electionsOf = memoize((trace: Trace, world: QuorumWorld): readonly Election[] =>
+  readElections(trace, world),
+)
 
 function readElections(trace: Trace, world: QuorumWorld): Election[] {
   const run = quorumHistory(trace)
@@ -177,14 +174,10 @@ export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
       before?.role === 'Prospective' && role !== 'Prospective' && role !== 'Candidate' && epoch === before.epoch,
   )
 
-const timeoutCache = new WeakMap<Trace, readonly StateInterval[]>()
-
 /** The states entered because a fetch timer expired, except timers shortened by a resignation. Cached per trace. */
-export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
-  const found = timeoutCache.get(trace) ?? quorumHistory(trace).stays.filter(({ row }) => isFetchTimeout(trace, row))
-  timeoutCache.set(trace, found)
-  return found
-}
+export const fetchTimeouts = memoize((trace: Trace): readonly StateInterval[] =>
+  quorumHistory(trace).stays.filter(({ row }) => isFetchTimeout(trace, row)),
+)
 
 /** The first resignation by check-quorum, if no node won an election in the whole run. */
 export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateInterval | undefined =>

@@ -1,6 +1,7 @@
 // An index of a run, built in one pass: the states and outages of each node, and the margin at each fetch timer reset.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
@@ -52,17 +53,12 @@ export type QuorumHistory = {
 
 type NodeHistory = Pick<QuorumHistory, 'stays' | 'outs'>
 
-const historyCache = new WeakMap<Trace, QuorumHistory>()
-
 /** Cached per trace. */
-export function quorumHistory(trace: Trace): QuorumHistory {
-  const found = historyCache.get(trace)
-  if (found) return found
+export const quorumHistory = memoize((trace: Trace): QuorumHistory => {
   const pass = new HistoryBuilder(trace)
   for (let row = 0; row < trace.rows; row++) pass.row(row)
-  historyCache.set(trace, pass)
   return pass
-}
+})
 
 type Mutable<T> = { -readonly [key in keyof T]: T[key] }
 

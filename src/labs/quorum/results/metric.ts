@@ -1,5 +1,6 @@
 // The main metric of a quorum run.
 
+import { memoize } from '../../../core/memoize.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
@@ -13,17 +14,11 @@ export type QuorumMetric =
   | { readonly of: 'margin'; readonly ms: number; readonly reset: FetchTimerReset }
   | { readonly of: 'without a working leader'; readonly ms: number }
 
-const metricCache = new WeakMap<Trace, QuorumMetric>()
-
 /**
  * Uses the smallest margin, unless a voter's fetch timer expired, there was an election, or the run ends without a leader. Cached per trace, so `world`
  * must be the same in all calls for a trace.
  */
-export function quorumMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
-  const found = metricCache.get(trace) ?? readMetric(trace, world)
-  metricCache.set(trace, found)
-  return found
-}
+export const quorumMetric = memoize((trace: Trace, world: QuorumWorld): QuorumMetric => readMetric(trace, world))
 
 function readMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
   const tightest = tightestReset(quorumHistory(trace).resets.filter(({ node }) => world.voters.includes(node)))

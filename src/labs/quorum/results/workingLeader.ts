@@ -3,6 +3,7 @@
 // working leader is unnecessary.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { faultRow } from '../../../results/faultEffect.ts'
@@ -40,14 +41,8 @@ export function isConnectedToMajority(run: QuorumHistory, world: QuorumWorld, le
 
 type CutsByLink = ReadonlyMap<number, ReadonlyMap<number, readonly Cut[]>>
 
-const cutCache = new WeakMap<QuorumWorld, CutsByLink>()
-
 /** The cuts by sender, then by receiver. */
-function cutsOf(world: QuorumWorld): CutsByLink {
-  const found = cutCache.get(world) ?? groupByLink(world.cuts)
-  cutCache.set(world, found)
-  return found
-}
+const cutsOf = memoize((world: QuorumWorld): CutsByLink => groupByLink(world.cuts))
 
 function groupByLink(cuts: readonly Cut[]): CutsByLink {
   const ways = new Map<number, Map<number, Cut[]>>()
@@ -70,13 +65,9 @@ export type UnavailableLeader = {
 
 type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavailable: readonly UnavailableLeader[] }
 
-const availabilityCache = new WeakMap<Trace, LeaderAvailability>()
-
-function leaderAvailabilityOf(trace: Trace, world: QuorumWorld): LeaderAvailability {
-  const found = availabilityCache.get(trace) ?? computeAvailability(trace, world)
-  availabilityCache.set(trace, found)
-  return found
-}
+const leaderAvailabilityOf = memoize(
+  (trace: Trace, world: QuorumWorld): LeaderAvailability => computeAvailability(trace, world),
+)
 
 /** The intervals in which there was no leader or it was unavailable. A cut counts only if it dropped a message. */
 export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>

@@ -1,5 +1,6 @@
 // Reads from a trace what happened to each record and when, and whether writes were blocked.
 
+import { memoize } from '../../../core/memoize.ts'
 import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -34,16 +35,8 @@ export type PartitionOutcomes = {
   readonly leaderless: readonly number[]
 }
 
-const outcomeCache = new WeakMap<Trace, PartitionOutcomes>()
-
 /** The outcomes at the end of a run, cached per trace. */
-export function partitionOutcomes(trace: Trace): PartitionOutcomes {
-  const found = outcomeCache.get(trace)
-  if (found) return found
-  const outcomes = readOutcomes(trace)
-  outcomeCache.set(trace, outcomes)
-  return outcomes
-}
+export const partitionOutcomes = memoize((trace: Trace): PartitionOutcomes => readOutcomes(trace))
 
 const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id'>>([
   [kind.ACKNOWLEDGED, 'acked'],

@@ -1,5 +1,6 @@
 // The names of brokers in event descriptions.
 
+import { memoize } from '../../../core/memoize.ts'
 import { kindOf, type Subject, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { CONNECT } from '../trace/events.ts'
@@ -24,12 +25,8 @@ function peerName(trace: Trace, { name, node, host }: Subject): string {
   return hostsUsedTwice(trace).has(host) ? `${name} (node ${node})` : name
 }
 
-const usedTwice = new WeakMap<Trace, ReadonlySet<number | undefined>>()
-
 /** The hosts that the client connects to under both their bootstrap id and their broker id. */
-function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
-  const known = usedTwice.get(trace)
-  if (known) return known
+const hostsUsedTwice = memoize((trace: Trace): ReadonlySet<number | undefined> => {
   const tried = new Set<number>()
   for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === CONNECT) tried.add(subjectOf(trace, row))
   const once = new Set<number | undefined>()
@@ -38,9 +35,8 @@ function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
     const { host } = trace.subjects[subject] as Subject
     ;(once.has(host) ? twice : once).add(host)
   }
-  usedTwice.set(trace, twice)
   return twice
-}
+})
 
 /** Whether the client's caller is a producer's Sender. */
 export const isProducerTrace = ({ subjects }: Trace): boolean =>

@@ -1,6 +1,7 @@
 // Finds the timers that are armed at an instant. A trace is scanned once and cached, because each cursor move makes a
 // query.
 
+import { memoize } from '../../../core/memoize.ts'
 import { type DecidedBy, rules } from '../../../core/trace/rules.ts'
 import {
   causeOf,
@@ -66,17 +67,11 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   return undefined
 }
 
-const timerCache = new WeakMap<Trace, readonly Timer[]>()
-
-function timersOf(trace: Trace, bound: BatchExpirySetting): readonly Timer[] {
-  const found = timerCache.get(trace)
-  if (found) return found
+const timersOf = memoize((trace: Trace, bound: BatchExpirySetting): readonly Timer[] => {
   const pass = new TimerCollector(trace, bound)
   for (let row = 0; row < trace.rows; row++) pass.row(row)
-  const timers = pass.finish()
-  timerCache.set(trace, timers)
-  return timers
-}
+  return pass.finish()
+})
 
 type MutableTimer = { name: string; row: number; armedAt: number; deadline: number; owner: DecidedBy; until: number }
 

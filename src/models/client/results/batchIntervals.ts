@@ -3,6 +3,7 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { groupBy } from '../../../core/groupBy.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
@@ -244,16 +245,11 @@ const isContinued = (last: WaitInterval, details: IntervalDetails): boolean =>
 const lastStartedIndex = (attempts: readonly ConnectionAttempt[], at: number): number =>
   countUpTo(attempts, at, (attempt) => attempt.at) - 1
 
-const attemptCache = new WeakMap<Trace, ReadonlyMap<number, readonly ConnectionAttempt[]>>()
-
 /** The attempts of a run, keyed by the subject index of their connection. */
-function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly ConnectionAttempt[]> {
-  const found = attemptCache.get(trace)
-  if (found) return found
-  const bySubject = groupBy(connectionAttemptsIn(trace, trace.rows), ({ row }) => subjectOf(trace, row))
-  attemptCache.set(trace, bySubject)
-  return bySubject
-}
+const attemptsBySubject = memoize(
+  (trace: Trace): ReadonlyMap<number, readonly ConnectionAttempt[]> =>
+    groupBy(connectionAttemptsIn(trace, trace.rows), ({ row }) => subjectOf(trace, row)),
+)
 
 /** The CONNECTED row of an attempt, or -1. */
 function connectedRow(trace: Trace, { row }: ConnectionAttempt): number {

@@ -1,5 +1,6 @@
 // The connection attempts of a run: when each started, when it became ready, and how it ended.
 
+import { memoize } from '../../../core/memoize.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
@@ -97,21 +98,16 @@ export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAtte
   return all
 }
 
-const expiryRules = new WeakMap<Trace, number>()
-
 /**
  * The rule by which an in-flight request would time out. If selects wait for request deadlines, only the request fails.
  * Otherwise its connection is closed.
  */
-export function expiryRule(trace: Trace): number {
-  const known = expiryRules.get(trace)
-  if (known !== undefined) return known
+export const expiryRule = memoize((trace: Trace): number => {
   let found: number = REQUEST_TIMED_OUT
   for (let row = 0; row < trace.rows && found === REQUEST_TIMED_OUT; row++)
     if (ruleOf(trace, row) === rules[WAIT_DEADLINE]) found = REQUEST_EXPIRED
-  expiryRules.set(trace, found)
   return found
-}
+})
 
 function newAttempt(trace: Trace, row: number): ConnectionAttempt {
   const at = timeOfRow(trace, row)

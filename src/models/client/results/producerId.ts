@@ -1,5 +1,6 @@
 // Finds the steps in which a new idempotent producer gets its producer ID.
 
+import { memoize } from '../../../core/memoize.ts'
 import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -11,13 +12,7 @@ type ProducerIdRows = {
   readonly received: number
 }
 
-const cache = new WeakMap<Trace, ProducerIdRows>()
-
-export function producerIdRowsOf(trace: Trace): ProducerIdRows {
-  const found = cache.get(trace) ?? readRows(trace)
-  cache.set(trace, found)
-  return found
-}
+export const producerIdRowsOf = memoize((trace: Trace): ProducerIdRows => readRows(trace))
 
 function readRows(trace: Trace): ProducerIdRows {
   const steps: number[] = []

@@ -2,6 +2,7 @@
 // Also tracks what blocked the first batch of each partition. A trace is read once, into columns. Intervals are
 // computed on demand (recordIntervals.ts).
 
+import { memoize } from '../../../core/memoize.ts'
 import { kinds } from '../../../core/trace/eventKinds.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import {
@@ -58,16 +59,8 @@ export type RecordIndex = {
   readonly fronts: ReadonlyMap<number, QueueHeadHistory>
 }
 
-const indexCache = new WeakMap<Trace, RecordIndex>()
-
 /** The record index of a trace, cached. Empty if the run produces no records. */
-export function recordIndexOf(trace: Trace): RecordIndex {
-  const found = indexCache.get(trace)
-  if (found) return found
-  const records = new RecordIndexBuilder(trace).read()
-  indexCache.set(trace, records)
-  return records
-}
+export const recordIndexOf = memoize((trace: Trace): RecordIndex => new RecordIndexBuilder(trace).read())
 
 /** The outcome of a record, or undefined if it is unfinished at the end of the run. */
 export function recordOutcomeOf(trace: Trace, record: number): Word | undefined {

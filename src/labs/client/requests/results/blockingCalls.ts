@@ -1,5 +1,6 @@
 // Finds the producer calls other than send() in a run: partitionsFor(), flush() and close().
 
+import { memoize } from '../../../../core/memoize.ts'
 import { causeOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 
@@ -16,7 +17,7 @@ export type BlockingCall = {
   readonly isForced: boolean
 }
 
-export function blockingCallsOf(trace: Trace): BlockingCall[] {
+export const blockingCallsOf = memoize((trace: Trace): readonly BlockingCall[] => {
   const ends = new Map<number, number>()
   const calls: number[] = []
   let forced = -1
@@ -37,4 +38,4 @@ export function blockingCallsOf(trace: Trace): BlockingCall[] {
     const outcome = what === 'partitionsFor' && wordAt(trace, end, 'outcome') !== 'ok' ? 'throws' : 'returns'
     return { ...call, ms: timeOfRow(trace, end) - at, outcome, isForced: forced > row && what === 'close' }
   })
-}
+})
