@@ -28,7 +28,7 @@ const UNLIMITED_RETRIES = 'unlimited retries'
  * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
  * states what differs. Variants that differ in nothing get their numbers.
  */
-export const variantNamesOf = memoize((scenario: Scenario): readonly string[] => nameVariants(scenario))
+export const variantNamesOf = memoize(nameVariants)
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
 

@@ -28,7 +28,7 @@ export type FailoverRun = RecordOutcomes & {
 }
 
 /** Cached by trace. */
-export const failoverRun = memoize((trace: Trace, input: FailoverInput): FailoverRun => measure(trace, input))
+export const failoverRun = memoize(measure)
 
 function measure(trace: Trace, input: FailoverInput): FailoverRun {
   const outcomes = recordOutcomesOf(trace, input)

@@ -20,7 +20,7 @@ import { GapFinder, lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
 
 /** The measurements of a run, cached by trace. */
-export const analyzeRun = memoize((trace: Trace, world: GroupWorld): GroupMetrics => measure(trace, world))
+export const analyzeRun = memoize(measure)
 
 function measure(trace: Trace, world: GroupWorld): GroupMetrics {
   const rowsOf = indexRows(trace)

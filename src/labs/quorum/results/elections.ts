@@ -62,9 +62,7 @@ export type Election = {
 }
 
 /** Cached per trace, so `world` must be the same in all calls for a trace. */
-export const electionsOf = memoize((trace: Trace, world: QuorumWorld): readonly Election[] =>
-  readElections(trace, world),
-)
+export const electionsOf = memoize(readElections)
 
 function readElections(trace: Trace, world: QuorumWorld): Election[] {
   const run = quorumHistory(trace)

@@ -18,7 +18,7 @@ export type QuorumMetric =
  * Uses the smallest margin, unless a voter's fetch timer expired, there was an election, or the run ends without a leader. Cached per trace, so `world`
  * must be the same in all calls for a trace.
  */
-export const quorumMetric = memoize((trace: Trace, world: QuorumWorld): QuorumMetric => readMetric(trace, world))
+export const quorumMetric = memoize(readMetric)
 
 function readMetric(trace: Trace, world: QuorumWorld): QuorumMetric {
   const tightest = tightestReset(quorumHistory(trace).resets.filter(({ node }) => world.voters.includes(node)))

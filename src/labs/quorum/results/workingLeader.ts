@@ -65,9 +65,7 @@ export type UnavailableLeader = {
 
 type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavailable: readonly UnavailableLeader[] }
 
-const leaderAvailabilityOf = memoize(
-  (trace: Trace, world: QuorumWorld): LeaderAvailability => computeAvailability(trace, world),
-)
+const leaderAvailabilityOf = memoize(computeAvailability)
 
 /** The intervals in which there was no leader or it was unavailable. A cut counts only if it dropped a message. */
 export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>

@@ -36,7 +36,7 @@ export type PartitionOutcomes = {
 }
 
 /** The outcomes at the end of a run, cached per trace. */
-export const partitionOutcomes = memoize((trace: Trace): PartitionOutcomes => readOutcomes(trace))
+export const partitionOutcomes = memoize(readOutcomes)
 
 const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id'>>([
   [kind.ACKNOWLEDGED, 'acked'],

@@ -12,7 +12,7 @@ type ProducerIdRows = {
   readonly received: number
 }
 
-export const producerIdRowsOf = memoize((trace: Trace): ProducerIdRows => readRows(trace))
+export const producerIdRowsOf = memoize(readRows)
 
 function readRows(trace: Trace): ProducerIdRows {
   const steps: number[] = []
