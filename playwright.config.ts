@@ -43,6 +43,8 @@ export default defineConfig({
         '--no-sandbox',
         // With software GL, a canvas of 1,000 marks drops every other frame. Plain software rendering does not.
         '--disable-gpu',
+        // A test's page is short-lived. Compiling it ahead of time and optimizing it fully costs more than it saves.
+        '--js-flags=--max-lazy --no-turbofan --invocation-count-for-maglev=5000',
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',

@@ -11,7 +11,9 @@ import { root } from './sources.mjs'
 export async function withBuiltPage(use) {
   await build({ root, logLevel: 'warn' })
   const { config } = await loadConfigFromFile({}, join(root, 'playwright.config.ts'))
-  const browser = await chromium.launch(config.use.launchOptions)
+  const { args, ...options } = config.use.launchOptions
+  // Measurements need the compiler settings that users have.
+  const browser = await chromium.launch({ ...options, args: args.filter((arg) => !arg.startsWith('--js-flags')) })
   const server = await preview({ root, logLevel: 'warn', preview: { port: 0 } })
   try {
     await use(async (link) => {

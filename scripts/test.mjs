@@ -88,6 +88,8 @@ check(
   `vitest run --update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`,
   {
     count: vitestCounts,
+    // The simulations allocate much, so a larger young generation saves about 5% of the time.
+    also: { NODE_OPTIONS: `--max-semi-space-size=64 ${env.NODE_OPTIONS ?? ''}` },
   },
 )
 if (check('build', `${scripts.build} --logLevel warn`)) {
