@@ -2,12 +2,11 @@
 
 import type { Readings } from '../core/measure.ts'
 import { toPlainText } from '../core/text/richText.ts'
-import { declarationOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
+import { declarationOf, subjectAt, type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import type { VariantAnalysis } from '../results/analysis.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import { comparedOf, measureOf, shortResultsOf } from '../results/measures.ts'
-import { subjectAt } from '../results/names.ts'
 import { notableRows } from '../results/notableEvents.ts'
 import { reasonOf } from '../results/reason.ts'
 import type { ShortResult, VariantResult } from '../results/result.ts'

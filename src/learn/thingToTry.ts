@@ -2,11 +2,12 @@
 // variants and faults from 1, as the expressions of values.ts do.
 
 import { assert } from '../core/assert.ts'
+import { isEqual } from '../core/isEqual.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { setKafkaRelease, setSeed, setUntil, updateFault } from '../scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
 import type { Fault } from '../scenario/faults.ts'
-import { differsFromPreset, isEqual } from '../scenario/findPreset.ts'
+import { differsFromPreset } from '../scenario/findPreset.ts'
 import { inputOf } from '../scenario/inputs/inputs.ts'
 import type { Preset } from '../scenario/preset.ts'
 import type { Change, Scenario, SwitchName } from '../scenario/scenario.ts'

@@ -1,10 +1,7 @@
-// Names of subjects and instants for use in sentences.
+// Names of steps and limits for use in sentences.
 
 import { formatNumber } from '../core/text/number.ts'
-import { fieldOf, type Subject, subjectOf, type Trace, wordAt } from '../core/trace/trace.ts'
-
-/** The subject of a row. */
-export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)] as Subject
+import { fieldOf, type Trace, wordAt } from '../core/trace/trace.ts'
 
 /** `the start`, `step 4`. */
 export const stepName = (step: number): string => (step === 0 ? 'the start' : `step ${step}`)

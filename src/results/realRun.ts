@@ -1,11 +1,12 @@
 // Recordings of real clusters, as lanes below the simulated ones. The page loads this only for a lab that has some.
 
+import { isEqual } from '../core/isEqual.ts'
 import { Labels, TrackColumns } from '../core/lanes/columns.ts'
 import type { Lane, LaneGroup, Tone } from '../core/lanes/lane.ts'
 import { selectLanes } from '../core/lanes/selectLanes.ts'
 import type { Progress, Readings } from '../core/measure.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { isEqual, presetOf } from '../scenario/findPreset.ts'
+import { presetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 

@@ -1,5 +1,6 @@
 // Finds presets, and the preset that a scenario comes from.
 
+import { isEqual } from '../core/isEqual.ts'
 import { labOf, labs } from '../labs/index.ts'
 import type { Lab } from '../labs/lab.ts'
 import type { Preset } from './preset.ts'
@@ -52,13 +53,6 @@ export function withSourcePreset(before: Scenario, after: Scenario): Scenario {
 }
 
 const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) => kafka).join()
-
-/** Compares plain data. The order of keys does not matter. */
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return a === b
-  const keys = Object.keys(b)
-  return keys.length === Object.keys(a).length && keys.every((key) => isEqual(Reflect.get(a, key), Reflect.get(b, key)))
-}
 
 export const sameWorld = (a: Scenario, b: Scenario): boolean => a.world === b.world || isEqual(a.world, b.world)
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { formatFieldDuration, formatFieldValue } from '../../src/app/controls/values.ts'
 import type { Config, Value } from '../../src/kafka/settings/types.ts'
-import { type FieldName, fieldBounds, parseField, parseSetting } from '../../src/scenario/parse/fields.ts'
+import { type FieldName, fieldBounds, parseField } from '../../src/scenario/parse/fields.ts'
+import { parseSetting } from '../../src/scenario/parse/settingValues.ts'
 
 describe('parsing a cluster or network field', () => {
   test.each<[string, FieldName, string, number]>([

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { settingOf } from '../../src/kafka/settings/settings.ts'
-import { rangeHint } from '../../src/scenario/parse/fields.ts'
+import { rangeHint } from '../../src/scenario/parse/settingValues.ts'
 
 test.each([
   ['session.timeout.ms', 1],

@@ -1,7 +1,7 @@
 // Global keyboard shortcuts. Fields, buttons and lists keep their own keys. Letter shortcuts can be turned off.
 
 import { focusSearch } from '../events/focusSearch.ts'
-import { reportLoadError } from '../state/addressBar.ts'
+import { reportLoadError } from '../state/loadError.ts'
 import { usePanels } from '../state/panels.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'

@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 import { labOf } from '../../labs/index.ts'
 import { referralOf } from '../../results/reason.ts'
-import { navigateToScenario, reportLoadError } from '../state/addressBar.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { reportLoadError } from '../state/loadError.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 

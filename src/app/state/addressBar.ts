@@ -1,6 +1,5 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
-import { errorMessage } from '../../core/errorMessage.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
 import { loadPage } from '../../labs/loadPage.ts'
 import type { LabPage } from '../../labs/page.ts'
@@ -10,6 +9,7 @@ import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
+import { reportLoadError } from './loadError.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'
@@ -32,12 +32,6 @@ let lastFragment: string | undefined
 const fragment = (): string => location.hash.slice(1)
 
 const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
-
-/** Reports that a lab's scripts failed to load. */
-export function reportLoadError(error: unknown): void {
-  const why = errorMessage(error)
-  reportLinkError(`A part of the page could not be loaded: ${why}. Reload the page.`)
-}
 
 /** An empty link gives the scenario of the HTML file, or the first preset. */
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decode(link))

@@ -2,7 +2,8 @@
 
 import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
-import { navigateToScenario, reportLoadError } from './addressBar.ts'
+import { navigateToScenario } from './addressBar.ts'
+import { reportLoadError } from './loadError.ts'
 import { openDialog, usePanels } from './panels.ts'
 import { appState, setAppState } from './state.ts'
 import { scenarioWithView } from './view/storedView.ts'

@@ -2,8 +2,8 @@
 
 import { create } from 'zustand'
 import { errorMessage } from '../../core/errorMessage.ts'
+import { isEqual } from '../../core/isEqual.ts'
 import type { Problem } from '../../core/problem.ts'
-import { isEqual } from '../../scenario/findPreset.ts'
 import { readQuestion } from '../../sweep/question.ts'
 import { isIncomplete, withSuggestions } from '../../sweep/suggest.ts'
 import type { Sweep } from '../../sweep/sweep.ts'

@@ -2,7 +2,7 @@
 // for 300 ms.
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { reportLoadError } from '../state/addressBar.ts'
+import { reportLoadError } from '../state/loadError.ts'
 
 type Parts = typeof import('./SweepView.tsx')
 

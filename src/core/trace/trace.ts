@@ -87,6 +87,8 @@ export const ruleOf = (trace: Trace, row: number): Rule =>
   rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number] as Rule
 export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
 
+export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)] as Subject
+
 /** False for the row -1. */
 export const hasKind = (trace: Trace, row: number, kind: number): boolean => row >= 0 && kindOf(trace, row) === kind
 

@@ -2,8 +2,7 @@
 
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { subjectAt } from '../../results/names.ts'
+import { kindOf, restFieldsOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { notableRows } from '../../results/notableEvents.ts'
 import type { LabEvents, LabModel } from '../model.ts'
 import { displayedRule } from './explain/decidingTimer.ts'

@@ -1,8 +1,7 @@
 // Prepares the runs of the `replication` lab and puts them into words.
 
 import { RUN } from '../../core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../core/trace/trace.ts'
-import { subjectAt } from '../../results/names.ts'
+import { kindOf, subjectAt, timeOfRow } from '../../core/trace/trace.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import type { LabEvents, LabModel } from '../model.ts'

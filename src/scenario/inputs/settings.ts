@@ -10,7 +10,13 @@ import { componentOf, labOf } from '../../labs/index.ts'
 import { setSetting } from '../edit/edit.ts'
 import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
 import type { Bounds, Parsed } from '../parse/fields.ts'
-import { notInRelease, parseSetting, parseSettingNumber, settingProblem, smallestValueOf } from '../parse/fields.ts'
+import {
+  notInRelease,
+  parseSetting,
+  parseSettingNumber,
+  settingProblem,
+  smallestValueOf,
+} from '../parse/settingValues.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Input } from './input.ts'
 import { optionsFor, unlessDefault } from './settingValues.ts'

@@ -4,7 +4,7 @@ import { settingKeys, settingText } from '../../kafka/settings/form.ts'
 import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { sectionsOf } from '../file/settingSections.ts'
-import { settingProblem } from '../parse/fields.ts'
+import { settingProblem } from '../parse/settingValues.ts'
 import { definition, object, type Schema, typedNumber } from './parts.ts'
 
 const rowsOf = (key: string, component: Component): SettingRow[] =>

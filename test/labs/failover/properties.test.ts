@@ -3,14 +3,13 @@
 import { describe, expect, test } from 'vitest'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
 import { uniform } from '../../../src/core/random.ts'
-import { fieldOf, kindOf, rowsOfKind, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { indexLogs, tailOf } from '../../../src/labs/failover/results/logs.ts'
 import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/labs/failover/trace/events.ts'
 import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../src/models/client/trace/producerEvents.ts'
-import { subjectAt } from '../../../src/results/names.ts'
 import { fault, run } from './run.ts'
 
 const seeds = (count) => Array.from({ length: count }, (_, n) => n + 1)

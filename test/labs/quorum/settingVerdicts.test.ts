@@ -5,7 +5,7 @@ import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/index.ts'
-import { settingProblem } from '../../../src/scenario/parse/fields.ts'
+import { settingProblem } from '../../../src/scenario/parse/settingValues.ts'
 import { readGolden } from '../../support/golden.ts'
 import { modelOf } from '../../support/run.ts'
 

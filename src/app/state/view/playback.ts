@@ -2,7 +2,7 @@
 
 import { STILL } from '../../../cluster/stillCursor.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
-import { reportLoadError } from '../addressBar.ts'
+import { reportLoadError } from '../loadError.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
 import { cursorTime, lastEvent, markedRange, seek } from './view.ts'

@@ -2,8 +2,7 @@
 // own time, so a span on the timeline is visited at both its start and its end.
 
 import { isQuiet } from '../../../core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { firstRowFrom, kindOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { appState, type EventRef } from '../../state/state.ts'
 import { cursorTime, selectEvent, selectedEvent } from '../../state/view/view.ts'
 

@@ -2,11 +2,10 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { awaitedConnection, producerIdRowsOf } from '../../../models/client/results/producerId.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producerKind from '../../../models/client/trace/producerEvents.ts'
-import { subjectAt } from '../../../results/names.ts'
 
 /** Empty if the producer does not request an ID. */
 export function producerIdLanes(trace: Trace): Lane[] {

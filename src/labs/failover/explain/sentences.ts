@@ -9,12 +9,12 @@ import {
   hasRule,
   kindOf,
   restFieldsOf,
+  subjectAt,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
-import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { brokerName, isElection } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'

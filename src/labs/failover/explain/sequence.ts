@@ -6,13 +6,13 @@ import {
   fieldOf,
   hasKind,
   kindOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../models/client/trace/events.ts'
-import { subjectAt } from '../../../results/names.ts'
 import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
 import * as kind from '../trace/events.ts'
 

@@ -2,8 +2,7 @@
 
 import type { Tone } from '../../../core/lanes/lane.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import { fromBits, PARTITION, PROCESS, type ProcessState, ROLE, SESSION } from '../trace/events.ts'
 import type { FailoverRun } from './failoverRun.ts'
 

@@ -1,9 +1,8 @@
 // The log of each replica over time, rebuilt from the trace.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { APPENDED } from '../../../models/client/trace/producerEvents.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { COPIED, TRUNCATED } from '../trace/events.ts'
 
 /** A log by its last entry. Logs share the entries that they have in common. Undefined is an empty log. */

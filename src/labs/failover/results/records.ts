@@ -1,9 +1,17 @@
 // What has become of the records of a run: in the producer, and in the logs at the end.
 
-import { fieldOf, hasRule, kindOf, restFieldsOf, rowsOfKind, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import {
+  fieldOf,
+  hasRule,
+  kindOf,
+  restFieldsOf,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+} from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
 import { APPEND, APPENDED, ASKED, CALLBACK, THREW } from '../../../models/client/trace/producerEvents.ts'
-import { subjectAt } from '../../../results/names.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'
 import { finalLogOf, isElection } from '../trace/rows.ts'

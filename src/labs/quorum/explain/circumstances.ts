@@ -3,8 +3,16 @@
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import {
+  armedByOf,
+  fieldOf,
+  kindOf,
+  subjectAt,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { describeElectionReason, electionsOf } from '../results/elections.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'

@@ -13,10 +13,10 @@ import {
   kindOf,
   restFieldsOf,
   ruleOf,
+  subjectAt,
   type Trace,
   timeOfRow,
 } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

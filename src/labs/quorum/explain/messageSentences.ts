@@ -12,13 +12,13 @@ import {
   kindOf,
   restFieldsOf,
   ruleOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { type Word, words } from '../../../core/trace/words.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
 import { isResponse, isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

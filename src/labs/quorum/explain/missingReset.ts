@@ -2,8 +2,16 @@
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import {
+  armedByOf,
+  fieldOf,
+  kindOf,
+  subjectAt,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { isLostOnCutLink, messageName, nodeOf, raftNodeName, startsOutage } from '../trace/rows.ts'

@@ -11,13 +11,14 @@ import {
   hasRule,
   kindOf,
   ruleOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { describeLimitReached, subjectAt } from '../../../results/names.ts'
+import { describeLimitReached } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'

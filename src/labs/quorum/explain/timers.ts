@@ -1,8 +1,7 @@
 // The running timers at an instant. The trace is indexed once, since every cursor move queries it.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

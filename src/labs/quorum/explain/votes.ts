@@ -8,11 +8,11 @@ import {
   hasKind,
   kindOf,
   restFieldsOf,
+  subjectAt,
   subjectOf,
   type Trace,
   wordAt,
 } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

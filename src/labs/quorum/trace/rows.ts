@@ -9,13 +9,13 @@ import {
   hasKind,
   hasRule,
   kindOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { messageLabel } from '../../../scenario/faults.ts'
 import * as kind from './events.ts'
 import * as rule from './rules.ts'

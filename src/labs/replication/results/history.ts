@@ -1,8 +1,7 @@
 // Looks up the earlier events that explain an election or a loss.
 
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { type PartitionRuleId, partitionRuleNumber } from '../trace/rules.ts'
 

@@ -2,8 +2,8 @@
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { fieldAt, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { describeLimitReached, subjectAt } from '../../../results/names.ts'
+import { fieldAt, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../core/trace/trace.ts'
+import { describeLimitReached } from '../../../results/names.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { type EventText, eventText } from '../trace/sentences.ts'
 

@@ -2,9 +2,8 @@
 
 import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { subjectAt } from '../../../results/names.ts'
 import { faultTargetOf } from '../faults.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'

@@ -1,8 +1,7 @@
 // The names of brokers in event descriptions.
 
 import { memoize } from '../../../core/memoize.ts'
-import { kindOf, type Subject, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { kindOf, type Subject, subjectAt, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { CONNECT } from '../trace/events.ts'
 
 /**

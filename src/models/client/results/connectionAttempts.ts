@@ -8,13 +8,13 @@ import {
   kindOf,
   rowsOfKind,
   ruleOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { isReadyState } from '../../../core/trace/words.ts'
-import { subjectAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import {
   DATA_GAVE_UP,

@@ -11,12 +11,12 @@ import {
   kindOf,
   restFieldsOf,
   ruleOf,
+  subjectAt,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../../core/trace/trace.ts'
 import { words } from '../../../../core/trace/words.ts'
-import { subjectAt } from '../../../../results/names.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
