@@ -6,12 +6,12 @@ import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
 import { Line } from './findRanges.ts'
+import { MapSearch } from './mapSearch.ts'
 import type { Finding } from './points.ts'
 import { Points, setupsOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 import type { Setup } from './setup.ts'
-import { MapSearch } from './testGrid.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
 export type TestedValue = Finding & {

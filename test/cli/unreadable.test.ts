@@ -2,9 +2,9 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { casesOf } from '../../src/cli/replay/checkerResults.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { recordedForm } from '../../src/cli/replay/partition.ts'
+import { casesOf } from '../../src/cli/replay/partition/checkerResults.ts'
+import { recordedForm } from '../../src/cli/replay/partition/layer.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import type { Recording } from '../../src/cli/replay/recording.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { failoverInputOf, faultTimeOf } from '../../src/cli/replay/failoverInput.ts'
+import { failoverInputOf, faultTimeOf } from '../../src/cli/replay/failover/input.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import { meetsMark, totalShares } from '../../src/cli/replay/recording.ts'

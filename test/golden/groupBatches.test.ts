@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { scenarioOfBatches } from '../../src/cli/replay/groupBatches.ts'
+import { scenarioOfBatches } from '../../src/cli/replay/group/batches.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import { runToEnd } from '../../src/core/engine/simulation.ts'

@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { replayGroup } from '../../src/cli/replay/group.ts'
-import type { GroupCase } from '../../src/cli/replay/groupInput.ts'
+import type { GroupCase } from '../../src/cli/replay/group/input.ts'
+import { replayGroup } from '../../src/cli/replay/group/layer.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import type { Event } from '../../src/cli/replay/recording.ts'

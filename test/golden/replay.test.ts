@@ -4,7 +4,7 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { producerBehaviorIds } from '../../src/cli/replay/clientProducer.ts'
+import { producerBehaviorIds } from '../../src/cli/replay/client/producer.ts'
 import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import type { Recording } from '../../src/cli/replay/recording.ts'

@@ -1,7 +1,7 @@
 // What a consumer's application sees in every release and protocol, including the pairs that have no recording.
 
 import { describe, expect, test } from 'vitest'
-import { simulatedSteps } from '../../../src/cli/replay/group.ts'
+import { simulatedSteps } from '../../../src/cli/replay/group/layer.ts'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import { behaviorOf } from '../../../src/labs/groups/behavior/releases.ts'
 import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'

@@ -1,7 +1,7 @@
 // The whole client in realistic scenarios. Each is a golden scenario of KIP-601 or has a handwritten fault.
 
 import { describe, expect, test } from 'vitest'
-import { parallelBroker } from '../../../../src/cli/replay/parallelBroker.ts'
+import { parallelBroker } from '../../../../src/cli/replay/client/parallelBroker.ts'
 import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import { compileKernel } from '../../../../src/kafka/kernel/timers.ts'

@@ -2,7 +2,7 @@
 // takes 10 ms.
 
 import { describe, expect, test } from 'vitest'
-import { parallelBroker } from '../../../../src/cli/replay/parallelBroker.ts'
+import { parallelBroker } from '../../../../src/cli/replay/client/parallelBroker.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
 import {

@@ -1,11 +1,11 @@
 // The input of the layer group-real: its validation, and the world that it describes. Times are in ms.
 
-import { scaleToInt, uniform } from '../../core/random.ts'
-import { behaviorOf, groupReleases } from '../../labs/groups/behavior/releases.ts'
-import { settingKeys } from '../../labs/groups/scenario/settingKeys.ts'
-import type { GroupFault, GroupProtocol, GroupWorld } from '../../labs/groups/scenario/world.ts'
-import type { Event, Recording } from './recording.ts'
-import { fieldsOf, integerAtLeast, listOf, number, object, oneOf, optional, satisfying, text, tuple } from './shape.ts'
+import { scaleToInt, uniform } from '../../../core/random.ts'
+import { behaviorOf, groupReleases } from '../../../labs/groups/behavior/releases.ts'
+import { settingKeys } from '../../../labs/groups/scenario/settingKeys.ts'
+import type { GroupFault, GroupProtocol, GroupWorld } from '../../../labs/groups/scenario/world.ts'
+import type { Event, Recording } from '../recording.ts'
+import { fieldsOf, integerAtLeast, listOf, number, object, oneOf, optional, satisfying, text, tuple } from '../shape.ts'
 
 export type Member = {
   readonly name: string

@@ -1,11 +1,11 @@
 // Compares the offsets that the members of a recorded group have read with those of simulated runs.
 
-import { formatCount } from '../../core/text/grammar.ts'
-import type { Trace } from '../../core/trace/trace.ts'
-import { fieldOf, restFieldsOf, rowsOfKind, subjectOf } from '../../core/trace/trace.ts'
-import { FIRST_CONSUMER_SUBJECT, READING, REPEATED } from '../../labs/groups/trace/events.ts'
-import type { GroupCase, Stretch } from './groupInput.ts'
-import type { Difference } from './recording.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, restFieldsOf, rowsOfKind, subjectOf } from '../../../core/trace/trace.ts'
+import { FIRST_CONSUMER_SUBJECT, READING, REPEATED } from '../../../labs/groups/trace/events.ts'
+import type { Difference } from '../recording.ts'
+import type { GroupCase, Stretch } from './input.ts'
 
 /** Records arrive in the background, so the count can differ by this much for each partition that moves. */
 const TOLERANCE_RECORDS = 3

@@ -1,8 +1,8 @@
 // Replays the layer client-producer. Compiles a recording of the real Sender on a scripted network to a world, runs it
 // in the same simulation as the page, and converts the trace to the recorder's format.
 
-import type { RandomSource } from '../../core/engine/randomSource.ts'
-import { instant, ms } from '../../core/time.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
+import { instant, ms } from '../../../core/time.ts'
 import {
   armedByOf,
   declarationOf,
@@ -15,22 +15,32 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../core/trace/trace.ts'
-import { words } from '../../core/trace/words.ts'
-import { compileKernel } from '../../kafka/kernel/timers.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
+} from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import { compileKernel } from '../../../kafka/kernel/timers.ts'
+import { runClient } from '../../../labs/client/requests/run.ts'
 import {
   type BehaviorId,
   type ClientBehavior,
   type LegacyBehavior,
   networkBehaviors,
-} from '../../models/client/behavior/connections.ts'
-import { producerBehaviors } from '../../models/client/behavior/producer.ts'
-import type { ClientWorld, MemoryConfig, ProducerCall } from '../../models/client/compile/world.ts'
-import type { FinalClientState } from '../../models/client/simulation/simulation.ts'
-import * as kind from '../../models/client/trace/events.ts'
-import * as producing from '../../models/client/trace/producerEvents.ts'
-import { limits } from '../../scenario/scenario.ts'
+} from '../../../models/client/behavior/connections.ts'
+import { producerBehaviors } from '../../../models/client/behavior/producer.ts'
+import type { ClientWorld, MemoryConfig, ProducerCall } from '../../../models/client/compile/world.ts'
+import type { FinalClientState } from '../../../models/client/simulation/simulation.ts'
+import * as kind from '../../../models/client/trace/events.ts'
+import * as producing from '../../../models/client/trace/producerEvents.ts'
+import { limits } from '../../../scenario/scenario.ts'
+import {
+  compareEnds,
+  type Difference,
+  type Draw,
+  type Event,
+  finiteOrNull,
+  firstDifference,
+  type Recording,
+  type Replay,
+} from '../recording.ts'
 import {
   argumentsOf,
   configOf,
@@ -42,18 +52,8 @@ import {
   recordedFieldCounts,
   recordedRandom,
   type TimelineEntry,
-} from './clientNetwork.ts'
+} from './network.ts'
 import { parallelBroker } from './parallelBroker.ts'
-import {
-  compareEnds,
-  type Difference,
-  type Draw,
-  type Event,
-  finiteOrNull,
-  firstDifference,
-  type Recording,
-  type Replay,
-} from './recording.ts'
 
 export type Input = {
   readonly until: number

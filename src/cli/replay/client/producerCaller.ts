@@ -1,19 +1,19 @@
 // Replays the layer client-producer-caller: what an application sees when a real KafkaProducer's broker accepts
 // connections but never responds, and how constructors validate a set of properties.
 
-import { seededRandomSource } from '../../core/engine/randomSource.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import { clientReleases, isAtLeastVersion } from '../../kafka/releases.ts'
-import type { Properties } from '../../kafka/settings/crossValidation.ts'
-import { type ExplainedField, validateWithMessages } from '../../kafka/settings/messages.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
-import type { BehaviorId } from '../../models/client/behavior/connections.ts'
-import type { MemoryConfig } from '../../models/client/compile/world.ts'
-import { CALLBACK, PARTITIONS, THREW } from '../../models/client/trace/producerEvents.ts'
+import { seededRandomSource } from '../../../core/engine/randomSource.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { clientReleases, isAtLeastVersion } from '../../../kafka/releases.ts'
+import type { Properties } from '../../../kafka/settings/crossValidation.ts'
+import { type ExplainedField, validateWithMessages } from '../../../kafka/settings/messages.ts'
+import { settingOf } from '../../../kafka/settings/settings.ts'
+import { runClient } from '../../../labs/client/requests/run.ts'
+import type { BehaviorId } from '../../../models/client/behavior/connections.ts'
+import type { MemoryConfig } from '../../../models/client/compile/world.ts'
+import { CALLBACK, PARTITIONS, THREW } from '../../../models/client/trace/producerEvents.ts'
+import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from '../recording.ts'
 import { isConsumerOrAdminCase, replayCallerConsumer } from './callerConsumer.ts'
-import { type Input as ProducerInput, producerBehaviorIds, worldOf } from './clientProducer.ts'
-import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from './recording.ts'
+import { type Input as ProducerInput, producerBehaviorIds, worldOf } from './producer.ts'
 
 type Input = { readonly what: string; readonly config: Properties }
 

@@ -1,12 +1,12 @@
 // Replays the consumer and admin client cases of the layer client-producer-caller: how their constructors validate a
 // set of properties.
 
-import { clientReleases } from '../../kafka/releases.ts'
-import type { Properties } from '../../kafka/settings/crossValidation.ts'
-import { validateWithMessages } from '../../kafka/settings/messages.ts'
-import { hasClient, settingOf } from '../../kafka/settings/settings.ts'
-import type { Component } from '../../kafka/settings/types.ts'
-import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from './recording.ts'
+import { clientReleases } from '../../../kafka/releases.ts'
+import type { Properties } from '../../../kafka/settings/crossValidation.ts'
+import { validateWithMessages } from '../../../kafka/settings/messages.ts'
+import { hasClient, settingOf } from '../../../kafka/settings/settings.ts'
+import type { Component } from '../../../kafka/settings/types.ts'
+import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from '../recording.ts'
 
 type Input = { readonly what: string; readonly config: Properties }
 

@@ -1,21 +1,13 @@
 // Replays the recordings of real clusters in which a broker fails. Each has several producers, which are its cases.
 // Times are compared with a tolerance. docs/labs.md has the pass marks.
 
-import { runToEnd } from '../../core/engine/simulation.ts'
-import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import { recordOutcomesOf } from '../../labs/failover/results/records.ts'
-import type { FailoverInput } from '../../labs/failover/scenario/world.ts'
-import { simulateFailover } from '../../labs/failover/simulation/simulation.ts'
-import { fromBits, PARTITION, SESSION } from '../../labs/failover/trace/events.ts'
-import {
-  actions,
-  BROKERS,
-  type CaseSetup,
-  failoverInputOf,
-  faultTimeOf,
-  type RecordedFailover,
-} from './failoverInput.ts'
-import type { Layer, Share } from './recording.ts'
+import { runToEnd } from '../../../core/engine/simulation.ts'
+import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { recordOutcomesOf } from '../../../labs/failover/results/records.ts'
+import type { FailoverInput } from '../../../labs/failover/scenario/world.ts'
+import { simulateFailover } from '../../../labs/failover/simulation/simulation.ts'
+import { fromBits, PARTITION, SESSION } from '../../../labs/failover/trace/events.ts'
+import type { Layer, Share } from '../recording.ts'
 import {
   fieldsOf,
   integerAtLeast,
@@ -29,7 +21,8 @@ import {
   text,
   tuple,
   value,
-} from './shape.ts'
+} from '../shape.ts'
+import { actions, BROKERS, type CaseSetup, failoverInputOf, faultTimeOf, type RecordedFailover } from './input.ts'
 
 type SessionEvent = readonly [at: number, what: string, broker: string]
 type State = readonly [at: number, leader: string | null, isr: string, ...elr: string[]]

@@ -1,9 +1,9 @@
 // Replays the layer client-network. Compiles a recording of the real NetworkClient on a scripted network to a world,
 // runs it in the same simulation as the page, and converts the trace to the recorder's format.
 
-import type { RandomSource } from '../../core/engine/randomSource.ts'
-import { FOREVER, type Instant, instant, type Ms, ms } from '../../core/time.ts'
-import type { FieldType } from '../../core/trace/eventKinds.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
+import { FOREVER, type Instant, instant, type Ms, ms } from '../../../core/time.ts'
+import type { FieldType } from '../../../core/trace/eventKinds.ts'
 import {
   declarationOf,
   fieldAt,
@@ -12,22 +12,21 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
-} from '../../core/trace/trace.ts'
-import { words } from '../../core/trace/words.ts'
-import { compileKernel } from '../../kafka/kernel/timers.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
+} from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import { compileKernel } from '../../../kafka/kernel/timers.ts'
+import { runClient } from '../../../labs/client/requests/run.ts'
 import {
   type ClientBehavior,
   clientBehaviors,
   type LegacyBehavior,
   legacyBehaviors,
-} from '../../models/client/behavior/connections.ts'
-import { NO_CAUSES } from '../../models/client/compile/hostConditions.ts'
-import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../models/client/compile/world.ts'
-import type { FinalClientState } from '../../models/client/simulation/simulation.ts'
-import * as kind from '../../models/client/trace/events.ts'
-import { limits } from '../../scenario/scenario.ts'
-import { parallelBroker } from './parallelBroker.ts'
+} from '../../../models/client/behavior/connections.ts'
+import { NO_CAUSES } from '../../../models/client/compile/hostConditions.ts'
+import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../../models/client/compile/world.ts'
+import type { FinalClientState } from '../../../models/client/simulation/simulation.ts'
+import * as kind from '../../../models/client/trace/events.ts'
+import { limits } from '../../../scenario/scenario.ts'
 import {
   compareEnds,
   type Difference,
@@ -37,7 +36,8 @@ import {
   firstDifference,
   type Recording,
   type Replay,
-} from './recording.ts'
+} from '../recording.ts'
+import { parallelBroker } from './parallelBroker.ts'
 
 export type Mode = 'up' | 'mute' | 'deaf' | 'stall' | 'auth' | 'refuse' | 'dark' | 'hang'
 

@@ -2,19 +2,19 @@
 // It ran in real time, so times have tolerances, and the random numbers are unknown: a case passes if one simulated run
 // has all of its events.
 
-import { seededRandomSource } from '../../core/engine/randomSource.ts'
-import { uniform } from '../../core/random.ts'
-import { ms } from '../../core/time.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import { clientReleases } from '../../kafka/releases.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
-import { runClient } from '../../labs/client/requests/run.ts'
-import type { ClientWorld } from '../../models/client/compile/world.ts'
-import { CLOSE, CONNECTED, SEND, UNBLOCKED } from '../../models/client/trace/events.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { compileLoopback } from './loopbackWorld.ts'
-import type { Difference, Event, Recording, Replay } from './recording.ts'
-import { fieldsOf, integerAtLeast, listOf, number, object, oneOf, text, tuple } from './shape.ts'
+import { seededRandomSource } from '../../../core/engine/randomSource.ts'
+import { uniform } from '../../../core/random.ts'
+import { ms } from '../../../core/time.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { clientReleases } from '../../../kafka/releases.ts'
+import { settingOf } from '../../../kafka/settings/settings.ts'
+import { runClient } from '../../../labs/client/requests/run.ts'
+import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { CLOSE, CONNECTED, SEND, UNBLOCKED } from '../../../models/client/trace/events.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { compileLoopback } from '../loopbackWorld.ts'
+import type { Difference, Event, Recording, Replay } from '../recording.ts'
+import { fieldsOf, integerAtLeast, listOf, number, object, oneOf, text, tuple } from '../shape.ts'
 
 /** How late the requests of the first connection can be while the JVM loads classes. */
 const STARTUP_MS = 350

@@ -1,11 +1,7 @@
 // Validates the input of client recordings (layers client-network and client-producer). Unknown values are reported,
 // never ignored.
 
-import { isConsumerOrAdminCase } from './callerConsumer.ts'
-import { type Mode, networkBehaviors, type TimelineEntry } from './clientNetwork.ts'
-import { producerBehaviorIds } from './clientProducer.ts'
-import { recordedReleases } from './clientProducerCaller.ts'
-import type { Recording } from './recording.ts'
+import type { Recording } from '../recording.ts'
 import {
   fieldsOf,
   flag,
@@ -19,7 +15,11 @@ import {
   text,
   tuple,
   value,
-} from './shape.ts'
+} from '../shape.ts'
+import { isConsumerOrAdminCase } from './callerConsumer.ts'
+import { type Mode, networkBehaviors, type TimelineEntry } from './network.ts'
+import { producerBehaviorIds } from './producer.ts'
+import { recordedReleases } from './producerCaller.ts'
 
 const modes: readonly Mode[] = ['up', 'mute', 'deaf', 'stall', 'auth', 'refuse', 'dark', 'hang']
 

@@ -1,19 +1,26 @@
 // Replays the layer `partition`. Recordings of the step model are compared state by state. Recordings of real brokers
 // are compared where they agree with that model.
 
-import type { ReplicationBehaviorId } from '../../labs/replication/behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../../../labs/replication/behavior/behavior.ts'
 import {
   type PartitionBounds,
   type PartitionConfig,
   type PartitionSpec,
   partitionLimits,
   unbounded,
-} from '../../labs/replication/scenario/world.ts'
-import { Partition } from '../../labs/replication/simulation/partition.ts'
-import { playStepTexts, type ViolatedProperties } from '../../labs/replication/simulation/play.ts'
-import type { PlainState } from '../../labs/replication/simulation/stateText.ts'
-import { isFromRealBrokers, isObservation } from './partitionInput.ts'
-import { canonicalJson, compareEnds, type Difference, endMismatch, type NotBuilt, type Recording } from './recording.ts'
+} from '../../../labs/replication/scenario/world.ts'
+import { Partition } from '../../../labs/replication/simulation/partition.ts'
+import { playStepTexts, type ViolatedProperties } from '../../../labs/replication/simulation/play.ts'
+import type { PlainState } from '../../../labs/replication/simulation/stateText.ts'
+import {
+  canonicalJson,
+  compareEnds,
+  type Difference,
+  endMismatch,
+  type NotBuilt,
+  type Recording,
+} from '../recording.ts'
+import { isFromRealBrokers, isObservation } from './input.ts'
 
 export type RecordedSettings = {
   readonly acks: number

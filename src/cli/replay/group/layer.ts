@@ -1,11 +1,11 @@
 // Replays the layer group-real: real consumers of one group, in real time. Member IDs and heartbeat phases are unknown,
 // so it looks for a seed that gives all members their events in the recorded order and at the recorded times.
 
-import { runToEnd } from '../../core/engine/simulation.ts'
-import { FAULT } from '../../core/trace/eventKinds.ts'
-import type { Trace } from '../../core/trace/trace.ts'
-import { fieldOf, kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import { simulateGroup } from '../../labs/groups/simulation/group.ts'
+import { runToEnd } from '../../../core/engine/simulation.ts'
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, subjectOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { simulateGroup } from '../../../labs/groups/simulation/group.ts'
 import {
   ASSIGNED,
   BATCH_DONE,
@@ -15,11 +15,11 @@ import {
   LONG_BATCH,
   LOST,
   REVOKED,
-} from '../../labs/groups/trace/events.ts'
-import type { GroupCase } from './groupInput.ts'
-import { startsEarly, worldOfCase } from './groupInput.ts'
-import { OffsetComparison } from './groupOffsets.ts'
-import type { Difference, Event, Recording, Remark } from './recording.ts'
+} from '../../../labs/groups/trace/events.ts'
+import type { Difference, Event, Recording, Remark } from '../recording.ts'
+import type { GroupCase } from './input.ts'
+import { startsEarly, worldOfCase } from './input.ts'
+import { OffsetComparison } from './offsets.ts'
 
 const TOLERANCE_MS = 150
 const SEEDS = 2000

@@ -1,11 +1,11 @@
 // Replays the layer quorum. Compiles a recording of real KafkaRaftClients on one virtual clock to a world, runs it in
 // the same simulation as the page, and converts the trace to the recorder's format.
 
-import type { RandomSource } from '../../core/engine/randomSource.ts'
-import { runToEnd } from '../../core/engine/simulation.ts'
-import { groupBy } from '../../core/groupBy.ts'
-import { instant, ms, NEVER } from '../../core/time.ts'
-import { rules } from '../../core/trace/rules.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
+import { runToEnd } from '../../../core/engine/simulation.ts'
+import { groupBy } from '../../../core/groupBy.ts'
+import { instant, ms, NEVER } from '../../../core/time.ts'
+import { rules } from '../../../core/trace/rules.ts'
 import {
   fieldOf,
   kindOf,
@@ -15,9 +15,9 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../core/trace/trace.ts'
-import { words } from '../../core/trace/words.ts'
-import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from '../../labs/quorum/behavior/behavior.ts'
+} from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from '../../../labs/quorum/behavior/behavior.ts'
 import type {
   Cut,
   MessageKind,
@@ -25,13 +25,12 @@ import type {
   NodeEvent,
   QuorumWorld,
   RecordedStart,
-} from '../../labs/quorum/scenario/world.ts'
-import type { FinalNodeState, QuorumRun } from '../../labs/quorum/simulation/quorum.ts'
-import { simulateQuorum } from '../../labs/quorum/simulation/quorum.ts'
-import * as kind from '../../labs/quorum/trace/events.ts'
-import * as rule from '../../labs/quorum/trace/rules.ts'
-import { limits } from '../../scenario/scenario.ts'
-import { requestNames } from './quorumInput.ts'
+} from '../../../labs/quorum/scenario/world.ts'
+import type { FinalNodeState, QuorumRun } from '../../../labs/quorum/simulation/quorum.ts'
+import { simulateQuorum } from '../../../labs/quorum/simulation/quorum.ts'
+import * as kind from '../../../labs/quorum/trace/events.ts'
+import * as rule from '../../../labs/quorum/trace/rules.ts'
+import { limits } from '../../../scenario/scenario.ts'
 import {
   compareEnds,
   type Difference,
@@ -41,7 +40,8 @@ import {
   firstDifference,
   type Recording,
   type Replay,
-} from './recording.ts'
+} from '../recording.ts'
+import { requestNames } from './input.ts'
 
 type Input = {
   readonly voters: readonly number[]

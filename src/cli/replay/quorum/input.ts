@@ -1,10 +1,10 @@
 // Validates the input of quorum recordings. Unknown values are reported, never ignored, because an unknown kind of
 // fault may be the point of the case.
 
-import { quorumBehaviors } from '../../labs/quorum/behavior/behavior.ts'
-import { roles } from '../../labs/quorum/simulation/codes.ts'
-import type { Recording } from './recording.ts'
-import { flag, listOf, number, object, oneOf, optional, orNull, type Shape, tuple } from './shape.ts'
+import { quorumBehaviors } from '../../../labs/quorum/behavior/behavior.ts'
+import { roles } from '../../../labs/quorum/simulation/codes.ts'
+import type { Recording } from '../recording.ts'
+import { flag, listOf, number, object, oneOf, optional, orNull, type Shape, tuple } from '../shape.ts'
 
 /** Maps the request names in recordings to those in the simulation. */
 export const requestNames: { readonly [name: string]: string } = {

@@ -1,10 +1,10 @@
 // Validates the recorded cases of the replication lab. Unknown values are reported, never ignored.
 
-import { replicationBehaviors } from '../../labs/replication/behavior/behavior.ts'
-import { readStep } from '../../labs/replication/scenario/schedule.ts'
-import { assignments } from '../../labs/replication/scenario/world.ts'
-import type { Property } from '../../labs/replication/simulation/properties.ts'
-import type { Recording } from './recording.ts'
+import { replicationBehaviors } from '../../../labs/replication/behavior/behavior.ts'
+import { readStep } from '../../../labs/replication/scenario/schedule.ts'
+import { assignments } from '../../../labs/replication/scenario/world.ts'
+import type { Property } from '../../../labs/replication/simulation/properties.ts'
+import type { Recording } from '../recording.ts'
 import {
   fieldsOf,
   flag,
@@ -20,7 +20,7 @@ import {
   text,
   tuple,
   value,
-} from './shape.ts'
+} from '../shape.ts'
 
 const variants = oneOf(Object.keys(replicationBehaviors))
 const orders = oneOf([...assignments, 'any'])
