@@ -137,7 +137,7 @@ const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '
 async function serve(heard) {
   const server = createServer((request, response) => {
     const { pathname, search } = new URL(request.url, 'http://127.0.0.1')
-    if (pathname === '/told') return void take(request, response, (outcome) => heard(search.slice(1), outcome))
+    if (pathname === '/result') return void take(request, response, (outcome) => heard(search.slice(1), outcome))
     const file = join(pages, 'page', pathname === '/' ? 'index.html' : pathname)
     if (!existsSync(file)) return void response.writeHead(404).end()
     response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' })

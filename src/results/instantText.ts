@@ -22,7 +22,7 @@ const stepNameAt = (scenario: Pick<Scenario, 'lab' | 'until'>, at: number): stri
   formatInstantIn(scenario, Math.min(at, endOf(scenario) - 1))
 
 /** The length of a run, such as `150 s`, or the name of its last step. */
-export const formatRunLength = (scenario: ScenarioTiming, until: number): string =>
+export const formatRunEnd = (scenario: ScenarioTiming, until: number): string =>
   isStepBased(scenario) ? stepNameAt(scenario, until) : formatDuration(until)
 
 /** For example, `847 ms`, `10.047 s` or `step 4`. */

@@ -84,7 +84,7 @@ function laneOf({ release, value, spans }: RealRun, simulated: number | undefine
   // With `refers`, a short span gets no label in the row of the note.
   const track = new TrackColumns('span', labels, undefined, { refers: true })
   for (const [from, to, tone, label] of spans) track.push(from, to, tone, label, -1)
-  const note = describeDifference(value, simulated)
+  const note = describeRealRun(value, simulated)
   return { id: 'real run', name: 'Real run', about: release, note, labels: labels.texts, tracks: [track.finish(until)] }
 }
 
@@ -92,7 +92,7 @@ function laneOf({ release, value, spans }: RealRun, simulated: number | undefine
 const SECONDS_FROM_MS = 10_000
 
 /** `real: 31.4 s, 0.4 s more than simulated`. Both values are in ms. */
-export function describeDifference(real: number, simulated: number | undefined): string {
+export function describeRealRun(real: number, simulated: number | undefined): string {
   const format = (ms: number): string =>
     real >= SECONDS_FROM_MS && ms >= 100 ? `${formatNumber(ms / 1000, 1)} s` : `${formatNumber(ms)} ms`
   const value = `real: ${format(real)}`

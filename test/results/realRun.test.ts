@@ -3,7 +3,7 @@ import type { LaneGroup } from '../../src/core/lanes/lane.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
 import { toSvg } from '../../src/image/svg.ts'
 import { labs } from '../../src/labs/index.ts'
-import { describeDifference, hasRealRun, withRealRuns } from '../../src/results/realRun.ts'
+import { describeRealRun, hasRealRun, withRealRuns } from '../../src/results/realRun.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
@@ -67,7 +67,7 @@ test.each([
   [31_400, 31_420, 'real: 31.4 s, 20 ms less than simulated'],
   [1229, 1427, 'real: 1229 ms, 198 ms less than simulated'],
   [500, 500, 'real: 500 ms, the same as simulated'],
-])('%i ms against %i ms', (real, simulated, text) => expect(describeDifference(real, simulated)).toBe(text))
+])('%i ms against %i ms', (real, simulated, text) => expect(describeRealRun(real, simulated)).toBe(text))
 
 test.each([
   ['the lane of its measure', { role: 'summary' }, { measures: ['unread'] }, ['a', 'b', 'real run', 'c']],

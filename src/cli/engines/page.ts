@@ -27,7 +27,7 @@ async function allDigests(): Promise<readonly (readonly [id: string, digest: num
 }
 
 const postOutcome = (outcome: object): Promise<Response> =>
-  fetch(`/told${location.search}`, { method: 'POST', body: JSON.stringify(outcome) })
+  fetch(`/result${location.search}`, { method: 'POST', body: JSON.stringify(outcome) })
 
 allDigests().then(
   (digests) => postOutcome({ digests }),

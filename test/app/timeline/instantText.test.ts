@@ -4,13 +4,13 @@ import { expect, test } from 'vitest'
 import {
   formatClockInstant,
   formatExactInstant,
-  formatRunLength,
+  formatRunEnd,
   formatShortInstant,
 } from '../../../src/results/instantText.ts'
 
 test('the padding at the end belongs to the last step', () => {
   const six = { lab: 'replication', until: 7000 } as const
-  expect(formatRunLength(six, 7000)).toBe('step 6')
+  expect(formatRunEnd(six, 7000)).toBe('step 6')
   for (const words of [formatExactInstant, formatShortInstant, formatClockInstant])
     expect([0, 999, 1000, 6000, 6999, 7000].map((at) => words(six, at))).toEqual([
       'the start',
@@ -25,7 +25,7 @@ test('the padding at the end belongs to the last step', () => {
 
 test('timed runs show milliseconds', () => {
   const client = { lab: 'client', until: 7000 } as const
-  expect([formatRunLength(client, 7000), formatClockInstant(client, 7000), formatExactInstant(client, 7000)]).toEqual([
+  expect([formatRunEnd(client, 7000), formatClockInstant(client, 7000), formatExactInstant(client, 7000)]).toEqual([
     '7 s',
     '7.000 s',
     '7 s',

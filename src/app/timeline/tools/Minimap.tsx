@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { formatRange, formatRunLength } from '../../../results/instantText.ts'
+import { formatRange, formatRunEnd } from '../../../results/instantText.ts'
 import type { View } from '../../../timeline/axis/axis.ts'
 import { wholeRunView } from '../../../timeline/axis/view.ts'
 import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
@@ -68,8 +68,8 @@ function contentOf(run: Run): MinimapContent {
     until,
     spoken: ({ from, to }) =>
       to - from >= wholeRunView(until).to
-        ? `Whole run, ${formatRunLength(run.scenario, until)}`
-        : `${formatRange(run.scenario, { from, to })} of ${formatRunLength(run.scenario, until)}`,
+        ? `Whole run, ${formatRunEnd(run.scenario, until)}`
+        : `${formatRange(run.scenario, { from, to })} of ${formatRunEnd(run.scenario, until)}`,
     onView: setVisibleRange,
     onMark: setMarkedRange,
     onCursor: seek,
