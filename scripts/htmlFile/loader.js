@@ -81,7 +81,9 @@ function startWorker() {
 /** The picture of the result stays, with the reason above it. */
 function reportDamage(error) {
   const text = 'This file is damaged, or the browser is too old. It can show only this picture of the result.'
-  document.querySelector('main')?.prepend(Object.assign(document.createElement('p'), { role: 'alert', textContent: text }))
+  document
+    .querySelector('main')
+    ?.prepend(Object.assign(document.createElement('p'), { role: 'alert', textContent: text }))
   reportError(error)
 }
 
