@@ -15,7 +15,7 @@ async function chooseEach(list: Locator): Promise<void> {
   for (let index = 1; index <= count; index++) await list.selectOption({ index: index % count })
 }
 
-for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.2'])
+for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.2'])
   test(`#${link} survives its controls`, async ({ page }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { labs } from '../../src/labs/index.ts'
 import { band, chooseFromMenu, framesLater, headline, openLab, openSection, pictured, tested } from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
 
@@ -20,7 +21,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  for (const lab of ['Connections', 'Requests', 'KRaft quorum', 'Replication', 'Consumer groups'])
+  for (const { title: lab } of labs)
     test(`${lab} opens with at most 300 words and 48 controls, no small text and no layout shift`, async ({ page }) => {
       await openLab(page)
       if (lab !== 'Connections') {

@@ -95,7 +95,7 @@ function decided(trace: Trace, row: number, scenario: Scenario, variant: number)
   const part = outage && longestOf(run.partsOf(outage))
   if (!outage || !part) return factorOf(row)
   const factor = factorOf(part.endRow < 0 ? row : part.endRow)
-  const lead = `No writes for ${formatLength(outage)}${factor.setting ? ', mainly because of' : ''}`
+  const lead = `No writes for ${formatLength(outage)}${factor.setting ? ', mainly from' : ''}`
   return { ...factor, lead, description: describeParts(run, outage) }
 }
 

@@ -114,8 +114,11 @@ function detectionStatement({ trace, input, setting }: Described, part: Part, br
     )
   }
   const timeout = hasRule(trace, part.endRow, FOLLOWER_LAGS) ? setting(keys.lagTime) : session
-  if (isLeader)
-    return statement([...state, ' for ', timeOf(part), ', until ', timeout, ' has passed since its last contact'])
+  if (isLeader) {
+    // A wait that is shorter than the timeout needs its reason.
+    const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'
+    return statement([`${broker} leads for `, timeOf(part), ', until ', timeout, end])
+  }
   return statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
 }
 
@@ -130,11 +133,10 @@ function waitStatement(
   const period = periods[partition].findLast((each) => each.from <= part.from)
   const isReplaced = period !== undefined && period.leader !== part.broker && period.from > from
   const start: RichTextParts = isReplaced
-    ? ['there is a new leader after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
+    ? ['the leader moves after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
     : []
   const waits = [...start, `the producer waits for ${broker}`]
-  if (hasKind(trace, part.endRow, CLOSE))
-    return statement([...waits, ' until ', setting(key), ' closes the connection'])
+  if (hasKind(trace, part.endRow, CLOSE)) return statement([...waits, ' until ', setting(key), ' expires'])
   return statement([...waits, ' to respond, because ', setting(key), ' has not passed'], 'faults')
 }
 
