@@ -1,6 +1,5 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
-import { formatList } from '../../core/text/grammar.ts'
 import { labOf, labs } from '../../labs/index.ts'
 import {
   faultHasDuration,
@@ -120,16 +119,13 @@ function readToldAfter(input: unknown, path: string, message: unknown, reader: R
   return reader.integer(input, path, fieldBounds.toldAfter, 0)
 }
 
-/** The problem of a kind that belongs to other labs names them. */
+/** If only other labs have the kind, the problem names them. */
 function readKind(input: unknown, path: string, lab: Lab, reader: Reader): string | undefined {
   const kinds = faultKindsIn({ lab })
   const owners = labs.filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
   if (owners.length === 0 || kinds.length === 0 || owners.includes(labOf({ lab })))
     return reader.oneOf(input, path, kinds)
-  const others = formatList(
-    owners.map(({ name }) => `"${name}"`),
-    'or',
-  )
+  const others = formatChoices(owners.map(({ name }) => name))
   reader.add(path, `This lab has no fault "${input}".`, `Use the lab ${others}, or the fault ${formatChoices(kinds)}.`)
   return undefined
 }

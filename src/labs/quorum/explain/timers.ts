@@ -1,6 +1,7 @@
 // The running timers at an instant. The trace is indexed once, since every cursor move queries it.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
+import { memoize } from '../../../core/memoize.ts'
 import { fieldOf, kindOf, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { isResponse } from '../scenario/world.ts'
@@ -15,8 +16,7 @@ type Timer = Pick<ArmedTimer, 'row' | 'armedAt' | 'deadline'> & { readonly until
  * trace.
  */
 export function quorumTimersAt(trace: Trace, at: number, requestTimeout: number): ArmedTimer[] {
-  const pass = indexCache.get(trace) ?? new TimerIndex(trace, requestTimeout)
-  indexCache.set(trace, pass)
+  const pass = timerIndexOf(trace, requestTimeout)
   pass.readUpTo(at)
   return pass
     .armedAt(at)
@@ -32,7 +32,9 @@ export function quorumTimersAt(trace: Trace, at: number, requestTimeout: number)
     .sort((a, b) => a.deadline - b.deadline || a.row - b.row)
 }
 
-const indexCache = new WeakMap<Trace, TimerIndex>()
+const timerIndexOf = memoize(
+  (trace: Trace, requestTimeout: number): TimerIndex => new TimerIndex(trace, requestTimeout),
+)
 
 type MutableTimer = { -readonly [key in keyof Timer]: Timer[key] }
 

@@ -151,10 +151,10 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const { preVote, voterFetches, requestSlots, updateVoter } = world.behavior
   const found: Statement[] = []
   const hasElection = electionsOf(trace, world).length > 0
-  const prevents =
-    failedPreVotes(trace).length > 0 && `pre-vote prevents ${hasElection ? 'some elections' : 'an election'}`
-  if (preVote === 'asked' && (prevents || hasElection))
-    found.push(statement([prevents || 'a pre-vote round comes before each election'], 'preVote'))
+  const hasFailedPreVote = failedPreVotes(trace).length > 0
+  const withElection = hasFailedPreVote ? 'a pre-vote round fails' : 'a pre-vote round comes before each election'
+  if (preVote === 'asked' && (hasFailedPreVote || hasElection))
+    found.push(statement([hasElection ? withElection : 'pre-vote prevents an election'], 'preVote'))
   if (voterFetches === 'best node' && !hasElection)
     found.push(statement(['a voter asks a bootstrap node for the leader'], 'voterFetches'))
   if (requestSlots === 'by node' && fetchTimeouts(trace).length === 0)

@@ -1,5 +1,6 @@
 // Finds the events that results are about: the first metadata, the leader's connection, failed sends and API calls.
 
+import { memoize } from '../../../core/memoize.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
 import type { VariantResult } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
@@ -92,18 +93,13 @@ export function apiCallsIn(trace: Trace): ApiCallRows[] {
   return calls
 }
 
-const mainCalls = new WeakMap<Trace, ApiCallRows>()
-
 /** The call that the result is about: one that throws, or else blocks, or else returns nothing. The longest of those. */
-function mainCallOf(trace: Trace): ApiCallRows {
+const mainCallOf = memoize((trace: Trace): ApiCallRows => {
   const rank = ({ end }: ApiCallRows): number =>
     end < 0 ? 1 : ['empty result', 'response'].indexOf(wordAt(trace, end, 'outcome')) * 2 + 2
   const waited = ({ end }: ApiCallRows): number => (end < 0 ? 0 : fieldOf(trace, end, 'waited'))
-  const main = mainCalls.get(trace) ??
-    apiCallsIn(trace).sort((a, b) => rank(a) - rank(b) || waited(b) - waited(a))[0] ?? { row: -1, end: -1 }
-  mainCalls.set(trace, main)
-  return main
-}
+  return apiCallsIn(trace).sort((a, b) => rank(a) - rank(b) || waited(b) - waited(a))[0] ?? { row: -1, end: -1 }
+})
 
 /** The row at which the main call of a consumer or admin client ended, or -1. */
 export const callEndRow = (trace: Trace): number => mainCallOf(trace).end

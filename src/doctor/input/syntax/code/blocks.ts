@@ -1,5 +1,6 @@
 // Tells functions and branches by the first line of an indented block.
 
+import { memoize } from '../../../../core/memoize.ts'
 import type { Block, Item } from './outline.ts'
 
 const CONDITION =
@@ -16,16 +17,10 @@ export function around(block: Block | undefined): Block[] {
   return blocks
 }
 
-const functionNames = new WeakMap<Block, string | undefined>()
-
 /** Undefined if the block is no function. */
-export function functionName(block: Block): string | undefined {
-  if (!functionNames.has(block)) {
-    const isOther = CONDITION.test(block.header) || STATEMENT.test(block.header)
-    functionNames.set(block, isOther ? undefined : FUNCTION.exec(block.header)?.slice(1).find(Boolean))
-  }
-  return functionNames.get(block)
-}
+export const functionName = memoize(({ header }: Block): string | undefined =>
+  CONDITION.test(header) || STATEMENT.test(header) ? undefined : FUNCTION.exec(header)?.slice(1).find(Boolean),
+)
 
 export const functionAround = (block: Block | undefined): Block | undefined => around(block).find(functionName)
 
