@@ -17,6 +17,8 @@ import { runSlice, yieldToMessages } from './slices.ts'
 const ENTRIES_PER_CHECK = 1024
 /** A run is not canceled before this time. Otherwise, a drag would cancel every run that takes longer than a frame. */
 const MIN_RUN_MS = 100
+/** A warm-up ends after this many runs, which is enough to compile the engine, or after this time. */
+const WARM_UP_RUNS = 6
 const WARM_UP_MS = 500
 /** Shorter runs are copied to the page. After the first transfer, V8 recompiles all access to typed arrays with more checks. */
 const MIN_TRANSFERRED_ROWS = 50_000
@@ -85,7 +87,7 @@ async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome;
 
 async function warmUp(request: WorkerRequest): Promise<void> {
   const end = performance.now() + WARM_UP_MS
-  while (!waiting && performance.now() < end) {
+  for (let runs = 0; runs < WARM_UP_RUNS && !waiting && performance.now() < end; runs++) {
     await runVariants(request)
     await yieldToMessages()
   }
