@@ -6,7 +6,10 @@ import type { Progress, Readings } from '../core/measure.ts'
 import type { Range } from '../core/range.ts'
 import type { Trace } from '../core/trace/trace.ts'
 
-/** What `LabModel.compile` returns. Only the lab's own engine reads it. */
+/**
+ * What `LabModel.compile` returns. Only the lab's own engine reads it. Inputs with the same JSON count as the same, so
+ * it must not contain a Map or a Set.
+ */
 export type RunInput = object
 
 export type LabEngine = {

@@ -1,26 +1,54 @@
-// Runs trials in slices.
+// Runs trials in slices, and keeps the results of recent ones.
 
 import type { LabEngine } from '../labs/engine.ts'
 import type { Trial, TrialResult } from '../results/trial.ts'
 import type { Attempt, Steps } from './outcome.ts'
 import { ENTRIES_PER_STEP, extend, isSettled, reachesLimit, runFor } from './outcome.ts'
 
+/** A smaller trial is not worth keeping. */
+const MIN_KEPT_EVENTS = 1000
+/** The total length of the keys, which take most of the memory. */
+const MAX_KEPT_CHARACTERS = 10_000_000
+
+/** Results by the JSON of their trial, oldest first. After an edit or an undo, many trials are the same as before. */
+const kept = new Map<string, TrialResult>()
+let keptCharacters = 0
+
 /** Yields the number of finished trials after each step. */
 export function* runTrials(engine: LabEngine, trials: readonly Trial[]): Generator<number, TrialResult[]> {
   const results: TrialResult[] = []
   for (const trial of trials) {
-    const steps = attemptsOf(engine, trial)
-    let entries = -ENTRIES_PER_STEP
-    let step = steps.next()
-    // A longer attempt may exceed the limit, because its predecessor was within it.
-    while (!step.done && (entries < trial.maxEvents || step.value.until > trial.plan.until)) {
-      yield results.length
-      entries += ENTRIES_PER_STEP
-      step = steps.next()
-    }
-    results.push(step.done ? resultOf(trial, step.value) : { events: entries })
+    const key = JSON.stringify(trial)
+    const result = kept.get(key) ?? (yield* runTrial(engine, trial, results.length))
+    if (result.events >= MIN_KEPT_EVENTS && !trial.withTrace) keep(key, result)
+    results.push(result)
   }
   return results
+}
+
+function keep(key: string, result: TrialResult): void {
+  if (kept.has(key)) return
+  kept.set(key, result)
+  keptCharacters += key.length
+  if (keptCharacters <= MAX_KEPT_CHARACTERS) return
+  for (const oldest of kept.keys()) {
+    kept.delete(oldest)
+    keptCharacters -= oldest.length
+    if (keptCharacters <= MAX_KEPT_CHARACTERS / 2) return
+  }
+}
+
+function* runTrial(engine: LabEngine, trial: Trial, finished: number): Generator<number, TrialResult> {
+  const steps = attemptsOf(engine, trial)
+  let entries = -ENTRIES_PER_STEP
+  let step = steps.next()
+  // A longer attempt may exceed the limit, because its predecessor was within it.
+  while (!step.done && (entries < trial.maxEvents || step.value.until > trial.plan.until)) {
+    yield finished
+    entries += ENTRIES_PER_STEP
+    step = steps.next()
+  }
+  return step.done ? resultOf(trial, step.value) : { events: entries }
 }
 
 function* attemptsOf(engine: LabEngine, { plan, ...trial }: Trial): Steps<Attempt> {

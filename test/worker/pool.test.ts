@@ -31,7 +31,8 @@ function poolOf(size: number) {
 
 const run = runScenario(latestScenario('leader-cut-off'))
 const trial = trialOf(run.model, { scenario: variantAlone(run.scenario, 0) }, { until: 60_000, extend: false }, 1e6)
-const manyTrials = Array.from({ length: 100_000 }, () => trial)
+// The result of a trial with a trace is not kept, so each of these runs.
+const manyTrials = new Array(100_000).fill({ ...trial, withTrace: true })
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms))
 
 test('an analysis does not depend on the number of workers', async () => {

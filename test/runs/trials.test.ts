@@ -1,0 +1,47 @@
+// The results of recent trials are kept.
+
+import { expect, test, vi } from 'vitest'
+import { trialOf, variantAlone } from '../../src/analysis/tester.ts'
+import { finish } from '../../src/runs/outcome.ts'
+import { runTrials } from '../../src/runs/trials.ts'
+import { planOf } from '../../src/scenario/compile.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+import { engineFor, modelOf, presetScenario } from '../support/run.ts'
+
+const scenario = variantAlone(presetScenario('two-dead-of-three'), 0)
+
+/** The result of a trial, and whether it was simulated. */
+function tried(changes, until = 300_000, plan = {}) {
+  const trial = trialOf(modelOf(scenario), { scenario, ...changes }, { until, extend: false }, 100_000)
+  const engine = engineFor(trial.plan.inputs[0])
+  const begin = vi.fn(engine.begin)
+  const [result] = finish(runTrials({ ...engine, begin }, [{ ...trial, plan: { ...trial.plan, ...plan } }]))
+  return { result, ran: begin.mock.calls.length > 0 }
+}
+
+test('the same trial runs once, and one with another seed or length runs again', () => {
+  const first = tried({ seed: 9001 })
+  expect(first.ran).toBe(true)
+  expect(tried({ seed: 9001 })).toEqual({ ...first, ran: false })
+  expect(tried({ seed: 9002 }).ran).toBe(true)
+  expect(tried({ seed: 9001 }, 299_000).ran).toBe(true)
+})
+
+test('a trace is not kept', () =>
+  expect([1, 2].map(() => tried({ seed: 9003, withTrace: true }).ran)).toEqual([true, true]))
+
+test('the oldest results are dropped when the limit is reached', () => {
+  const tryLarge = (seed) => tried({ seed }, 300_000, { padding: 'x'.repeat(3_000_000) }).ran
+  for (const seed of [9004, 9005, 9006, 9007]) tryLarge(seed)
+  expect([9007, 9004].map(tryLarge)).toEqual([false, true])
+})
+
+test('the input of each preset has only values that JSON can tell apart', () => {
+  const kinds = new Set()
+  for (const { scenario } of allPresets)
+    JSON.stringify(planOf(modelOf(scenario), scenario), (_, value) => {
+      kinds.add(Number.isNaN(value) || value === -Infinity ? value : value?.constructor.name)
+      return value
+    })
+  expect(kinds).toEqual(new Set(['Object', 'Array', 'String', 'Number', 'Boolean', undefined]))
+})
