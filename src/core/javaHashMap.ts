@@ -16,6 +16,8 @@ export function spreadHash(text: string): number {
 export class JavaHashMap<V> {
   private readonly entries = new Map<number, V>()
   private capacity = 16
+  /** The result of `keys()`, until a key is added or removed. */
+  private order: readonly number[] | undefined
 
   get size(): number {
     return this.entries.size
@@ -30,20 +32,24 @@ export class JavaHashMap<V> {
   }
 
   set(key: number, value: V): void {
+    this.order = undefined
     this.entries.set(key, value)
     if (this.entries.size > this.capacity * 0.75) this.capacity *= 2
   }
 
   delete(key: number): void {
-    this.entries.delete(key)
+    if (this.entries.delete(key)) this.order = undefined
   }
 
   /** The keys in Java's iteration order. `newestFirst` reverses the order within each bucket. */
-  keys(newestFirst = false): number[] {
-    if (this.size === 0) return []
-    const keys = [...this.entries.keys()]
+  keys(newestFirst = false): readonly number[] {
+    if (newestFirst) return this.byBucket([...this.entries.keys()].reverse())
+    this.order ??= this.byBucket([...this.entries.keys()])
+    return this.order
+  }
+
+  private byBucket(keys: number[]): number[] {
     if (keys.length < 2) return keys
-    if (newestFirst) keys.reverse()
     const mask = this.capacity - 1
     return keys.sort((a, b) => (spreadHash(String(a)) & mask) - (spreadHash(String(b)) & mask))
   }

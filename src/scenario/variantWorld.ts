@@ -7,8 +7,10 @@ import type { Scenario, Variant, World } from './scenario.ts'
 
 /** The shared world with the variant's overrides applied. */
 export function worldOf(scenario: Scenario, variant: number): World {
-  const { kernel, latency, jitter, faults = [] } = variantOf(scenario, variant).world ?? {}
   const { world } = scenario
+  const overrides = variantOf(scenario, variant).world
+  if (!overrides) return world
+  const { kernel, latency, jitter, faults = [] } = overrides
   const own = new Map(faults)
   return {
     ...world,

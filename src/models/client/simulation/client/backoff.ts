@@ -10,13 +10,14 @@ export type BackoffFormula = ClientBehavior['backoff']
 
 /** The double closest to Long.MAX_VALUE, which Kafka uses for an infinite wait. */
 const LONG_MAX = 9.223372036854776e18
+const LOG_2 = log(2)
 
 export type Backoff = {
   readonly initial: number
   /** The exponent at which the backoff stops growing. If 0, it is constant and has no jitter. */
   readonly exponentMax: number
-  /** initial * 2^exponentMax. This is `max` with the same rounding error as in Java. */
-  readonly largest: number
+  /** initial * 2^exponentMax. This is `max` with the same rounding error as in Java. It is slow to compute, so it is set on first use. */
+  largest: number | undefined
   /** The upper limit after jitter. */
   readonly cap: number
   /** KIP-144 truncates the nominal value before applying jitter. */
@@ -33,7 +34,7 @@ export function createBackoff(initial: number, max: number, shape: BackoffFormul
   return {
     initial: exponentMax === 0 && capped ? Math.min(initial, max) : initial,
     exponentMax,
-    largest: exponentMax === 0 ? initial : exponentMax > 0 ? initial * powerOfTwo(exponentMax) : 0,
+    largest: exponentMax >= 0 ? undefined : 0,
     cap: capped ? max : Number.POSITIVE_INFINITY,
     truncatesFirst: shape === 'KIP-144',
   }
@@ -44,15 +45,16 @@ export function createBackoff(initial: number, max: number, shape: BackoffFormul
  * backoff is 0.
  */
 const maxDoublings = (initial: number, max: number): number =>
-  max > 0 ? log(Math.min(max, LONG_MAX) / Math.max(initial, 1)) / log(2) : Number.NEGATIVE_INFINITY
+  max > 0 ? log(Math.min(max, LONG_MAX) / Math.max(initial, 1)) / LOG_2 : Number.NEGATIVE_INFINITY
 
 /** The backoff in ms after `failures` earlier failures, before jitter. It is truncated only for KIP-144. */
 export function nominalBackoff(b: Backoff, failures: number): number {
   if (b.exponentMax === 0) return b.initial
-  let length = b.largest
-  if (failures < b.exponentMax) {
-    length = b.initial
-    for (let n = failures; n > 0; n--) length *= 2
+  let length = b.initial
+  if (failures < b.exponentMax) for (let n = failures; n > 0; n--) length *= 2
+  else {
+    b.largest ??= b.initial * powerOfTwo(b.exponentMax)
+    length = b.largest
   }
   return b.truncatesFirst ? Math.floor(length) : length
 }

@@ -140,7 +140,8 @@ export class Accumulator {
     const nodes = new Set<number>()
     let wait: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
     let leaderUnknown = false
-    this.held.clear()
+    // Clearing allocates a new table, even if the old one is empty.
+    if (this.held.size > 0) this.held.clear()
     for (const partition of this.order) {
       const batch = this.queueOf(partition)[0]
       const leader = this.topic.leader(partition)
@@ -188,9 +189,9 @@ export class Accumulator {
    */
   drain(node: number): Batch[] {
     const drained: Batch[] = []
-    const led = this.queues
-      .flatMap((_, partition) => (this.topic.leader(partition) === node ? [partition] : []))
-      .reverse()
+    const led: number[] = []
+    for (let partition = this.queues.length - 1; partition >= 0; partition--)
+      if (this.topic.leader(partition) === node) led.push(partition)
     const isShared = this.sequences && this.producer.behavior.drainIndex === 'shared'
     const key = isShared ? NONE : node
     const from = (this.drainFrom.get(key) ?? 0) % Math.max(led.length, 1)

@@ -209,7 +209,7 @@ export class Sender {
     const produce = {
       batches: batches.map(({ number }) => number),
       partitions: batches.map(({ partition }) => partition),
-      sequences: batches.flatMap(({ sequence }) => sequence ?? []),
+      sequences: batches.map(({ sequence }) => sequence).filter((sequence) => sequence !== undefined),
       acknowledged: this.producer.config.acknowledged,
     }
     const correlation = this.client.sendProduce(node, produce, producing.PRODUCE_SENT)
