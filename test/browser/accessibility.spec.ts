@@ -2,6 +2,7 @@ import { type Browser, type BrowserContextOptions, expect, type Page, test } fro
 import {
   chooseFromMenu,
   expectAccessible,
+  expectAccessibleInBothThemes,
   figure,
   headline,
   NEW,
@@ -25,45 +26,40 @@ const sizes = [
 ] as const
 
 for (const [name, viewport] of sizes) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    test(`at ${name}, ${colorScheme}: axe finds no violation, nothing scrolls sideways, targets have 24 px`, async ({
-      browser,
-    }) => {
-      const page = await pageOf(browser, { viewport, colorScheme })
-      await openLab(page)
-      await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-      await expectAccessible(page)
-      await expectNoHorizontalScroll(page)
-      const small = await page.evaluate(() => {
-        // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
-        const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
-        return [...targets].flatMap((element) => {
-          const { width, height } = element.getBoundingClientRect()
-          const { marginTop, marginBottom, marginLeft, marginRight } = getComputedStyle(element)
-          const across = width + Number.parseFloat(marginLeft) + Number.parseFloat(marginRight)
-          const down = height + Number.parseFloat(marginTop) + Number.parseFloat(marginBottom)
-          return width > 1 && (across < 24 || down < 24) ? [element.outerHTML.slice(0, 120)] : []
-        })
+  test(`at ${name}: axe finds no violation in either theme, nothing scrolls sideways, targets have 24 px`, async ({
+    browser,
+  }) => {
+    const page = await pageOf(browser, { viewport })
+    await openLab(page)
+    await expectAccessibleInBothThemes(page)
+    await expectNoHorizontalScroll(page)
+    const small = await page.evaluate(() => {
+      // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
+      const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
+      return [...targets].flatMap((element) => {
+        const { width, height } = element.getBoundingClientRect()
+        const { marginTop, marginBottom, marginLeft, marginRight } = getComputedStyle(element)
+        const across = width + Number.parseFloat(marginLeft) + Number.parseFloat(marginRight)
+        const down = height + Number.parseFloat(marginTop) + Number.parseFloat(marginBottom)
+        return width > 1 && (across < 24 || down < 24) ? [element.outerHTML.slice(0, 120)] : []
       })
-      expect(small).toEqual([])
-      await page.context().close()
     })
-  }
+    expect(small).toEqual([])
+    await page.context().close()
+  })
 }
 
-for (const colorScheme of ['light', 'dark'] as const)
-  test(`an error, an open fault, Events and the sections are accessible, ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme })
-    await openLab(page)
-    await page.getByRole('textbox', { name: 'Setup timeout' }).fill('soon')
-    await page.keyboard.press('Enter')
-    await page.locator('.fault-name').first().click()
-    await page.getByRole('tab', { name: 'Events' }).click()
-    for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
+test('an error, an open fault, Events and the sections are accessible', async ({ page }) => {
+  await openLab(page)
+  await page.getByRole('textbox', { name: 'Setup timeout' }).fill('soon')
+  await page.keyboard.press('Enter')
+  await page.locator('.fault-name').first().click()
+  await page.getByRole('tab', { name: 'Events' }).click()
+  for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
-    await expect(page.getByText('With other seeds').first()).toBeVisible()
-    await expectAccessible(page, '.scenario-card', '.side-card', '.sections')
-  })
+  await expect(page.getByText('With other seeds').first()).toBeVisible()
+  await expectAccessibleInBothThemes(page, '.scenario-card', '.side-card', '.sections')
+})
 
 test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {
   await openLab(page)

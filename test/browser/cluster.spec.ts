@@ -1,5 +1,7 @@
 import { expect, test } from '@playwright/test'
-import { expectAccessible, headline, openLab, pictured, settled } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const cluster = (page, variant: string) => page.getByRole('region', { name: variant })
 

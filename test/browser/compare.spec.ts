@@ -1,7 +1,9 @@
 // Comparing variants on the timeline: the pair, its first difference, the overlay, and links that restore them.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { band, framesLater, headline, NEW, OLD, openLab, openViewMenu, pictured, settled } from './lab.ts'
+import { band, framesLater, headline, holdTrials, NEW, OLD, openLab, openViewMenu, pictured, settled } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 // Tall enough to show the lanes of all variants.
 test.use({ viewport: { width: 1280, height: 1100 } })

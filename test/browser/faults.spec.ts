@@ -2,8 +2,10 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { presetScenario } from '../support/run.ts'
-import { framesLater, headline, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
+import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
 import { linkTo } from './link.ts'
+
+test.beforeEach(holdTrials)
 
 // Tall enough to show the lanes of all variants.
 test.use({ viewport: { width: 1280, height: 1100 } })

@@ -1,5 +1,7 @@
 import { expect, test } from '@playwright/test'
-import { expectAccessible, headline, openLab, openViewMenu } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, openViewMenu } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 test('a slow batch shows its consumer, and a longer poll interval keeps it in the group', async ({ page }) => {
   await openLab(page, 'c1.slow-batch.1')

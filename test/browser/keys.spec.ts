@@ -1,5 +1,18 @@
 import { expect, test } from '@playwright/test'
-import { figure, NEW, openAllSettings, openLab, openSection, openViewMenu, pictured, SETUP, setting } from './lab.ts'
+import {
+  figure,
+  holdTrials,
+  NEW,
+  openAllSettings,
+  openLab,
+  openSection,
+  openViewMenu,
+  pictured,
+  SETUP,
+  setting,
+} from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const clock = '.timelines .clock'
 

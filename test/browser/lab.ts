@@ -19,8 +19,31 @@ export async function pictured(page: Page): Promise<void> {
   })
 }
 
+/**
+ * For `test.beforeEach` in a file whose tests need no analysis, which takes about a fifth of their time. The page gets
+ * no results of trials until a test calls `tested`, as on a very slow machine.
+ */
+export async function holdTrials({ page }: { page: Page }): Promise<void> {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype
+    const held = []
+    Worker.prototype.postMessage = function (message) {
+      const isHeld =
+        message.job === 'trials' || held.some(([, { id }]) => message.kind === 'cancel' && message.id === id)
+      if (isHeld) held.push([this, message])
+      else postMessage.call(this, message)
+    }
+    globalThis.releaseTrials = () => {
+      Worker.prototype.postMessage = postMessage
+      globalThis.releaseTrials = undefined
+      for (const [worker, message] of held) worker.postMessage(message)
+    }
+  })
+}
+
 /** Waits until the result is tested, and returns its reason. */
 export async function tested(page: Page): Promise<Locator> {
+  await page.evaluate(() => globalThis.releaseTrials?.())
   const reason = page.locator('.reason[aria-busy=false]')
   await reason.waitFor()
   return reason
@@ -29,7 +52,7 @@ export async function tested(page: Page): Promise<Locator> {
 /** Waits until the lanes stay where they are. The tested reason can take more lines, which moves them. */
 export async function settled(page: Page): Promise<void> {
   await pictured(page)
-  await tested(page)
+  if (!(await page.evaluate(() => Boolean(globalThis.releaseTrials)))) await tested(page)
 }
 
 /** Waits 2 frames. Use it before asserting that something did not happen. */
@@ -111,6 +134,15 @@ export async function expectAccessible(page: Page, ...parts: string[]): Promise<
   for (const part of parts) axe.include(part)
   const { violations } = await axe.analyze()
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+}
+
+/** Runs all axe rules in the light theme and in the dark one. */
+export async function expectAccessibleInBothThemes(page: Page, ...parts: string[]): Promise<void> {
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme })
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
+    await expectAccessible(page, ...parts)
+  }
 }
 
 /** Drops a text file on the element that a selector finds. */

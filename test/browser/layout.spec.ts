@@ -1,6 +1,16 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { labs } from '../../src/labs/index.ts'
-import { band, chooseFromMenu, framesLater, headline, openLab, openSection, pictured, tested } from './lab.ts'
+import {
+  band,
+  chooseFromMenu,
+  framesLater,
+  headline,
+  holdTrials,
+  openLab,
+  openSection,
+  pictured,
+  tested,
+} from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
 
 /** 4 variants, of which B and D are compared. The initially selected event is in B. */
@@ -20,6 +30,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
+  test.beforeEach(holdTrials)
 
   for (const { title: lab } of labs)
     test(`${lab} opens with at most 300 words and 48 controls, no small text and no layout shift`, async ({ page }) => {
@@ -205,6 +216,7 @@ test.describe('on a phone', () => {
   })
 
   test('long names and results fit, and a lost record is the main result', async ({ page }) => {
+    await holdTrials({ page })
     for (const preset of ['c1.beacon.1', 'c1.mute.1', 'c1.unclean2.1']) {
       await openLab(page, preset)
       await expectBandsFit(page)

@@ -1,6 +1,8 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
-import { copyFromShare, figure, headline, NEW, openLab, openViewMenu, pictured } from './lab.ts'
+import { copyFromShare, figure, headline, holdTrials, NEW, openLab, openViewMenu, pictured } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const setupTimeout = (page: Page) => page.getByRole('textbox', { name: 'Setup timeout' })
 

@@ -1,7 +1,9 @@
 // Scenarios built from "New scenario", as a new user would. A step is a click, a choice or a typed value.
 
 import { expect, type Page, test } from '@playwright/test'
-import { headline, openAllSettings, openLab, pictured } from './lab.ts'
+import { headline, holdTrials, openAllSettings, openLab, pictured, tested } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
@@ -56,7 +58,7 @@ test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 5 
   await expect(headline(page)).toHaveText(
     /^The group falls behind by 27,9\d\d\srecords per minute, and a timeout removes/,
   )
-  await expect(page.locator('.answer')).toContainText('receives 480 records per second and can process 15')
+  await expect(await tested(page)).toContainText('receives 480 records per second and can process 15')
   await expect(page.locator('.run-note')).toContainText('does not settle')
 })
 

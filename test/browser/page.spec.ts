@@ -3,6 +3,7 @@ import {
   chooseFromMenu,
   figure,
   headline,
+  holdTrials,
   NEW,
   OLD,
   openAllSettings,
@@ -14,12 +15,16 @@ import {
   SETUP,
   setting,
   settled,
+  tested,
 } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 test('the first screen shows the results, and the sections show their difference and range', async ({ page }) => {
   await openLab(page)
   await expect(figure(page, OLD)).toHaveText('262 s')
   await expect(figure(page, NEW)).toHaveText('20 s')
+  await tested(page)
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
   await expect(gap).toContainText(/241,906\sms less/)
@@ -192,6 +197,7 @@ test.describe(() => {
     await openAllSettings(page)
     await setting(page, SETUP, NEW).fill('2000')
     await pictured(page)
+    await tested(page)
     await page.getByRole('button', { name: 'Done' }).click()
     await chooseFromMenu(page, 'Help and keys')
     await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()

@@ -1,5 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { openLab, openViewMenu, pictured, settled } from './lab.ts'
+import { holdTrials, openLab, openViewMenu, pictured, settled } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 /** The preset in which n1's first Fetch response to n2 is lost. */
 const LOST_RESPONSE = 'c1.answer.1'

@@ -1,5 +1,7 @@
 import { expect, type Locator, test } from '@playwright/test'
-import { band, expectAccessible, openAllSettings, openLab, pictured, setting } from './lab.ts'
+import { band, expectAccessibleInBothThemes, holdTrials, openAllSettings, openLab, pictured, setting } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 // Tall enough to show the whole form.
 test.use({ viewport: { width: 1280, height: 1100 } })
@@ -22,21 +24,17 @@ const sizes = [
 ] as const
 
 for (const [name, viewport] of sizes) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    test.describe(`the quorum form at ${name}, ${colorScheme}`, () => {
-      test.use({ viewport, colorScheme })
+  test.describe(`the quorum form at ${name}`, () => {
+    test.use({ viewport })
 
-      test('is accessible and does not scroll sideways', async ({ page }) => {
-        await openLab(page, 'c1.answer.1')
-        await expandAll(await openAllSettings(page))
-        await expectAccessible(page, 'dialog')
-        expect(await page.getByRole('dialog').evaluate((form) => form.scrollWidth - form.clientWidth)).toBe(0)
-        expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
-          0,
-        )
-      })
+    test('is accessible and does not scroll sideways', async ({ page }) => {
+      await openLab(page, 'c1.answer.1')
+      await expandAll(await openAllSettings(page))
+      await expectAccessibleInBothThemes(page, 'dialog')
+      expect(await page.getByRole('dialog').evaluate((form) => form.scrollWidth - form.clientWidth)).toBe(0)
+      expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0)
     })
-  }
+  })
 }
 
 test('edits of nodes, latencies and the initial state are stored in the link and can be undone', async ({ page }) => {

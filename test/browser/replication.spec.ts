@@ -1,6 +1,16 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
-import { expectAccessible, openLab, openSection, openViewMenu, pictured } from './lab.ts'
+import {
+  expectAccessibleInBothThemes,
+  holdTrials,
+  openLab,
+  openSection,
+  openViewMenu,
+  pictured,
+  tested,
+} from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 /** The preset about eligible leader replicas, with 4 variants and 9 steps. */
 const ELR = 'c1.elr.1'
@@ -139,16 +149,15 @@ for (const viewport of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ]) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    test.describe(`at ${viewport.width}, ${colorScheme}`, () => {
-      test.use({ viewport, colorScheme })
+  test.describe(`at ${viewport.width} px`, () => {
+    test.use({ viewport })
 
-      test('the page with the partition is accessible', async ({ page }) => {
-        await open(page, 'c1.kip101.1')
-        await expectAccessible(page)
-      })
+    test('the page with the partition is accessible', async ({ page }) => {
+      await open(page, 'c1.kip101.1')
+      await tested(page)
+      await expectAccessibleInBothThemes(page)
     })
-  }
+  })
 }
 
 test.describe('on a phone', () => {

@@ -1,8 +1,21 @@
 import { expect, type Page, test } from '@playwright/test'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { expectAccessible, figure, openAllSettings, openLab, openSection, pictured, setting } from './lab.ts'
+import {
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  figure,
+  holdTrials,
+  openAllSettings,
+  openLab,
+  openSection,
+  pictured,
+  setting,
+  tested,
+} from './lab.ts'
 import { linkTo } from './link.ts'
+
+test.beforeEach(holdTrials)
 
 /** The preset in which a broker does not respond to a record. */
 const NO_RESPONSE = 'c1.mute.1'
@@ -22,28 +35,25 @@ const sizes = [
 ] as const
 
 for (const [name, viewport] of sizes) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    test.describe(`the Requests lab at ${name}, ${colorScheme}`, () => {
-      test.use({ viewport, colorScheme })
+  test.describe(`the Requests lab at ${name}`, () => {
+    test.use({ viewport })
 
-      test('is accessible, does not scroll sideways and has buttons of at least 24 px', async ({ page }) => {
-        await openTimeSpent(page)
-        await expectAccessible(page)
-        expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
-          0,
-        )
-        // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
-        // information.
-        const low = await page.evaluate(() =>
-          [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
-            const { height } = button.getBoundingClientRect()
-            return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
-          }),
-        )
-        expect(low).toEqual([])
-      })
+    test('is accessible, does not scroll sideways and has buttons of at least 24 px', async ({ page }) => {
+      await openTimeSpent(page)
+      await tested(page)
+      await expectAccessibleInBothThemes(page)
+      expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0)
+      // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
+      // information.
+      const low = await page.evaluate(() =>
+        [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
+          const { height } = button.getBoundingClientRect()
+          return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
+        }),
+      )
+      expect(low).toEqual([])
     })
-  }
+  })
 }
 
 test('the table of time spent and the fields of a call are accessible', async ({ page }) => {

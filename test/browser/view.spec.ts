@@ -1,5 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
-import { framesLater, openLab, openViewMenu, pixels, settled } from './lab.ts'
+import { framesLater, holdTrials, openLab, openViewMenu, pixels, settled } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const minimap = (page: Page) => page.getByRole('scrollbar', { name: /Minimap/ })
 /** The visible range according to the minimap. */
