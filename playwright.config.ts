@@ -54,7 +54,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --port ${process.env.LAB_PORT} --strictPort`,
+    command: `node scripts/cli.mjs open --no-browser --port ${process.env.LAB_PORT}`,
     url: baseURL,
     reuseExistingServer: false,
     stdout: 'ignore',

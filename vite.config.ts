@@ -93,6 +93,9 @@ const bindImportsOnce = (): Plugin => ({
   },
 })
 
+/** It unloads all modules. In a shared worker, the files after it would have to load and optimize them again. */
+const UNLOADING_TEST = 'test/compat/links.test.ts'
+
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
@@ -145,10 +148,11 @@ export default defineConfig({
           name: 'core',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**'],
+          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', UNLOADING_TEST],
           setupFiles: ['test/support/propertySeed.ts'],
         },
       },
+      { extends: true, test: { name: 'links', environment: 'node', include: [UNLOADING_TEST] } },
       {
         extends: true,
         test: {

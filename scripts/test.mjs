@@ -1,13 +1,27 @@
-// npm test: runs all checks, fastest first. The last line is "N passed, N failed". A check that is not a test runner
-// counts as 1 test. A skipped test counts as failed.
+// npm test: runs the unit tests, and next to them all other checks, fastest first. The last line is "N passed, N failed".
+// A check that is not a test runner counts as 1 test. A skipped test counts as failed.
 
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { root } from './sources.mjs'
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const results = 'test-results/json'
+const MAX_WORKERS = 4
+/**
+ * The unit tests allocate much, and run the same code with many kinds of scenario. By default, V8 spends a fifth of
+ * the time on optimizing it again. A flag that this version of Node.js does not have is left out.
+ */
+const V8_FLAGS = [
+  '--max-semi-space-size=64',
+  '--max-inlined-bytecode-size-cumulative=300',
+  '--interrupt-budget=250000',
+  '--max-bytecode-size-for-early-opt=0',
+  '--retain-maps-for-n-gc=1000',
+  '--no-flush-bytecode',
+]
 const seconds = (from) => `${((performance.now() - from) / 1000).toFixed(1)} s`
 
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
@@ -19,20 +33,29 @@ let passed = 0
 let failed = 0
 let tested = 0
 
-/** Runs one check. If `command` writes a report, `count` reads the test counts from it. */
-function check(name, command, { count, also = {} } = {}) {
-  console.log(`\n== ${name}`)
+/**
+ * Runs one check. If `command` writes a report, `count` reads the test counts from it. With `printsLater`, its output
+ * is printed when it ends, so that it does not mix with that of the other checks.
+ */
+async function check(name, command, { count, also = {}, printsLater = false } = {}) {
+  console.log(`\n== ${name}${printsLater ? ': started' : ''}`)
   const began = performance.now()
-  const { status, signal, error } = spawnSync(command, {
+  const child = spawn(command, {
     cwd: root,
     shell: true,
-    stdio: 'inherit',
+    stdio: printsLater ? 'pipe' : 'inherit',
     env: { ...env, ...also },
   })
-  const good = status === 0
-  if (!good) console.log(`${name}: ${error?.message ?? (signal ? `ended by ${signal}` : `exit ${status}`)}`)
-  note(name, good, count === undefined ? undefined : counted(name, count), seconds(began))
-  return good
+  const output = []
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk))
+  const problem = await new Promise((resolve) => {
+    child.on('error', ({ message }) => resolve(message))
+    child.on('close', (status, signal) => resolve(signal ? `ended by ${signal}` : status && `exit ${status}`))
+  })
+  if (printsLater) console.log(`\n== ${name}\n${Buffer.concat(output)}`)
+  if (problem) console.log(`${name}: ${problem}`)
+  note(name, !problem, count === undefined ? undefined : counted(name, count), seconds(began))
+  return !problem
 }
 
 /** The counts in a runner's report, or undefined if the runner crashed without a readable report. */
@@ -78,29 +101,37 @@ rmSync(join(root, results), { recursive: true, force: true })
 mkdirSync(join(root, results), { recursive: true })
 const colors = process.stdout.isTTY ? '' : ' --colors=off'
 
-check('types', 'tsc --noEmit')
-check('types of the core', 'tsc -p tsconfig.core.json')
-check('format and lint', scripts.lint + colors)
-check('dead code', scripts.unused)
-// A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
-check(
-  'unit tests and recordings',
-  `vitest run --update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`,
-  {
+// Each unit test worker loads and compiles all of the source. So it is faster to give each runner half of the cores
+// than to run one after the other.
+const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
+
+function checkUnits() {
+  const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
+  const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
+  // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
+  const options = `--update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`
+  return check('unit tests and recordings', `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${options}`, {
     count: vitestCounts,
-    // The simulations allocate much, so a larger young generation saves about 5% of the time.
-    also: { NODE_OPTIONS: `--max-semi-space-size=64 ${env.NODE_OPTIONS ?? ''}` },
-  },
-)
-if (check('build', `${scripts.build} --logLevel warn`)) {
-  check('browser', 'playwright test --forbid-only --reporter=list,json', {
+    also: { VITEST_MAX_WORKERS: String(workers) },
+    printsLater: true,
+  })
+}
+
+async function checkOthers() {
+  await check('types', 'tsc --noEmit')
+  await check('types of the core', 'tsc -p tsconfig.core.json')
+  await check('format and lint', scripts.lint + colors)
+  await check('dead code', scripts.unused)
+  // An older build may still exist, but testing it would prove nothing.
+  if (!(await check('build', `${scripts.build} --logLevel warn`)))
+    return note('browser: skipped because the build failed', false, undefined, '')
+  await check('browser', `playwright test --forbid-only --workers=${workers} --reporter=list,json`, {
     count: playwrightCounts,
     also: { PLAYWRIGHT_JSON_OUTPUT_NAME: `${results}/playwright.json` },
   })
-} else {
-  // An older build may still exist, but testing it would prove nothing.
-  note('browser: skipped because the build failed', false, undefined, '')
 }
+
+await Promise.all([checkUnits(), checkOthers()])
 
 console.log(`\n${summary.join('\n')}`)
 if (failed > 0 || tested === 0) process.exitCode = 1
