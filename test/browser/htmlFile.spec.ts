@@ -4,17 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
-import {
-  chooseFromShare,
-  dropFile,
-  expectAccessible,
-  headline,
-  holdTrials,
-  openLab,
-  openSection,
-  pictured,
-  tested,
-} from './lab.ts'
+import { chooseFromShare, dropFile, expectAccessible, headline, openLab, openSection, pictured, tested } from './lab.ts'
 
 const command = (...args) =>
   execFileSync(process.execPath, ['scripts/cli.mjs', ...args], { encoding: 'utf8', maxBuffer: 3_000_000 })
@@ -45,6 +35,7 @@ test.afterEach(({ browser, context }) =>
 )
 
 async function digestOf(page): Promise<string> {
+  await tested(page)
   return JSON.parse(readFileSync(await download(page, 'Download events as JSON'), 'utf8')).check
 }
 
@@ -63,7 +54,6 @@ for (const [link, label, value] of [
   ['c1.slow-batch.2', /Run length/, '700 s'],
 ] as const)
   test(`the file of ${link} gives the digests of the served page, also after an edit`, async ({ page, browser }) => {
-    await holdTrials({ page })
     await openLab(page, link)
     const before = await digestOf(page)
     const path = await download(page, 'Download HTML file')
@@ -73,7 +63,6 @@ for (const [link, label, value] of [
     expect(after).not.toBe(before)
 
     const file = await openFromDisk(browser, path)
-    await tested(file.page)
     expect(await digestOf(file.page)).toBe(before)
     await edit(file.page, label, value)
     expect(await digestOf(file.page)).toBe(after)

@@ -122,6 +122,7 @@ for (const viewport of [
     })
 
     test('the skip links come first and lead to each panel', async ({ page }) => {
+      await holdTrials({ page })
       await openLab(page)
       await page.keyboard.press('Tab')
       for (const [name, target] of [
@@ -144,6 +145,7 @@ for (const viewport of [
 for (const width of [1440, 390]) {
   test(`the menu and the search bring a section into view at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
+    await holdTrials({ page })
     await openLab(page)
     await chooseFromMenu(page, 'Results in detail')
     await expect(page.locator('.measures')).toBeInViewport()
@@ -169,6 +171,7 @@ for (const width of [1440, 390]) {
 }
 
 test('a low window has one column and room for the lanes', async ({ page }) => {
+  await holdTrials({ page })
   for (const [width, height, preset] of [
     [844, 390, FOUR],
     [932, 430, 'c1.elr.1'],
@@ -186,11 +189,13 @@ test('a low window has one column and room for the lanes', async ({ page }) => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.beforeEach(holdTrials)
 
   test('the name, the headline, the fault and each variant come first, and the axis stays in view', async ({
     page,
   }) => {
     await openLab(page, FOUR)
+    await tested(page)
     await expect(headline(page)).toBeInViewport({ ratio: 1 })
     await expect(page.getByRole('combobox', { name: 'Lab' })).toBeInViewport({ ratio: 1 })
     await expect(page.getByText('Timeout Lab simulates Apache Kafka')).toBeInViewport()
@@ -216,7 +221,6 @@ test.describe('on a phone', () => {
   })
 
   test('long names and results fit, and a lost record is the main result', async ({ page }) => {
-    await holdTrials({ page })
     for (const preset of ['c1.beacon.1', 'c1.mute.1', 'c1.unclean2.1']) {
       await openLab(page, preset)
       await expectBandsFit(page)
