@@ -63,7 +63,8 @@ export function* analysisOf(
   // The difference between the variants has to wait for all seeds.
   const first = yield* explain(undefined)
   onReason?.({ reason: first.reason }, false)
-  yield* together(sides.map((side) => side.complete()))
+  yield* together(sides.map((side) => side.tryChanges()))
+  if (contrasted !== undefined) yield* together(sides.map((side) => side.trySeeds()))
   const { gap, reason } = yield* explain(contrasted)
   onReason?.({ reason }, true)
 
@@ -71,7 +72,8 @@ export function* analysisOf(
     const isCompared = indexes.includes(index)
     const test = isCompared ? tests[indexes.indexOf(index)] : yield* VariantTest.begin(run, index, OTHER_SHARE)
     if (!test) return untested
-    if (!isCompared) yield* test.complete()
+    yield* test.tryChanges()
+    if (!isCompared || contrasted === undefined) yield* test.trySeeds()
     return yield* test.finish()
   }
 

@@ -59,10 +59,14 @@ export class VariantTest {
     return test
   }
 
-  /** Runs all seeds and all changes. */
-  *complete(): Experiment<void> {
+  /** Runs all changes, unless that is done. */
+  *tryChanges(): Experiment<void> {
     if (!this.isSearched) this.finding = yield* this.search()
-    yield* this.addSeeds(SEEDS)
+  }
+
+  /** Runs all seeds. Call it once. */
+  trySeeds(): Experiment<void> {
+    return this.addSeeds(SEEDS)
   }
 
   /** Looks for a remedy, and sums up. */

@@ -5,8 +5,6 @@ import type { Trial, TrialResult } from '../results/trial.ts'
 import type { Attempt, Steps } from './outcome.ts'
 import { ENTRIES_PER_STEP, extend, isSettled, reachesLimit, runFor } from './outcome.ts'
 
-/** A smaller trial is not worth keeping. */
-const MIN_KEPT_EVENTS = 1000
 /** The total length of the keys, which take most of the memory. */
 const MAX_KEPT_CHARACTERS = 10_000_000
 
@@ -20,7 +18,7 @@ export function* runTrials(engine: LabEngine, trials: readonly Trial[]): Generat
   for (const trial of trials) {
     const key = JSON.stringify(trial)
     const result = kept.get(key) ?? (yield* runTrial(engine, trial, results.length))
-    if (result.events >= MIN_KEPT_EVENTS && !trial.withTrace) keep(key, result)
+    if (!trial.withTrace) keep(key, result)
     results.push(result)
   }
   return results

@@ -37,11 +37,16 @@ export function seededRandomSource(seed: number, jitter: boolean): RandomSource 
   }
   const roll = (name: number, node: number, nth: number): number =>
     uniform(seed, String(node), words[name] as string, nth)
+  let scan = { name: -1, node: 0, k: 0, roll: 0 }
   return {
     draw(_at, name, node, k, argument, compute, cap) {
       // The scan for a node repeats on every poll until it succeeds, and only the successful scan counts. Use one
       // random number per choice, so that a small change to a timeout does not change the next choice.
-      if (compute === uniformIntBelow) return uniformIntBelow(roll(name, node, k), argument, cap)
+      if (compute === uniformIntBelow) {
+        if (scan.name !== name || scan.node !== node || scan.k !== k)
+          scan = { name, node, k, roll: roll(name, node, k) }
+        return uniformIntBelow(scan.roll, argument, cap)
+      }
       // 0.5 gives a jitter factor of 1.
       return compute(jitter ? roll(name, node, next(name * 0x1_0000 + node)) : 0.5, argument, cap)
     },
