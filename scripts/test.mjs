@@ -1,5 +1,5 @@
-// npm test: runs the unit tests, and next to them all other checks, fastest first. The last line is "N passed, N failed".
-// A check that is not a test runner counts as 1 test. A skipped test counts as failed.
+// npm test: runs the checks of the source, the unit tests and the browser tests side by side. The last line is
+// "N passed, N failed". A check that is not a test runner counts as 1 test. A skipped test counts as failed.
 
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
@@ -117,11 +117,17 @@ function checkUnits() {
   })
 }
 
-async function checkOthers() {
-  await check('types', 'tsc --noEmit')
-  await check('types of the core', 'tsc -p tsconfig.core.json')
-  await check('format and lint', scripts.lint + colors)
-  await check('dead code', scripts.unused)
+async function checkSource() {
+  for (const [name, command] of [
+    ['types', 'tsc --noEmit'],
+    ['types of the core', 'tsc -p tsconfig.core.json'],
+    ['format and lint', scripts.lint + colors],
+    ['dead code', scripts.unused],
+  ])
+    await check(name, command, { printsLater: true })
+}
+
+async function checkPage() {
   // An older build may still exist, but testing it would prove nothing.
   if (!(await check('build', `${scripts.build} --logLevel warn`)))
     return note('browser: skipped because the build failed', false, undefined, '')
@@ -131,7 +137,7 @@ async function checkOthers() {
   })
 }
 
-await Promise.all([checkUnits(), checkOthers()])
+await Promise.all([checkSource(), checkUnits(), checkPage()])
 
 console.log(`\n${summary.join('\n')}`)
 if (failed > 0 || tested === 0) process.exitCode = 1
