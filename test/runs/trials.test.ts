@@ -6,6 +6,7 @@ import { finish } from '../../src/runs/outcome.ts'
 import { runTrials } from '../../src/runs/trials.ts'
 import { planOf } from '../../src/scenario/compile.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { corpus } from '../support/corpus.ts'
 import { engineFor, modelOf, presetScenario } from '../support/run.ts'
 
 const scenario = variantAlone(presetScenario('two-dead-of-three'), 0)
@@ -36,9 +37,9 @@ test('the oldest results are dropped when the limit is reached', () => {
   expect([9007, 9004].map(tryLarge)).toEqual([false, true])
 })
 
-test('the input of each preset has only values that JSON can tell apart', () => {
+test('the input of each preset and each old link has only values that JSON can tell apart', () => {
   const kinds = new Set()
-  for (const { scenario } of allPresets)
+  for (const { scenario } of [...allPresets, ...corpus])
     JSON.stringify(planOf(modelOf(scenario), scenario), (_, value) => {
       kinds.add(Number.isNaN(value) || value === -Infinity ? value : value?.constructor.name)
       return value

@@ -36,6 +36,7 @@ test.each<[string, Scenario, Compared, string]>([
   ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | n1 stops from 5.9 s. In a longer run, n2 completes no Fetch within controller.quorum.fetch.timeout.ms=2000.'],
   ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In both variants, the quorum has 9 fetch timeouts | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700.'],
   ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: In both variants, the quorum has no leader for at least 6 s | n3 has a cut link, and so do n4 and n5. No voter can reach a majority of the voters. No timeout helps.'],
+  ['a failed pre-vote round and an election', presetScenario('churn-with-pre-vote'), [0, 1], 'The quorum holds 11 unnecessary elections with Kafka 3.9.1, and 7 with Kafka 4.0 | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. With Kafka 4.0, a pre-vote round fails.'],
   ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'The quorum holds 4 unnecessary elections with a 500 ms fetch timeout, and none with a 1000 ms fetch timeout | With a 500 ms fetch timeout, a long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=500.'],
 ])('the headline for %s', (_, scenario, compared, expected) => expect(headlineLine(scenario, compared)).toBe(expected))
 
