@@ -16,7 +16,10 @@ export type Backoff = {
   readonly initial: number
   /** The exponent at which the backoff stops growing. If 0, it is constant and has no jitter. */
   readonly exponentMax: number
-  /** initial * 2^exponentMax. This is `max` with the same rounding error as in Java. It is slow to compute, so it is set on first use. */
+  /**
+   * initial * 2^exponentMax. This is `max` with the same rounding error as in Java. It is slow to compute, so it is
+   * set on first use.
+   */
   largest: number | undefined
   /** The upper limit after jitter. */
   readonly cap: number
