@@ -73,7 +73,7 @@ export function* analysisOf(
     const test = isCompared ? tests[indexes.indexOf(index)] : yield* VariantTest.begin(run, index, OTHER_SHARE)
     if (!test) return untested
     yield* test.tryChanges()
-    if (!isCompared || contrasted === undefined) yield* test.trySeeds()
+    yield* test.trySeeds()
     return yield* test.finish()
   }
 

@@ -32,6 +32,7 @@ export class VariantTest {
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
   private readonly finder: CauseFinder
   private isSearched = false
+  private hasTriedSeeds = false
 
   private constructor(
     private readonly run: Run,
@@ -64,9 +65,10 @@ export class VariantTest {
     if (!this.isSearched) this.finding = yield* this.search()
   }
 
-  /** Runs all seeds. Call it once. */
-  trySeeds(): Experiment<void> {
-    return this.addSeeds(SEEDS)
+  /** Runs all seeds, unless that is done. */
+  *trySeeds(): Experiment<void> {
+    if (!this.hasTriedSeeds) yield* this.addSeeds(SEEDS)
+    this.hasTriedSeeds = true
   }
 
   /** Looks for a remedy, and sums up. */

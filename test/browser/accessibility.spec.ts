@@ -2,9 +2,9 @@ import { type Browser, type BrowserContextOptions, expect, type Page, test } fro
 import {
   chooseFromMenu,
   expectAccessible,
-  expectAccessibleInBothThemes,
   figure,
   headline,
+  inBothThemes,
   NEW,
   openAllSettings,
   openLab,
@@ -31,20 +31,22 @@ for (const [name, viewport] of sizes) {
   }) => {
     const page = await pageOf(browser, { viewport })
     await openLab(page)
-    await expectAccessibleInBothThemes(page)
-    await expectNoHorizontalScroll(page)
-    const small = await page.evaluate(() => {
-      // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
-      const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
-      return [...targets].flatMap((element) => {
-        const { width, height } = element.getBoundingClientRect()
-        const { marginTop, marginBottom, marginLeft, marginRight } = getComputedStyle(element)
-        const across = width + Number.parseFloat(marginLeft) + Number.parseFloat(marginRight)
-        const down = height + Number.parseFloat(marginTop) + Number.parseFloat(marginBottom)
-        return width > 1 && (across < 24 || down < 24) ? [element.outerHTML.slice(0, 120)] : []
+    await inBothThemes(page, async () => {
+      await expectAccessible(page)
+      await expectNoHorizontalScroll(page)
+      const small = await page.evaluate(() => {
+        // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
+        const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
+        return [...targets].flatMap((element) => {
+          const { width, height } = element.getBoundingClientRect()
+          const { marginTop, marginBottom, marginLeft, marginRight } = getComputedStyle(element)
+          const across = width + Number.parseFloat(marginLeft) + Number.parseFloat(marginRight)
+          const down = height + Number.parseFloat(marginTop) + Number.parseFloat(marginBottom)
+          return width > 1 && (across < 24 || down < 24) ? [element.outerHTML.slice(0, 120)] : []
+        })
       })
+      expect(small).toEqual([])
     })
-    expect(small).toEqual([])
     await page.context().close()
   })
 }
@@ -58,7 +60,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
   await expect(page.getByText('With other seeds').first()).toBeVisible()
-  await expectAccessibleInBothThemes(page, '.scenario-card', '.side-card', '.sections')
+  await inBothThemes(page, () => expectAccessible(page, '.scenario-card', '.side-card', '.sections'))
 })
 
 test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {

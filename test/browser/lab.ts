@@ -136,12 +136,12 @@ export async function expectAccessible(page: Page, ...parts: string[]): Promise<
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
 }
 
-/** Runs all axe rules in the light theme and in the dark one. */
-export async function expectAccessibleInBothThemes(page: Page, ...parts: string[]): Promise<void> {
+/** Runs a check in the light theme and in the dark one. */
+export async function inBothThemes(page: Page, check: () => Promise<void>): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-    await expectAccessible(page, ...parts)
+    await check()
   }
 }
 

@@ -236,6 +236,7 @@ test.describe('on a phone', () => {
     await editFetchTimeout(page)
     expect(await page.getByRole('dialog').evaluate((sheet) => sheet.scrollWidth)).toBe(320)
     await button(page, 'Done').tap()
+    await tested(page)
     await page.evaluate(() => scrollTo(0, 0))
     for (const name of ['Undo', 'Share', 'Menu']) await expect(button(page, name)).toBeInViewport({ ratio: 1 })
     for (const title of await page.locator('.sections > [id] > h2').allInnerTexts()) await openSection(page, title)

@@ -1,5 +1,5 @@
 import { expect, type Locator, test } from '@playwright/test'
-import { band, expectAccessibleInBothThemes, holdTrials, openAllSettings, openLab, pictured, setting } from './lab.ts'
+import { band, expectAccessible, holdTrials, inBothThemes, openAllSettings, openLab, pictured, setting } from './lab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -30,9 +30,13 @@ for (const [name, viewport] of sizes) {
     test('is accessible and does not scroll sideways', async ({ page }) => {
       await openLab(page, 'c1.answer.1')
       await expandAll(await openAllSettings(page))
-      await expectAccessibleInBothThemes(page, 'dialog')
-      expect(await page.getByRole('dialog').evaluate((form) => form.scrollWidth - form.clientWidth)).toBe(0)
-      expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0)
+      await inBothThemes(page, async () => {
+        await expectAccessible(page, 'dialog')
+        expect(await page.getByRole('dialog').evaluate((form) => form.scrollWidth - form.clientWidth)).toBe(0)
+        expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
+          0,
+        )
+      })
     })
   })
 }

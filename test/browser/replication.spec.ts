@@ -1,8 +1,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
 import {
-  expectAccessibleInBothThemes,
+  expectAccessible,
   holdTrials,
+  inBothThemes,
   openLab,
   openSection,
   openViewMenu,
@@ -155,7 +156,7 @@ for (const viewport of [
     test('the page with the partition is accessible', async ({ page }) => {
       await open(page, 'c1.kip101.1')
       await tested(page)
-      await expectAccessibleInBothThemes(page)
+      await inBothThemes(page, () => expectAccessible(page))
     })
   })
 }

@@ -3,9 +3,9 @@ import { variant, world } from '../../src/labs/client/presets/world.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import {
   expectAccessible,
-  expectAccessibleInBothThemes,
   figure,
   holdTrials,
+  inBothThemes,
   openAllSettings,
   openLab,
   openSection,
@@ -41,17 +41,21 @@ for (const [name, viewport] of sizes) {
     test('is accessible, does not scroll sideways and has buttons of at least 24 px', async ({ page }) => {
       await openTimeSpent(page)
       await tested(page)
-      await expectAccessibleInBothThemes(page)
-      expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0)
-      // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
-      // information.
-      const low = await page.evaluate(() =>
-        [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
-          const { height } = button.getBoundingClientRect()
-          return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
-        }),
-      )
-      expect(low).toEqual([])
+      await inBothThemes(page, async () => {
+        await expectAccessible(page)
+        expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
+          0,
+        )
+        // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
+        // information.
+        const low = await page.evaluate(() =>
+          [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
+            const { height } = button.getBoundingClientRect()
+            return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
+          }),
+        )
+        expect(low).toEqual([])
+      })
     })
   })
 }

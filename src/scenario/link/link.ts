@@ -59,15 +59,14 @@ const paramsOfPreset = memoize(({ scenario }: Preset): LinkParams => linkParamsO
 /** Writes the differences from the preset that gives the shortest link. An earlier revision wins a tie, so links stay. */
 function encodeReadable(scenario: Scenario): string {
   const params = linkParamsOf(scenario)
-  const { preset, change } = relatedPresets(scenario)
+  const { preset, change, link } = relatedPresets(scenario)
     .filter((preset) => scenario.vary || !preset.scenario.vary)
     .map((preset) => {
       const change = diffParams(params, paramsOfPreset(preset))
-      return { preset, change, length: lengthOfEdits(preset, [...change]) }
+      return { preset, change, link: encodeEdits(preset, [...change]) }
     })
-    .reduce((a, b) => ((b.length - a.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
-  const isCurrent = rewordEdits(scenario, preset, change) === scenario
-  return encodeEdits(preset, isCurrent ? [...change] : [...change, KEEP_WORDING])
+    .reduce((a, b) => ((b.link.length - a.link.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
+  return rewordEdits(scenario, preset, change) === scenario ? link : encodeEdits(preset, [...change, KEEP_WORDING])
 }
 
 const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Scenario =>
@@ -76,22 +75,13 @@ const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Sc
 /** Appends the checksum that ends a link. */
 export const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
-type Edits = readonly (readonly [key: string, value: string])[]
-
-// The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
-function encodeEdits(
-  preset: Preset,
-  edits: Edits,
-  checksumOf = (link: string): string => checksum(percentDecode(link)),
-): string {
+function encodeEdits(preset: Preset, pieces: readonly (readonly [key: string, value: string])[]): string {
   const name = `${preset.link}.${preset.revision}`
-  if (edits.length === 0) return CODEC + name
-  const link = [`${CODEC}e.${name}`, ...edits.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
-  return `${link}.${checksumOf(link)}`
+  if (pieces.length === 0) return CODEC + name
+  // The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
+  const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
+  return `${link}.${checksum(percentDecode(link))}`
 }
-
-/** All checksums have the same length, so this does not compute the real one. */
-const lengthOfEdits = (preset: Preset, edits: Edits): number => encodeEdits(preset, edits, () => checksum('')).length
 
 function encodeCompressed(stored: object): string {
   return withChecksum(
