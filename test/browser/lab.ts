@@ -11,11 +11,11 @@ export async function openLab(page: Page, link = ''): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-ready', '1')
 }
 
-/** Waits until the timeline reflects every accepted edit. */
+/** Waits until the timeline reflects every accepted edit, including text that a field still holds back. */
 export async function pictured(page: Page): Promise<void> {
   await page.waitForFunction(() => {
-    const { asked, drawn } = document.documentElement.dataset
-    return asked === undefined || asked === drawn
+    const { typing, asked, drawn } = document.documentElement.dataset
+    return typing === undefined && (asked === undefined || asked === drawn)
   })
 }
 

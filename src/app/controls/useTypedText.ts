@@ -5,7 +5,7 @@ const PAUSE_MS = 600
 
 /**
  * Holds back text while it is typed, so that the 5 of 50 is never simulated. `onText` gets it after a pause, on `flush`,
- * or when the field disappears.
+ * or when the field disappears. Until then, the root element has `data-typing`, for scripts that wait for the result.
  */
 export function useTypedText(onText: (text: string) => void): {
   type(text: string): void
@@ -17,8 +17,10 @@ export function useTypedText(onText: (text: string) => void): {
   const [typed] = useState(() => {
     let waiting: { readonly text: string; readonly timer: ReturnType<typeof setTimeout> } | undefined
     const cancel = (): void => {
-      clearTimeout(waiting?.timer)
+      if (!waiting) return
+      clearTimeout(waiting.timer)
       waiting = undefined
+      delete document.documentElement.dataset.typing
     }
     const flush = (): void => {
       const text = waiting?.text
@@ -28,6 +30,7 @@ export function useTypedText(onText: (text: string) => void): {
     const type = (text: string): void => {
       cancel()
       waiting = { text, timer: setTimeout(flush, PAUSE_MS) }
+      document.documentElement.dataset.typing = ''
     }
     return { type, flush, cancel }
   })
