@@ -3,6 +3,7 @@
 import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
+import { EffectsBeforePaint } from './app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
 import { followRoom } from './app/frame/screenSize.ts'
 import { labInUrl, openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
@@ -46,5 +47,13 @@ void firstScreen()
   .then((screen) => {
     const root = document.getElementById('root')
     // A transition renders in short slices.
-    if (root) startTransition(() => createRoot(root).render(<StrictMode>{screen}</StrictMode>))
+    if (root)
+      startTransition(() =>
+        createRoot(root).render(
+          <StrictMode>
+            {screen}
+            <EffectsBeforePaint />
+          </StrictMode>,
+        ),
+      )
   })

@@ -113,6 +113,24 @@ test('the help lists every key and closes with Escape', async ({ page }) => {
   await expect(help).toHaveCount(0)
 })
 
+test('a key works as soon as the page or a presentation appears', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const [part, key] of [
+      ['.page', 'l'],
+      ['.present', 'ArrowRight'],
+    ])
+      new MutationObserver((_, observer) => {
+        if (!document.querySelector(part)) return
+        observer.disconnect()
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
+      }).observe(document, { childList: true, subtree: true })
+  })
+  await openLab(page)
+  await expect(page.locator('.timeline-cut').first()).toBeVisible()
+  await (await openSection(page, 'Steps and presenting')).getByRole('button', { name: 'Present', exact: true }).click()
+  await expect(page.locator('.step-buttons')).toContainText('Step 2 of')
+})
+
 test('the first Tab reaches the skip link, and Enter follows a link in the results', async ({ page }) => {
   await openLab(page)
   await page.keyboard.press('Tab')
