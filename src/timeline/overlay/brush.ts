@@ -63,8 +63,11 @@ class BrushLayer implements Layer {
     return {
       cursor: 'ew-resize',
       move: ({ x }) => onMark(rangeBetween(stays, this.timeline.axis().at(x), until())),
-      // Focus the end handle, so that the arrow keys move it.
-      end: () => this.parts.end.focus({ preventScroll: true }),
+      // Focus the end handle, so that the arrow keys move it. A quick drag can end before a frame has shown it.
+      end: () => {
+        this.parts.end.hidden = live.get().marked === undefined
+        this.parts.end.focus({ preventScroll: true })
+      },
       cancel: () => {
         if (live.get().marked !== marked) onMark(marked)
       },
