@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { chooseFromMenu, copyFromShare, dropFile, expectAccessible, openLab } from './lab.ts'
+import { chooseFromMenu, copiedBy, copyFromShare, dropFile, expectAccessible, openLab } from './lab.ts'
 import { contentsOf } from './link.ts'
 import { boxOf } from './measure.ts'
 
@@ -24,10 +24,7 @@ const textBox = (page: Page) => page.getByRole('textbox', { name: 'Configuration
 const answer = (page: Page) => page.locator('.doctor-result[aria-busy=false] h3')
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-async function copied(page: Page, name: string): Promise<string> {
-  await button(page, name).first().click()
-  return page.evaluate(() => navigator.clipboard.readText())
-}
+const copied = (page: Page, name: string) => copiedBy(page, () => button(page, name).first().click())
 
 async function expandAll(page: Page): Promise<void> {
   await check(page)

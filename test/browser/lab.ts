@@ -82,11 +82,16 @@ export async function chooseFromShare(page: Page, name: string): Promise<void> {
   await menu.waitFor({ state: 'detached' })
 }
 
-/** The text that an entry of the Share menu copies. It needs the clipboard permissions. */
-export async function copyFromShare(page: Page, name: string): Promise<string> {
-  await chooseFromShare(page, name)
-  return page.evaluate(() => navigator.clipboard.readText())
+/** The text that an action copies. It needs the clipboard permissions. */
+export async function copiedBy(page: Page, action: () => Promise<void>): Promise<string> {
+  const read = () => page.evaluate(() => navigator.clipboard.readText())
+  await page.evaluate(() => navigator.clipboard.writeText(''))
+  await action()
+  await expect.poll(read).not.toBe('')
+  return read()
 }
+
+export const copyFromShare = (page: Page, name: string) => copiedBy(page, () => chooseFromShare(page, name))
 
 /** Opens the "All settings" dialog and returns it. Its "Done" button closes it. */
 export async function openAllSettings(page: Page): Promise<Locator> {

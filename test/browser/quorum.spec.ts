@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { holdTrials, openLab, openViewMenu, pictured, settled } from './lab.ts'
+import { framesLater, holdTrials, openLab, openViewMenu, pictured, settled } from './lab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -45,6 +45,7 @@ test('hovering over a message shows its tooltip', async ({ page }) => {
   await expect(async () => {
     x += 4
     await page.mouse.move(x, y - 2)
+    await framesLater(page)
     expect(await tip.textContent()).toContain('Fetch')
   }).toPass({ intervals: [20] })
   await expect(tip.locator('strong')).toHaveText(/n[123] (sends|responds)/)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { copyFromShare, expectAccessible, headline, openLab, tested } from './lab.ts'
+import { copiedBy, copyFromShare, expectAccessible, headline, openLab, tested } from './lab.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -19,8 +19,8 @@ test('the tab answers without set-up, a point opens its worst run, and Back retu
   await expectAccessible(page)
 
   await page.getByRole('button', { name: 'Review card' }).click()
-  await page.getByRole('button', { name: 'Copy as Markdown' }).click()
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/1381 ms.*Assumptions.*xychart/s)
+  const card = await copiedBy(page, () => page.getByRole('button', { name: 'Copy as Markdown' }).click())
+  expect(card).toMatch(/1381 ms.*Assumptions.*xychart/s)
 
   await page.getByRole('button', { name: 'Show as a table' }).click()
   await page

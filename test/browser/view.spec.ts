@@ -88,6 +88,7 @@ test('the minimap selects a range, pans, zooms and centers', async ({ page }) =>
 test('Escape cancels a drag on the minimap', async ({ page }) => {
   await openWithMinimap(page)
   await drag(page, strip, 0.2, 0.4)
+  await expect(minimap(page)).toHaveAttribute('aria-valuetext', /^30 s to 60 s/)
   const before = await inView(page)
   const box = await page.locator(strip).boundingBox()
   if (box === null) throw new Error('no minimap')
