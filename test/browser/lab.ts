@@ -1,6 +1,7 @@
 // Page helpers for the browser tests.
 
-import AxeBuilder from '@axe-core/playwright'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { expect, type Locator, type Page } from '@playwright/test'
 
 /** Opens a link and waits until the timeline is drawn. */
@@ -132,13 +133,17 @@ export const NEW = 'Kafka 2.7'
 export const pixels = (page: Page) =>
   page.locator('canvas.timeline-marks').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
 
+const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+
 /** Runs all axe rules on the page, or on the given parts of it. */
 export async function expectAccessible(page: Page, ...parts: string[]): Promise<void> {
-  // The page has no frames, so axe needs no second page. Describing each element that passes would take most of its time.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
-  for (const part of parts) axe.include(part)
-  const { violations } = await axe.analyze()
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeScript)
+  const problems = await page.evaluate(async (include) => {
+    // Describing each element that passes would take most of the time.
+    const { violations } = await axe.run(include.length > 0 ? { include } : document, { resultTypes: ['violations'] })
+    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)
+  }, parts)
+  expect(problems).toEqual([])
 }
 
 /** Runs a check in the light theme and in the dark one. */
