@@ -10,6 +10,7 @@ import type { Edit } from './input/diff.ts'
 import { describeChanges, editsOf } from './input/diff.ts'
 import type { Rewritten } from './input/rewrite.ts'
 import type { Input, Section } from './input/types.ts'
+import { rejectionTexts } from './rejectionTexts.ts'
 import type { Report, ReportedFinding } from './report.ts'
 
 export type Recheck = {
@@ -86,9 +87,15 @@ function offersIn(report: Report): Offer[] {
       return fix && !fix.action && fix.changes.length > 0 ? { section, finding, severity, changes: fix.changes } : []
     }),
   )
+  // A rejection that rests on a guess is only risky.
+  const repairsRejection = ({ section, finding: { id, severity } }: Offer): boolean =>
+    severity === 'broken' ||
+    report.sections.some(
+      (each) => each.section === section && each.verdict.rejections.some((found) => rejectionTexts(found).id === id),
+    )
   const conflicts = (a: Offer, b: Offer): boolean =>
     a.section === b.section &&
-    a.finding.severity !== 'broken' &&
+    !repairsRejection(a) &&
     a.changes.some(({ key, value }) => b.changes.some((each) => each.key === key && each.value !== value))
   const kept: Offer[] = []
   for (const offer of bySeverity(all)) if (!kept.some((each) => conflicts(each, offer))) kept.push(offer)

@@ -179,3 +179,15 @@ test('a fix that breaks the file is withdrawn, and the others stay', async () =>
   expect(sections[0].findings[0]).toMatchObject({ noFix: expect.stringContaining('Delivery timeout') })
   expect(sections[0].findings[0].fix).toBeUndefined()
 })
+
+test('a rejection that rests on a guess gets the same fixes as a certain one', async () => {
+  const text = 'delivery.timeout.ms: 1000\nrequest.timeout.ms: 2000 # short\n'
+  for (const [name, headline] of [
+    ['client.yml', 'rejects'],
+    ['client', 'may reject'],
+  ]) {
+    const { stdout } = await checkFiles({ [name]: text })
+    expect(stdout).toContain(headline)
+    expect(stdout).toMatch(/All fixes.*\+delivery.timeout.ms: 5000/s)
+  }
+})
