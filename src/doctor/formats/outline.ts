@@ -76,12 +76,12 @@ function settingsTable(settings: readonly SettingLine[]): Block[] {
   ]
 }
 
-/** Without it, "All fixes" would have a change that nothing explains. */
-function shortFix(fix: Fix | undefined): RichTextParts {
+/** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
+function shortFix({ fix, withFix }: ReportedFinding): RichTextParts {
   const changes = (fix?.changes ?? []).map(({ key, value }) =>
     value === undefined ? ['remove ', code(key)] : [code(`${key}=${value}`)],
   )
-  return changes.length > 0 ? [' Fix: ', ...joinWithAnd(changes), '.'] : []
+  return changes.length > 0 ? [' Fix: ', ...joinWithAnd(changes), '.', ...(withFix ? [' ', ...withFix] : [])] : []
 }
 
 /** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
@@ -100,8 +100,14 @@ function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose
   const inFull = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
   const inShort = findings
     .filter((finding) => finding.severity === 'notable' && !inFull.includes(finding))
-    .map(({ id, severity, line, sentence, fix }) => ({
-      text: [strong(labelOf(severity, line)), ' ', ...sentence, ...shortFix(fix), ` [${nameOf(id)}]`],
+    .map((finding) => ({
+      text: [
+        strong(labelOf(finding.severity, finding.line)),
+        ' ',
+        ...finding.sentence,
+        ...shortFix(finding),
+        ` [${nameOf(finding.id)}]`,
+      ],
     }))
   const assumesFix =
     verdict.rejections.length > 0 &&
