@@ -15,8 +15,9 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../core/trace/words.ts'
+import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 import { type BatchExpirySetting, batchExpirySetting } from '../results/batchExpiry.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -27,17 +28,26 @@ import { peerOf } from './peers.ts'
 /** A timer. `until` is when it fired, got its response, or was canceled. */
 type Timer = ArmedTimer & { readonly until: number }
 
+/** The setting that limits the wait for metadata. */
+const blockSetting = (spec: Variant): string =>
+  effectiveValueOf(spec, 'max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
+
 /** The timers armed at an instant in a variant's run, earliest deadline first. */
 export const armedTimersInVariant = (trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] =>
-  armedTimersAt(trace, at, batchExpirySetting(scenario, variant))
+  armedTimersAt(trace, at, batchExpirySetting(scenario, variant), blockSetting(scenario.variants[variant]))
 
 /**
  * The timers armed at an instant, earliest deadline first. An overdue timer has not been checked yet. `bound` is the
- * setting that expires batches, and must always be the same for one trace.
+ * setting that expires batches, and `block` the one that limits partitionsFor(). Both must stay the same for one trace.
  */
-export function armedTimersAt(trace: Trace, at: number, bound?: BatchExpirySetting): ArmedTimer[] {
+export function armedTimersAt(
+  trace: Trace,
+  at: number,
+  bound?: BatchExpirySetting,
+  block: string = 'max.block.ms',
+): ArmedTimer[] {
   const armed: ArmedTimer[] = []
-  for (const { until, ...timer } of timersOf(trace, bound)) {
+  for (const { until, ...timer } of timersOf(trace, bound, block)) {
     if (timer.armedAt > at) break
     // A timer is still listed at its last instant if it fires then.
     if (at < until || (at === until && timer.deadline <= at)) armed.push(timer)
@@ -67,8 +77,8 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   return undefined
 }
 
-const timersOf = memoize((trace: Trace, bound: BatchExpirySetting): readonly Timer[] => {
-  const pass = new TimerCollector(trace, bound)
+const timersOf = memoize((trace: Trace, bound: BatchExpirySetting, block: string): readonly Timer[] => {
+  const pass = new TimerCollector(trace, bound, block)
   for (let row = 0; row < trace.rows; row++) pass.row(row)
   return pass.finish()
 })
@@ -89,6 +99,7 @@ class TimerCollector {
   constructor(
     private readonly trace: Trace,
     private readonly bound: BatchExpirySetting,
+    private readonly block: string,
   ) {
     this.retryBackoff = isJittered(trace) ? 'retry.backoff.ms before jitter' : 'retry.backoff.ms'
   }
@@ -217,7 +228,7 @@ class TimerCollector {
   private called(row: number, what: Word, deadline: number): void {
     if (what === 'close') this.arm('close', 'close()', row, deadline, 'client')
     if (what === 'partitionsFor')
-      this.arm(`awaits ${row} partitions`, 'max.block.ms, partitionsFor()', row, deadline, 'setting')
+      this.arm(`awaits ${row} partitions`, `${this.block}, partitionsFor()`, row, deadline, 'setting')
   }
 
   /**

@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
-import { armedTimersAt } from '../../../../src/models/client/explain/timers.ts'
-import { batchExpirySetting } from '../../../../src/models/client/results/batchExpiry.ts'
+import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
 import { headlineOf } from '../../../../src/models/client/results/headlineEvent.ts'
 import { recordIndexOf } from '../../../../src/models/client/results/recordIndex.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
@@ -191,9 +190,7 @@ describe('running timers', () => {
     })
     const lengths = (jitter: boolean): (string | undefined)[] => {
       const trace = traceOf({ ...scenario, world: { ...scenario.world, jitter } })
-      const timers = Array.from({ length: 6_000 }, (_, at) =>
-        armedTimersAt(trace, at, batchExpirySetting(scenario, 0)),
-      ).flat()
+      const timers = Array.from({ length: 6_000 }, (_, at) => armedTimersInVariant(trace, at, scenario, 0)).flat()
       const backoffs = timers.filter(({ name }) => name.startsWith('retry.backoff.ms'))
       return [...new Set(backoffs.map(({ name, deadline, armedAt: from }) => `${name}: ${deadline - from}`))]
     }
@@ -203,9 +200,7 @@ describe('running timers', () => {
   })
 
   const timers = (scenario: Scenario, at: number): string[] =>
-    armedTimersAt(traceOf(scenario), at, batchExpirySetting(scenario, 0)).map(
-      ({ name, deadline }) => `${name}: ${deadline - at}`,
-    )
+    armedTimersInVariant(traceOf(scenario), at, scenario, 0).map(({ name, deadline }) => `${name}: ${deadline - at}`)
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, readonly string[]]>([
@@ -214,9 +209,11 @@ describe('running timers', () => {
     ['a batch that lingers', produce(sends(0), [['3.9', { ...BUDGET, 'linger.ms': 50 }]]), 20, ['linger.ms, batch 0: 30', 'delivery.timeout.ms, batch 0: 3480']],
     ['a batch that backs off', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 1_120, ['retry.backoff.ms, batch 1: 81', 'delivery.timeout.ms, batch 1: 2480']],
     ['a send() that waits for metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max.block.ms, record 0: 1980']],
+    ['a partitionsFor() that waits', produce([{ at: 0, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max.block.ms, partitionsFor(): 1980']],
+    ['a partitionsFor() that waits in 0.8.2', produce([{ at: 0, what: 'partitionsFor' }], [['0.8.2']], { topicKnown: false, faults: [dead] }), 20, ['metadata.fetch.timeout.ms, partitionsFor(): 59980']],
     ['a close() that waits', produce([...sends(0, 100), { at: 200, what: 'close', timeout: 500 }], [['3.9', BUDGET]], { faults: [mute] }), 300, ['close(): 400', 'request timeout, PRODUCE to broker 1: 800', 'delivery.timeout.ms, batch 1: 3300']],
   ])('%s', (_, scenario, at, expected) => {
-    const own = timers(scenario, at).filter((name) => /ms, batch|PRODUCE|close|record/.test(name))
+    const own = timers(scenario, at).filter((name) => /ms, batch|PRODUCE|close|record|partitionsFor/.test(name))
     expect(own).toEqual(expected)
   })
 })
