@@ -33,8 +33,8 @@ export function withShownMessages(
   return groups.map((group, i) => reduceGroup(group, chain?.group === i ? chain.rows : noRows))
 }
 
-function hasRoomForAll({ lanes }: LaneGroup, { view, width, stretch }: Axis): boolean {
-  if ((view.to - view.from) * MIN_ZOOM > stretch.until) return false
+function hasRoomForAll({ lanes }: LaneGroup, { view, width, axisLayout }: Axis): boolean {
+  if ((view.to - view.from) * MIN_ZOOM > axisLayout.until) return false
   let count = 0
   for (const { tracks } of lanes)
     for (const { from } of tracks.filter(hasMessages)) count += upperBound(from, view.to) - lowerBound(from, view.from)

@@ -169,7 +169,7 @@ describe('the messages that are shown', () => {
     ['are all on demand', { allMessages: true }, RUN, [1, 2, 3]],
     ['are all when few are in a zoomed view', {}, 200, [1, 2, 3]],
   ])('%s', (_, choice, to, rows) => {
-    const [shown] = withShownMessages([group], axisOf(axis.stretch, { from: 0, to }, RUN), choice)
+    const [shown] = withShownMessages([group], axisOf(axis.axisLayout, { from: 0, to }, RUN), choice)
     expect([...arrowsOf(shown)[0].row]).toEqual(rows)
   })
 

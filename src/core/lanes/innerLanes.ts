@@ -39,11 +39,11 @@ export function innerLanesOf(lane: Lane, wanted: number, count = MAX_INNER_LANES
  * shown from there.
  */
 export function firstInnerLaneAt({ inside }: Lane, at: number): number {
-  const lives = inside?.tracks[0]
-  if (!inside || !lives) return 0
+  const spans = inside?.tracks[0]
+  if (!inside || !spans) return 0
   let first = inside.names.length - 1
-  for (let i = 0; i < lives.from.length; i++) {
-    if ((lives.to[i] as number) >= at) first = Math.min(first, lives.owner[i] as number)
+  for (let i = 0; i < spans.from.length; i++) {
+    if ((spans.to[i] as number) >= at) first = Math.min(first, spans.owner[i] as number)
   }
   return Math.max(first, 0)
 }

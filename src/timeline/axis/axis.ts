@@ -38,7 +38,7 @@ export type AxisSegment = {
 export type Axis = {
   readonly view: View
   readonly width: number
-  readonly stretch: AxisLayout
+  readonly axisLayout: AxisLayout
   /** Pixels per unit of busy weight. Undefined if the view is entirely within one fold. */
   readonly scale: number | undefined
   /** The width of one fold in pixels. */
@@ -112,18 +112,18 @@ export function piecewiseLinear(from: readonly number[], to: readonly number[]):
  * The axis for a view. `straight` blends from the elastic axis (0) to the linear axis (1), for the transition between
  * them.
  */
-export function axisOf(stretch: AxisLayout, view: View, width: number, straight = 0): Axis {
-  const busy = piecewiseLinear(stretch.at, stretch.busy)
-  const cut = piecewiseLinear(stretch.at, stretch.cut)
+export function axisOf(axisLayout: AxisLayout, view: View, width: number, straight = 0): Axis {
+  const busy = piecewiseLinear(axisLayout.at, axisLayout.busy)
+  const cut = piecewiseLinear(axisLayout.at, axisLayout.cut)
   const { scale, foldWidth } = scaleAndFoldWidth(busy(view.to) - busy(view.from), cut(view.to) - cut(view.from), width)
-  const knots = [view.from, ...stretch.at.filter((at) => at > view.from && at < view.to), view.to]
+  const knots = [view.from, ...axisLayout.at.filter((at) => at > view.from && at < view.to), view.to]
   const bent: Interpolator = (at) =>
     (scale ?? 0) * (busy(at) - busy(view.from)) + foldWidth * (cut(at) - cut(view.from))
   const plain: Interpolator = (at) => ((at - view.from) / (view.to - view.from)) * width
   const xs = knots.map((at) => bent(at) * (1 - straight) + plain(at) * straight)
-  const pieces = segmentsOf(stretch, knots, xs)
+  const pieces = segmentsOf(axisLayout, knots, xs)
   const [x, at] = [piecewiseLinear(knots, xs), piecewiseLinear(xs, knots)]
-  return { view, width, stretch, scale, foldWidth, pieces, x, at, columns: columnsOf(pieces, width) }
+  return { view, width, axisLayout, scale, foldWidth, pieces, x, at, columns: columnsOf(pieces, width) }
 }
 
 function scaleAndFoldWidth(
@@ -136,10 +136,10 @@ function scaleAndFoldWidth(
   return { scale: (width - foldWidth * cuts) / busy, foldWidth }
 }
 
-function segmentsOf(stretch: AxisLayout, knots: readonly number[], xs: readonly number[]): AxisSegment[] {
+function segmentsOf(axisLayout: AxisLayout, knots: readonly number[], xs: readonly number[]): AxisSegment[] {
   return knots.slice(1).map((to, i) => {
     const from = knots[i] as number
-    return { from, to, left: xs[i] as number, right: xs[i + 1] as number, cut: foldAround(stretch, (from + to) / 2) }
+    return { from, to, left: xs[i] as number, right: xs[i + 1] as number, cut: foldAround(axisLayout, (from + to) / 2) }
   })
 }
 
@@ -152,20 +152,22 @@ function columnsOf(pieces: readonly AxisSegment[], width: number): Float64Array 
   return columns
 }
 
-function foldAround(stretch: AxisLayout, at: number): Fold | undefined {
-  const next = stretch.at.findIndex((knot) => knot > at)
-  if (next < 1 || stretch.cut[next] === stretch.cut[next - 1]) return undefined
-  return { from: stretch.at[next - 1] as number, to: stretch.at[next] as number }
+function foldAround(axisLayout: AxisLayout, at: number): Fold | undefined {
+  const next = axisLayout.at.findIndex((knot) => knot > at)
+  if (next < 1 || axisLayout.cut[next] === axisLayout.cut[next - 1]) return undefined
+  return { from: axisLayout.at[next - 1] as number, to: axisLayout.at[next] as number }
 }
 
 /**
  * Converts between instants and pixels from the start of the whole run, at a given scale. Zooming and panning use it.
  */
 export function wholeRunScale(
-  stretch: AxisLayout,
+  axisLayout: AxisLayout,
   scale: number,
   foldWidth: number,
 ): { x: Interpolator; at: Interpolator } {
-  const along = stretch.at.map((_, i) => scale * (stretch.busy[i] as number) + foldWidth * (stretch.cut[i] as number))
-  return { x: piecewiseLinear(stretch.at, along), at: piecewiseLinear(along, stretch.at) }
+  const along = axisLayout.at.map(
+    (_, i) => scale * (axisLayout.busy[i] as number) + foldWidth * (axisLayout.cut[i] as number),
+  )
+  return { x: piecewiseLinear(axisLayout.at, along), at: piecewiseLinear(along, axisLayout.at) }
 }

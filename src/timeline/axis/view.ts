@@ -23,15 +23,15 @@ export function clampView(view: View, until: number): View {
  * Zooms around an instant, which stays at the same pixel. A factor below 1 zooms in, and a factor above 1 zooms out.
  */
 export function zoomAt(axis: Axis, factor: number, at: number): View {
-  const { stretch, view } = axis
+  const { axisLayout, view } = axis
   if (axis.scale === undefined) {
-    return clampView({ from: at - (at - view.from) * factor, to: at + (view.to - at) * factor }, stretch.until)
+    return clampView({ from: at - (at - view.from) * factor, to: at + (view.to - at) * factor }, axisLayout.until)
   }
-  const next = wholeRunScale(stretch, axis.scale / factor, axis.foldWidth)
+  const next = wholeRunScale(axisLayout, axis.scale / factor, axis.foldWidth)
   const x = axis.x(at)
   const from = Math.max(next.at(next.x(at) - x), 0)
-  const to = Math.min(next.at(next.x(at) + axis.width - x), stretch.until)
-  return clampView(to - from < MIN_VIEW_SPAN ? narrowestView(axis, at) : { from, to }, stretch.until)
+  const to = Math.min(next.at(next.x(at) + axis.width - x), axisLayout.until)
+  return clampView(to - from < MIN_VIEW_SPAN ? narrowestView(axis, at) : { from, to }, axisLayout.until)
 }
 
 /** The shortest view that keeps an instant at the same pixel. */
@@ -42,21 +42,22 @@ function narrowestView(axis: Axis, at: number): View {
 
 /** Pans by a number of pixels and stops at the ends of the run. A positive number moves to a later time. */
 export function pan(axis: Axis, pixels: number): View {
-  const { stretch, view, width } = axis
-  if (axis.scale === undefined) return clampView(shifted(view, (pixels / width) * (view.to - view.from)), stretch.until)
-  const run = wholeRunScale(stretch, axis.scale, axis.foldWidth)
-  const last = Math.max(run.x(stretch.until) - width, 0)
+  const { axisLayout, view, width } = axis
+  if (axis.scale === undefined)
+    return clampView(shifted(view, (pixels / width) * (view.to - view.from)), axisLayout.until)
+  const run = wholeRunScale(axisLayout, axis.scale, axis.foldWidth)
+  const last = Math.max(run.x(axisLayout.until) - width, 0)
   const left = Math.min(Math.max(run.x(view.from) + pixels, 0), last)
-  return clampView({ from: run.at(left), to: run.at(left + width) }, stretch.until)
+  return clampView({ from: run.at(left), to: run.at(left + width) }, axisLayout.until)
 }
 
 const shifted = (view: View, by: number): View => ({ from: view.from + by, to: view.to + by })
 
 /** Pans so that an instant is at a fraction of the width, such as 0.5 for the center. Stops at the ends of the run. */
 export function panToInstant(axis: Axis, at: number, share: number): View {
-  const { stretch, view, width } = axis
+  const { axisLayout, view, width } = axis
   // The axis has no folds outside the view, so use the scale of the whole run.
-  const run = axis.scale === undefined ? axis : wholeRunScale(stretch, axis.scale, axis.foldWidth)
+  const run = axis.scale === undefined ? axis : wholeRunScale(axisLayout, axis.scale, axis.foldWidth)
   return pan(axis, run.x(at) - run.x(view.from) - width * share)
 }
 

@@ -63,7 +63,7 @@ export class FaultBand {
   extent(axis: Axis): { left: number; right: number; start: boolean; end: boolean } | undefined {
     const { at, until, lasts } = this.of
     const left = axis.x(at)
-    const right = lasts ? axis.x(Math.min(until ?? axis.stretch.until, axis.stretch.until)) : left + INSTANT_WIDTH
+    const right = lasts ? axis.x(Math.min(until ?? axis.axisLayout.until, axis.axisLayout.until)) : left + INSTANT_WIDTH
     if (right < 0 || left > axis.width) return undefined
     const shows = (x: number) => x >= -1 && x <= axis.width + 1
     const inside = (x: number) => Math.min(Math.max(x, 0), axis.width)

@@ -53,7 +53,7 @@ export class FaultCommands {
     const { of } = band
     if (part === 'end' && !of.lasts) return
     const axis = this.timeline.axis()
-    const { until: end } = axis.stretch
+    const { until: end } = axis.axisLayout
     const edge = edgeOf(of, part, end)
     const step = roundingStepAt(axis, edge)
     // Move to the next multiple of the step in that direction.

@@ -46,7 +46,7 @@ export class FaultDrag {
   startDrag({ band, part }: FaultDragTarget, pressed: Point, copies: boolean): DragHandler {
     const { timeline, actions, callbacks } = this
     const { of, group, lane } = band
-    const offset = pressed.x - timeline.axis().x(edgeOf(of, part, timeline.axis().stretch.until))
+    const offset = pressed.x - timeline.axis().x(edgeOf(of, part, timeline.axis().axisLayout.until))
     const gesture = callbacks.nextGesture()
     let { fault } = of
     let snaps: FindSnapTargets | undefined
@@ -128,7 +128,7 @@ export class FaultDrag {
     snaps: FindSnapTargets | undefined,
   ): { shape: FaultInterval; snap: SnapTarget | undefined } {
     const axis = this.timeline.axis()
-    const { until: end } = axis.stretch
+    const { until: end } = axis.axisLayout
     const at = axis.at(x)
     const length = part === 'whole' && shape.until !== undefined ? shape.until - shape.at : 0
     const found =

@@ -109,9 +109,9 @@ export class FaultLayer implements Layer {
   /** Adds a fault of the default width at an instant and focuses it. This is the alternative to dragging. */
   addFaultAt(lane: string, at: number): void {
     const axis = this.timeline.axis()
-    const start = roundInstant(axis, Math.min(at, axis.stretch.until - 1))
+    const start = roundInstant(axis, Math.min(at, axis.axisLayout.until - 1))
     const later = roundInstant(axis, axis.at(axis.x(start) + DEFAULT_WIDTH))
-    const until = later >= axis.stretch.until ? undefined : Math.max(later, start + 1)
+    const until = later >= axis.axisLayout.until ? undefined : Math.max(later, start + 1)
     const gesture = this.nextGesture()
     const fault = this.actions.add(lane, { at: start, until }, gesture)
     this.actions.endGesture()
@@ -165,7 +165,7 @@ export class FaultLayer implements Layer {
   private build(): void {
     const { timeline } = this
     const groups = timeline.groups()
-    const { until: end } = timeline.axis().stretch
+    const { until: end } = timeline.axis().axisLayout
     const had = this.selected
     // Check the focus first. Removing an element from the DOM blurs it and detaches its toolbar.
     const focused = had?.element.contains(document.activeElement) ?? false

@@ -56,7 +56,7 @@ export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box
       stroke(limit, end, [end])
       canvas.setLineDash([])
       const delay = formatDuration(track.to[i] - deadline)
-      label(limit, track.to[i] < axis.stretch.until ? `detected ${delay} late` : 'not detected yet', theme.fail)
+      label(limit, track.to[i] < axis.axisLayout.until ? `detected ${delay} late` : 'not detected yet', theme.fail)
     },
   })
 }

@@ -88,10 +88,10 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
 }
 
 /** The range that shows a span well, if it is too short to see. */
-export function zoomRangeOf({ mark, from, to, chip }: Track, i: number, { x, stretch }: Axis): Range | undefined {
+export function zoomRangeOf({ mark, from, to, chip }: Track, i: number, { x, axisLayout }: Axis): Range | undefined {
   const length = to[i] - from[i]
   if (mark !== 'span' || chip || length === 0 || x(to[i]) - x(from[i]) > TINY_WIDTH) return undefined
-  return clampView({ from: from[i] - 2 * length, to: to[i] + 2 * length }, stretch.until)
+  return clampView({ from: from[i] - 2 * length, to: to[i] + 2 * length }, axisLayout.until)
 }
 
 function requestZoomLabel(

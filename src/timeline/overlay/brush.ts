@@ -56,13 +56,13 @@ class BrushLayer implements Layer {
     return event.shiftKey ? this.dragFrom(this.timeline.axis().at(point.x)) : undefined
   }
 
-  /** Marks the range from the fixed instant `stays` to the pointer. */
-  private dragFrom(stays: number): DragHandler {
+  /** Marks the range from the instant `fixedAt` to the pointer. */
+  private dragFrom(fixedAt: number): DragHandler {
     const { live, onMark, until } = this.options
     const { marked } = live.get()
     return {
       cursor: 'ew-resize',
-      move: ({ x }) => onMark(rangeBetween(stays, this.timeline.axis().at(x), until())),
+      move: ({ x }) => onMark(rangeBetween(fixedAt, this.timeline.axis().at(x), until())),
       // Focus the end handle, so that the arrow keys move it. A quick drag can end before a frame has shown it.
       end: () => {
         this.parts.end.hidden = live.get().marked === undefined

@@ -244,7 +244,7 @@ describe('G24: the link from the leader to n2 is cut', () => {
 describe('G26: five voters', () => {
   it('lose their leader at 1500 where three are cut off, and no election is unnecessary', () => {
     const story = play('kraft-3.9.0', 5, { F: 1000, cuts: cutOff(3, 4, 5), until: instant(1600) })
-    expect(quorumHistory(story.trace).stays.find(({ role }) => role === 'Resigned')).toMatchObject({
+    expect(quorumHistory(story.trace).states.find(({ role }) => role === 'Resigned')).toMatchObject({
       node: 1,
       at: 1500,
     })

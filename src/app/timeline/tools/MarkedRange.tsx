@@ -51,12 +51,12 @@ function Edge({ side, timeline }: EdgeProps) {
   const keyed = (event: KeyboardEvent) => {
     const marked = markedRange(appState())
     if (marked === undefined || event.altKey || event.ctrlKey || event.metaKey) return
-    const [moves, stays] = side === 'start' ? [marked.from, marked.to] : [marked.to, marked.from]
+    const [moves, fixedAt] = side === 'start' ? [marked.from, marked.to] : [marked.to, marked.from]
     const next = instantAfterKey(timeline.axis(), moves, event.key, until())
     if (next === undefined) return
     event.preventDefault()
-    const passes = side === 'start' ? next >= stays : next <= stays
-    if (!passes) setMarkedRange(rangeBetween(next, stays, until()))
+    const passes = side === 'start' ? next >= fixedAt : next <= fixedAt
+    if (!passes) setMarkedRange(rangeBetween(next, fixedAt, until()))
   }
   return (
     <div

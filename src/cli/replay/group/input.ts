@@ -20,7 +20,7 @@ export type Member = {
 }
 
 /** A time in which a member read a partition without a gap. The offsets are inclusive. */
-export type Stretch = readonly [partition: number, from: number, to: number, first: number, last: number]
+export type ReadRange = readonly [partition: number, from: number, to: number, first: number, last: number]
 
 export type GroupCase = Recording & {
   readonly protocol: GroupProtocol
@@ -32,7 +32,7 @@ export type GroupCase = Recording & {
     readonly members: readonly Member[]
   }
   readonly seen: {
-    readonly [member: string]: { readonly events: readonly Event[]; readonly read?: readonly Stretch[] }
+    readonly [member: string]: { readonly events: readonly Event[]; readonly read?: readonly ReadRange[] }
   }
 }
 

@@ -5,7 +5,7 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { fieldOf, restFieldsOf, rowsOfKind, subjectOf } from '../../../core/trace/trace.ts'
 import { FIRST_CONSUMER_SUBJECT, READING, REPEATED } from '../../../labs/groups/trace/events.ts'
 import type { Difference } from '../recording.ts'
-import type { GroupCase, Stretch } from './input.ts'
+import type { GroupCase, ReadRange } from './input.ts'
 
 /** Records arrive in the background, so the count can differ by this much for each partition that moves. */
 const TOLERANCE_RECORDS = 3
@@ -58,8 +58,8 @@ export class OffsetComparison {
 /** `twice` counts an offset once, however often it was repeated. `skipped` is the first offset that nobody read. */
 type PartitionReads = { readonly twice: number; readonly skipped: number | undefined; readonly moves: boolean }
 
-function readsOf(byMember: readonly (readonly Stretch[])[], partition: number): PartitionReads {
-  const own = byMember.map((stretches) => stretches.filter(([each]) => each === partition))
+function readsOf(byMember: readonly (readonly ReadRange[])[], partition: number): PartitionReads {
+  const own = byMember.map((read) => read.filter(([each]) => each === partition))
   const ranges = own
     .flat()
     .map(([, , , first, last]) => ({ first, end: last + 1 }))

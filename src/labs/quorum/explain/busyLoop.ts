@@ -15,7 +15,7 @@ export type BusyLoop = {
    */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
   /** The node's state during the loop. */
-  readonly stay: StateInterval
+  readonly interval: StateInterval
   /** The row of the in-flight request, or -1 if it was sent before the run. */
   readonly inFlight: number
   /**
@@ -26,13 +26,13 @@ export type BusyLoop = {
 
 /** The busy loop that starts at a SPIN row, or undefined if the node has no state. */
 export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
-  const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  if (!stay) return undefined
-  const isFollower = stay.role === 'Follower' && stay.leader !== NONE
-  const timer = isFollower ? lastTimer(trace, row, stay.row) : -1
+  const interval = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
+  if (!interval) return undefined
+  const isFollower = interval.role === 'Follower' && interval.leader !== NONE
+  const timer = isFollower ? lastTimer(trace, row, interval.row) : -1
   const isOver = timer >= 0 && fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, row)
   const why = !isFollower ? 'election timer' : isOver ? 'fetch timer' : 'update voter'
-  return { why, stay, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
+  return { why, interval, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
 }
 
 /** The loop ends at the node's next WAIT event, or when the node stops or pauses. */

@@ -151,10 +151,10 @@ const isDelayedByPause = (trace: Trace, row: number): boolean => pauseBefore(tra
 /** The row of the pause that ended just as the message was sent, or -1. */
 function pauseBefore(trace: Trace, sent: number): number {
   const at = timeOfRow(trace, sent)
-  const out = quorumHistory(trace).outs.find(
+  const outage = quorumHistory(trace).outages.find(
     ({ node, what, to }) => node === nodeOf(trace, sent) && what === 'paused' && to === at,
   )
-  return out === undefined ? -1 : happenedAt(trace, out.at, nodeOf(trace, sent))
+  return outage === undefined ? -1 : happenedAt(trace, outage.at, nodeOf(trace, sent))
 }
 
 /** The node's HAPPENED row at an instant, or -1. */

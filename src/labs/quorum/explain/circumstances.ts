@@ -132,9 +132,9 @@ function epochReason(trace: Trace, row: number): CauseLink[] {
 function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): CauseLink[] {
   const spin = kindOf(trace, row) === SPIN ? busyLoopOf(trace, row) : undefined
   if (!spin) return []
-  const { stay, inFlight } = spin
+  const { interval, inFlight } = spin
   const name = subjectAt(trace, row).name
-  const due = linkAt(trace, stay.row, {
+  const due = linkAt(trace, interval.row, {
     description: [`${name} becomes a follower and starts its UpdateRaftVoter timer.`],
     details: ['It must send its voter information to the leader after ', settingCode(config, 'fetchTimeout'), '.'],
     owner: 'setting',

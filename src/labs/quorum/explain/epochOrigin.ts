@@ -20,6 +20,6 @@ export function epochOriginOf(trace: Trace, row: number): number {
   const cause = epochRaisedBy(trace, row)
   if (cause < 0 || !isResponse(wordAt(trace, cause, 'message'))) return -1
   const epoch = fieldOf(trace, row, 'epoch')
-  const { stays } = quorumHistory(trace).of(fieldOf(trace, cause, 'from'))
-  return stays.find((stay) => stay.epoch === epoch && stay.row < row)?.row ?? -1
+  const { states } = quorumHistory(trace).of(fieldOf(trace, cause, 'from'))
+  return states.find((interval) => interval.epoch === epoch && interval.row < row)?.row ?? -1
 }

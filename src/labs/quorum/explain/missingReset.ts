@@ -18,8 +18,8 @@ import { isLostOnCutLink, messageName, nodeOf, raftNodeName, startsOutage } from
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
-  const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  return stay?.endRow === row ? stay : undefined
+  const interval = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
+  return interval?.endRow === row ? interval : undefined
 }
 
 /**

@@ -28,20 +28,20 @@ const isRejection = (trace: Trace, sent: number): boolean =>
 export function rejectionReason(trace: Trace, sent: number): string {
   const run = quorumHistory(trace)
   const node = nodeOf(trace, sent)
-  const stay = stateBefore(run, node, sent)
-  if (!stay) return 'cannot vote in its state'
+  const interval = stateBefore(run, node, sent)
+  if (!interval) return 'cannot vote in its state'
   const isPre = wordAt(trace, sent, 'message') === 'PreVote answer'
   const asker = fieldOf(trace, sent, 'to')
-  const leader = stay.leader === NONE ? '' : raftNodeName(trace, stay.leader)
-  switch (stay.role) {
+  const leader = interval.leader === NONE ? '' : raftNodeName(trace, interval.leader)
+  switch (interval.role) {
     case 'Leader':
-      return `is the leader in epoch ${stay.epoch}`
+      return `is the leader in epoch ${interval.epoch}`
     case 'Follower': {
-      const heard = run.resets.findLast((reset) => reset.node === node && reset.row < sent && reset.row > stay.row)
+      const heard = run.resets.findLast((reset) => reset.node === node && reset.row < sent && reset.row > interval.row)
       if (!isPre) return `follows ${leader}`
       if (heard) return `fetched from ${leader} at ${formatMillis(heard.at)}`
       // A node that starts the run as a follower counts as having fetched.
-      return stay.at === 0 ? `has fetched from ${leader}` : longerLog
+      return interval.at === 0 ? `has fetched from ${leader}` : longerLog
     }
     case 'Candidate':
       return isPre ? longerLog : 'is a candidate itself'
@@ -70,9 +70,9 @@ function votedFor(trace: Trace, sent: number): number | undefined {
 
 /** A sentence for each rejection of a node's pre-vote. `left` is the row at which the node left Prospective. */
 export function preVoteRejections(trace: Trace, left: number): string[] {
-  const stay = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
+  const interval = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
   const texts: string[] = []
-  for (let row = left - 1; stay && row > stay.row; row--) {
+  for (let row = left - 1; interval && row > interval.row; row--) {
     const what = kindOf(trace, row)
     if (what !== kind.ARRIVED || subjectOf(trace, row) !== subjectOf(trace, left)) continue
     const sent = causeOf(trace, row)

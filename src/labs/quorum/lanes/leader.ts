@@ -150,13 +150,13 @@ function splitLeaderships(
   leaderships: readonly LeadershipInterval[],
   unavailable: readonly UnavailableLeaderSpan[],
 ): LeadershipInterval[] {
-  const stretches = groupBy(
+  const periods = groupBy(
     unavailable.toSorted((a, b) => a.from - b.from),
     ({ node }) => node,
   )
   const passed = new Map<number, number>()
   return leaderships.flatMap((leadership) => {
-    const own = stretches.get(leadership.node) ?? []
+    const own = periods.get(leadership.node) ?? []
     let next = passed.get(leadership.node) ?? 0
     while ((own[next]?.to ?? FOREVER) <= leadership.from) next++
     passed.set(leadership.node, next)
@@ -167,13 +167,13 @@ function splitLeaderships(
 /** Splits one leadership by the intervals from index `first` on. */
 function splitLeadership(
   leadership: LeadershipInterval,
-  stretches: readonly UnavailableLeaderSpan[],
+  periods: readonly UnavailableLeaderSpan[],
   first: number,
 ): LeadershipInterval[] {
   const turns: LeadershipInterval[] = []
   let rest = leadership
-  for (let i = first; i < stretches.length; i++) {
-    const { from, to, row, why } = stretches[i] as UnavailableLeaderSpan
+  for (let i = first; i < periods.length; i++) {
+    const { from, to, row, why } = periods[i] as UnavailableLeaderSpan
     if (from >= leadership.to) break
     if (to <= rest.from || from >= rest.to) continue
     const [begins, beganBy] = from > rest.from ? [from, row] : [rest.from, rest.row]

@@ -83,7 +83,7 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
   const whole = Math.max(world.config.fetchTimeout, 1)
   const until = Math.max(trace.until, 1)
   const place = (at: number, left: number) => ({ left: `${(at / until) * 100}%`, bottom: `${(left / whole) * 100}%` })
-  const ranOut = fetchTimeouts(trace).filter((stay) => stay.node === node)
+  const ranOut = fetchTimeouts(trace).filter((interval) => interval.node === node)
   return (
     <div className="margin-chart">
       <p>

@@ -71,10 +71,10 @@ function readElections(trace: Trace, world: QuorumWorld): Election[] {
   const won = new Map(leaderships.map((leadership) => [leadership.epoch, leadership]))
   const elections = new Map<number, Election>()
   const heard = propagatedEpochs(run)
-  for (const stay of run.stays) {
-    const { epoch, node, row, at, role } = stay
+  for (const interval of run.states) {
+    const { epoch, node, row, at, role } = interval
     if (role !== 'Candidate' || elections.has(epoch)) continue
-    const fired = candidacyTrigger(trace, run, stay)
+    const fired = candidacyTrigger(trace, run, interval)
     const old = leaderships[lowerBound(leadershipRows, fired.row) - 1]
     const trigger = old ? resignationOf(trace, old, fired) : fired
     const need = electionReasonOf(trace, run, world, old, fired)
@@ -85,19 +85,19 @@ function readElections(trace: Trace, world: QuorumWorld): Election[] {
 }
 
 /** The epochs that a node other than the candidate learned of, from a Vote or another message. */
-function propagatedEpochs({ stays, voted }: QuorumHistory): ReadonlySet<number> {
-  const others = stays.filter(({ epoch, before, role }) => role !== 'Candidate' && before?.epoch !== epoch)
+function propagatedEpochs({ states, voted }: QuorumHistory): ReadonlySet<number> {
+  const others = states.filter(({ epoch, before, role }) => role !== 'Candidate' && before?.epoch !== epoch)
   return new Set([...voted, ...others.map(({ epoch }) => epoch)])
 }
 
 /** The timer that made a node a candidate, traced back through its Prospective states. */
-function candidacyTrigger(trace: Trace, run: QuorumHistory, stay: StateInterval): Trigger {
-  for (let each: StateInterval | undefined = stay; each; each = each.before) {
+function candidacyTrigger(trace: Trace, run: QuorumHistory, interval: StateInterval): Trigger {
+  for (let each: StateInterval | undefined = interval; each; each = each.before) {
     const trigger = triggerOf(trace, run, each)
     if (trigger) return trigger
     if (each.before?.role !== 'Prospective') break
   }
-  return { by: 'start', node: stay.node, row: stay.row, at: stay.at }
+  return { by: 'start', node: interval.node, row: interval.row, at: interval.at }
 }
 
 function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInterval): Trigger | undefined {
@@ -142,8 +142,8 @@ function electionReasonOf(
   { row, at }: Trigger,
 ): ElectionReason {
   if (!old) return 'no leader'
-  const out = outageAt(run, old.node, at)
-  if (out) return out
+  const outage = outageAt(run, old.node, at)
+  if (outage) return outage
   if (old.endRow >= 0 && old.endRow <= row) return stepDownReason(trace, old.endRow)
   return isConnectedToMajority(run, world, old.node, at) ? 'unnecessary' : 'cut off'
 }
@@ -157,8 +157,8 @@ function stepDownReason(trace: Trace, row: number): ElectionReason {
 /** The number of epochs after the first that had no leader. */
 export function skippedEpochCount(trace: Trace): number {
   const run = quorumHistory(trace)
-  const first = run.stays[0]?.epoch ?? 0
-  const last = run.stays.reduce((most, { epoch }) => Math.max(most, epoch), first)
+  const first = run.states[0]?.epoch ?? 0
+  const last = run.states.reduce((most, { epoch }) => Math.max(most, epoch), first)
   const led = new Set(leadershipsOf(run).map(({ epoch }) => epoch))
   let skipped = 0
   for (let epoch = first + 1; epoch <= last; epoch++) if (!led.has(epoch)) skipped++
@@ -167,21 +167,21 @@ export function skippedEpochCount(trace: Trace): number {
 
 /** The states that nodes returned to after a failed pre-vote round. The epoch and leader are unchanged. */
 export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
-  quorumHistory(trace).stays.filter(
+  quorumHistory(trace).states.filter(
     ({ before, role, epoch }) =>
       before?.role === 'Prospective' && role !== 'Prospective' && role !== 'Candidate' && epoch === before.epoch,
   )
 
 /** The states entered because a fetch timer expired, except timers shortened by a resignation. Cached per trace. */
 export const fetchTimeouts = memoize((trace: Trace): readonly StateInterval[] =>
-  quorumHistory(trace).stays.filter(({ row }) => isFetchTimeout(trace, row)),
+  quorumHistory(trace).states.filter(({ row }) => isFetchTimeout(trace, row)),
 )
 
 /** The first resignation by check-quorum, if no node won an election in the whole run. */
 export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateInterval | undefined =>
   electionsOf(trace, world).some(({ won }) => won)
     ? undefined
-    : quorumHistory(trace).stays.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
+    : quorumHistory(trace).states.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
 
 /** Says whether an election was necessary, and why. */
 export function describeElectionReason(trace: Trace, { need, old, isHeard, trigger }: Election): string {
@@ -191,7 +191,7 @@ export function describeElectionReason(trace: Trace, { need, old, isHeard, trigg
   if (need === 'unnecessary') {
     const isBack = quorumHistory(trace)
       .of(old.node)
-      .outs.some(({ to }) => to <= trigger.at)
+      .outages.some(({ to }) => to <= trigger.at)
     return `The election is unnecessary. At ${expired}, the leader ${leader} was running${isBack ? ' again' : ''} and connected to a majority.${isHeard ? '' : ' No other node learns of the election.'}`
   }
   const reasons = {

@@ -39,10 +39,10 @@ type Outage = { readonly node: number; readonly what: 'paused' | 'stopped'; read
 
 export type QuorumHistory = {
   /** In row order. */
-  readonly stays: readonly StateInterval[]
+  readonly states: readonly StateInterval[]
   /** In row order. */
   readonly resets: readonly FetchTimerReset[]
-  readonly outs: readonly Outage[]
+  readonly outages: readonly Outage[]
   /** The epochs for which a Vote request reached another node. */
   readonly voted: ReadonlySet<number>
   /** The first SPIN row, or -1. */
@@ -51,7 +51,7 @@ export type QuorumHistory = {
   of(node: number): NodeHistory
 }
 
-type NodeHistory = Pick<QuorumHistory, 'stays' | 'outs'>
+type NodeHistory = Pick<QuorumHistory, 'states' | 'outages'>
 
 /** Cached per trace. */
 export const quorumHistory = memoize((trace: Trace): QuorumHistory => {
@@ -63,20 +63,20 @@ export const quorumHistory = memoize((trace: Trace): QuorumHistory => {
 type Mutable<T> = { -readonly [key in keyof T]: T[key] }
 
 class HistoryBuilder implements QuorumHistory {
-  readonly stays: Mutable<StateInterval>[] = []
+  readonly states: Mutable<StateInterval>[] = []
   readonly resets: FetchTimerReset[] = []
-  readonly outs: Mutable<Outage>[] = []
+  readonly outages: Mutable<Outage>[] = []
   readonly voted = new Set<number>()
   busyLoopRow = -1
   private readonly nodes = new Map<
     number,
-    { readonly stays: Mutable<StateInterval>[]; readonly outs: Mutable<Outage>[] }
+    { readonly states: Mutable<StateInterval>[]; readonly outages: Mutable<Outage>[] }
   >()
 
   constructor(private readonly trace: Trace) {}
 
   of(node: number) {
-    const known = this.nodes.get(node) ?? { stays: [], outs: [] }
+    const known = this.nodes.get(node) ?? { states: [], outages: [] }
     this.nodes.set(node, known)
     return known
   }
@@ -111,9 +111,9 @@ class HistoryBuilder implements QuorumHistory {
     const { trace } = this
     this.leave(row, node)
     const [epoch, leader] = [fieldOf(trace, row, 'epoch'), fieldOf(trace, row, 'leader')]
-    const { stays } = this.of(node)
-    const before = stays.at(-1)
-    const stay = {
+    const { states } = this.of(node)
+    const before = states.at(-1)
+    const interval = {
       node,
       row,
       at: timeOfRow(trace, row),
@@ -124,23 +124,23 @@ class HistoryBuilder implements QuorumHistory {
       endRow: -1,
       before,
     }
-    this.stays.push(stay)
-    stays.push(stay)
+    this.states.push(interval)
+    states.push(interval)
   }
 
   /** Ends the node's current state. */
   private leave(row: number, node: number): void {
-    const stay = this.of(node).stays.at(-1)
-    if (!stay || stay.endRow >= 0) return
-    stay.to = timeOfRow(this.trace, row)
-    stay.endRow = row
+    const interval = this.of(node).states.at(-1)
+    if (!interval || interval.endRow >= 0) return
+    interval.to = timeOfRow(this.trace, row)
+    interval.endRow = row
   }
 
   /** Records only resets by a response, not timers set by a new state or by EndQuorumEpoch. */
   private fetchTimer(row: number, node: number): void {
     const { trace } = this
     const left = fieldOf(trace, row, 'left')
-    const began = this.of(node).stays.at(-1)?.row ?? -1
+    const began = this.of(node).states.at(-1)?.row ?? -1
     const isAnswered = isReceivedMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
     // In the step that enters a state, the time left belongs to the previous state's timer.
     const isFresh = began >= 0 && causeOf(trace, began) === causeOf(trace, row)
@@ -167,14 +167,14 @@ class HistoryBuilder implements QuorumHistory {
 
   private startOutage(row: number, node: number, what: Outage['what']): void {
     this.endOutage(row, node)
-    const out = { node, what, at: timeOfRow(this.trace, row), to: NEVER }
-    this.outs.push(out)
-    this.of(node).outs.push(out)
+    const outage = { node, what, at: timeOfRow(this.trace, row), to: NEVER }
+    this.outages.push(outage)
+    this.of(node).outages.push(outage)
   }
 
   private endOutage(row: number, node: number): void {
-    const out = this.of(node).outs.at(-1)
-    if (out?.to === NEVER) out.to = timeOfRow(this.trace, row)
+    const outage = this.of(node).outages.at(-1)
+    if (outage?.to === NEVER) outage.to = timeOfRow(this.trace, row)
   }
 }
 
@@ -183,27 +183,27 @@ class HistoryBuilder implements QuorumHistory {
  * counts as stopped.
  */
 export function outageAt(run: QuorumHistory, node: number, at: number): Outage['what'] | undefined {
-  const { outs, stays } = run.of(node)
-  const out = outs[countUpTo(outs, at, (each) => each.at) - 1]
-  if (out && at < out.to) return out.what
-  return stays[0] && stays[0].at <= at ? undefined : 'stopped'
+  const { outages, states } = run.of(node)
+  const outage = outages[countUpTo(outages, at, (each) => each.at) - 1]
+  if (outage && at < outage.to) return outage.what
+  return states[0] && states[0].at <= at ? undefined : 'stopped'
 }
 
 /** The state that a node was in just before a row. */
 export function stateBefore(run: QuorumHistory, node: number, row: number): StateInterval | undefined {
-  const { stays } = run.of(node)
-  return stays[countUpTo(stays, row - 1, (stay) => stay.row) - 1]
+  const { states } = run.of(node)
+  return states[countUpTo(states, row - 1, (interval) => interval.row) - 1]
 }
 
 /** All Leader states, in row order. */
-export const leadershipsOf = ({ stays }: QuorumHistory): StateInterval[] =>
-  stays.filter(({ role }) => role === 'Leader')
+export const leadershipsOf = ({ states }: QuorumHistory): StateInterval[] =>
+  states.filter(({ role }) => role === 'Leader')
 
 /** The state in which an observer first follows a leader other than its initial one. */
 export function observerRecovery(trace: Trace, observers: readonly number[]): StateInterval | undefined {
   const run = quorumHistory(trace)
   const initial = leadershipsOf(run)[0]?.node
-  return run.stays.find(
+  return run.states.find(
     ({ node, role, leader }) => role === 'Follower' && leader !== initial && observers.includes(node),
   )
 }
@@ -216,11 +216,11 @@ type GapsAndOverlaps = { readonly none: readonly RunInterval[]; readonly several
 /** Finds when none of the given intervals was active, and when several were. */
 export function gapsAndOverlaps(
   trace: Trace,
-  stays: readonly Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>[],
+  states: readonly Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>[],
 ): GapsAndOverlaps {
   const turns = [
-    ...stays.map(({ at, row }) => ({ at, row, step: 1 })),
-    ...stays.map(({ to, endRow }) => ({ at: to, row: endRow, step: -1 })),
+    ...states.map(({ at, row }) => ({ at, row, step: 1 })),
+    ...states.map(({ to, endRow }) => ({ at: to, row: endRow, step: -1 })),
     { at: trace.until, row: -1, step: 0 },
   ].sort((a, b) => a.at - b.at || b.step - a.step)
   const none: RunInterval[] = []
@@ -234,9 +234,9 @@ export function gapsAndOverlaps(
   return { none: mergeAdjacent(none), several: mergeAdjacent(several) }
 }
 
-function mergeAdjacent(stretches: readonly RunInterval[]): RunInterval[] {
+function mergeAdjacent(periods: readonly RunInterval[]): RunInterval[] {
   const all: RunInterval[] = []
-  for (const each of stretches) {
+  for (const each of periods) {
     const last = all.at(-1)
     if (last && last.to === each.from) all[all.length - 1] = { ...last, to: each.to }
     else all.push(each)
@@ -245,8 +245,8 @@ function mergeAdjacent(stretches: readonly RunInterval[]): RunInterval[] {
 }
 
 /** In ms. */
-export const totalDuration = (stretches: readonly RunInterval[]): number =>
-  stretches.reduce((sum, { from, to }) => sum + to - from, 0)
+export const totalDuration = (periods: readonly RunInterval[]): number =>
+  periods.reduce((sum, { from, to }) => sum + to - from, 0)
 
 /** A node's fetch timer resets, and the one with the least time left. */
 export type NodeMargins = {

@@ -129,21 +129,21 @@ function nodeAvailabilityOf(
   run: QuorumHistory,
   world: QuorumWorld,
 ): (node: number) => readonly AvailabilityInterval[] {
-  const starts = new Map(run.stays.toReversed().map(({ node, at }) => [node, at]))
+  const starts = new Map(run.states.toReversed().map(({ node, at }) => [node, at]))
   const instants = [
-    ...run.outs.flatMap(({ at, to }) => [at, to]),
+    ...run.outages.flatMap(({ at, to }) => [at, to]),
     ...world.cuts.flatMap(({ at, until }) => [at, until]),
     ...starts.values(),
   ].filter((at) => at > 0 && at < trace.until)
   const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: rowAt(trace, at) }))
-  const stretches = turns.map(({ at, row }, i): RowInterval => {
+  const periods = turns.map(({ at, row }, i): RowInterval => {
     const next = turns[i + 1]
     return { at, row, to: next?.at ?? trace.until, endRow: next?.row ?? -1 }
   })
   const byNode = new Map<number, readonly AvailabilityInterval[]>()
   return (node) => {
     const own =
-      byNode.get(node) ?? stretches.map((turn) => ({ why: unavailabilityReason(run, world, node, turn.at), ...turn }))
+      byNode.get(node) ?? periods.map((turn) => ({ why: unavailabilityReason(run, world, node, turn.at), ...turn }))
     byNode.set(node, own)
     return own
   }
@@ -166,20 +166,17 @@ function rowAt(trace: Trace, at: number): number {
 }
 
 /** Clips intervals to a leadership. They must be in ascending order. */
-function clipToLeadership(
-  leadership: StateInterval,
-  stretches: readonly AvailabilityInterval[],
-): AvailabilityInterval[] {
+function clipToLeadership(leadership: StateInterval, periods: readonly AvailabilityInterval[]): AvailabilityInterval[] {
   const parts: AvailabilityInterval[] = []
-  for (let i = countUpTo(stretches, leadership.at, ({ to }) => to); i < stretches.length; i++) {
-    const stretch = stretches[i] as AvailabilityInterval
-    if (stretch.at >= leadership.to) break
+  for (let i = countUpTo(periods, leadership.at, ({ to }) => to); i < periods.length; i++) {
+    const period = periods[i] as AvailabilityInterval
+    if (period.at >= leadership.to) break
     const [first, last] = [
-      stretch.at > leadership.at ? stretch : leadership,
-      stretch.to < leadership.to ? stretch : leadership,
+      period.at > leadership.at ? period : leadership,
+      period.to < leadership.to ? period : leadership,
     ]
     if (first.at < last.to)
-      parts.push({ at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: stretch.why })
+      parts.push({ at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: period.why })
   }
   return parts
 }

@@ -189,14 +189,14 @@ function mergeOverlapping(
   faults: readonly ActiveFault[],
   kind: Fault['kind'],
 ): { first: ActiveFault; last: ActiveFault }[] {
-  const stretches: { first: ActiveFault; last: ActiveFault }[] = []
+  const periods: { first: ActiveFault; last: ActiveFault }[] = []
   const own = faults.filter((fault) => fault.kind === kind).sort((a, b) => a.at - b.at || a.index - b.index)
   for (const fault of own) {
-    const open = stretches.at(-1)
-    if (open === undefined || fault.at > open.last.end) stretches.push({ first: fault, last: fault })
+    const open = periods.at(-1)
+    if (open === undefined || fault.at > open.last.end) periods.push({ first: fault, last: fault })
     else if (fault.end > open.last.end) open.last = fault
   }
-  return stretches
+  return periods
 }
 
 const pausesOf = (faults: readonly ActiveFault[]): NodeEvent[] =>

@@ -58,9 +58,9 @@ export type TimeShare = {
 }
 
 /** Groups intervals by kind and deciding rule, in order of first appearance. The totals add up to the lifetime. */
-export function timeSharesOf(stretches: readonly WaitInterval[]): TimeShare[] {
+export function timeSharesOf(intervals: readonly WaitInterval[]): TimeShare[] {
   const shares: TimeShare[] = []
-  for (const { from, to, what, rule: by, row, forMetadata } of stretches) {
+  for (const { from, to, what, rule: by, row, forMetadata } of intervals) {
     let share = shares.find(
       (each) => each.what === what && each.forMetadata === forMetadata && isSameDecider(each.rule, by),
     )

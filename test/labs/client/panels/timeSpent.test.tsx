@@ -74,17 +74,17 @@ test('an interval names its length, setting and state, and selects its event', a
 
 test('a bar is one tab stop, and the arrow keys move between its intervals', () => {
   open(both)
-  const stretches = bar('Kafka 3.9')
-  const [first, second] = stretches
-  expect(stretches.filter(({ tabIndex }) => tabIndex === 0)).toEqual([first])
+  const intervals = bar('Kafka 3.9')
+  const [first, second] = intervals
+  expect(intervals.filter(({ tabIndex }) => tabIndex === 0)).toEqual([first])
   act(() => first?.focus())
   fireEvent.keyDown(first as HTMLElement, { key: 'ArrowRight' })
   expect(second).toHaveFocus()
   expect(second?.tabIndex).toBe(0)
   fireEvent.keyDown(second as HTMLElement, { key: 'End' })
-  expect(stretches.at(-1)).toHaveFocus()
-  fireEvent.keyDown(stretches.at(-1) as HTMLElement, { key: 'ArrowRight' })
-  expect(stretches.at(-1)).toHaveFocus()
+  expect(intervals.at(-1)).toHaveFocus()
+  fireEvent.keyDown(intervals.at(-1) as HTMLElement, { key: 'ArrowRight' })
+  expect(intervals.at(-1)).toHaveFocus()
 })
 
 test('the duration links to the callback', async () => {

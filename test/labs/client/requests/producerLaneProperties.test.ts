@@ -98,12 +98,12 @@ describe('laws', () => {
     await fc.assert(
       fc.asyncProperty(orders, async (input) => {
         const { group, trace } = await drawn(input)
-        const lives = batchLanes(group).filter(({ id }) => /^(batch|record) /.test(id))
+        const lanes = batchLanes(group).filter(({ id }) => /^(batch|record) /.test(id))
         const told = new Set<string>()
         for (let row = 0; row < trace.rows; row++) {
           if (['CALLBACK', 'THREW'].includes(declarationOf(trace, row).name)) told.add(`${timeOfRow(trace, row)}`)
         }
-        for (const lane of lives) {
+        for (const lane of lanes) {
           const end = lane.tracks.find(({ mark, refers }) => mark === 'dot' && !refers)
           const spans = lane.tracks.find(({ mark }) => mark === 'span')
           if (end === undefined) expect(spans?.to.at(-1)).toBe(trace.until)

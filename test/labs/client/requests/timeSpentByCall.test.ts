@@ -78,7 +78,7 @@ describe('what the time of a call is spent on', () => {
       ['0-4 connection latency', '4-20000 in flight request.timeout.ms']],
     ['a dark broker: the kernel would end the attempt', called('2.0', consumer, [fault(1, 'black hole')], SHORT),
       ['0-1020 connection tcp_syn_retries', '1020-1320 backoff retry.backoff.ms, attempt 2', '1320-2340 connection tcp_syn_retries, attempt 2', '2340-2500 backoff retry.backoff.ms, attempt 3']],
-  ])('%s', (_, trace, stretches) => expect(textOf(trace)).toEqual(stretches))
+  ])('%s', (_, trace, intervals) => expect(textOf(trace)).toEqual(intervals))
 })
 
 const releases = ['0.9', '1.1', '2.0', '2.1', '2.4.0', '2.7', '2.8', '3.1', '3.4', '3.7', '3.9', '4.4'] as const
@@ -135,15 +135,15 @@ describe('with any faults', () => {
     always((trace) => {
       const call = apiCallIn(trace)
       if (!call) throw new Error('nothing is called')
-      const stretches = callIntervalsOf(trace, call)
+      const intervals = callIntervalsOf(trace, call)
       let end = call.from
-      for (const stretch of stretches) {
-        expect(stretch.from).toBe(end)
-        expect(stretch.to).toBeGreaterThan(end)
-        end = stretch.to
+      for (const interval of intervals) {
+        expect(interval.from).toBe(end)
+        expect(interval.to).toBeGreaterThan(end)
+        end = interval.to
       }
       expect(end).toBe(call.to)
-      expect(timeSharesOf(stretches).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
+      expect(timeSharesOf(intervals).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
     })
   })
 

@@ -48,7 +48,7 @@ describe('what the time of a record is spent on', () => {
       ['101-300 queued max.in.flight.requests.per.connection']],
     ['a slow broker: the world', producerTrace({ kafka: '3.9', until: 400, world: { service: 50 } }), 0,
       ['0-54 connection latency', '54-106 in flight service']],
-  ])('%s', (_, trace, record, stretches) => expect(textOf(trace, record)).toEqual(stretches))
+  ])('%s', (_, trace, record, intervals) => expect(textOf(trace, record)).toEqual(intervals))
 
   test('a timeout cancels the newer requests on its connection', () => {
     const trace = producerTrace({
@@ -183,10 +183,10 @@ describe('with any faults', () => {
       for (let record = 0; record < recordIndexOf(trace).count; record++) {
         const { from, to } = recordLifetimeOf(trace, record)
         let end = from
-        for (const stretch of recordIntervalsOf(trace, record)) {
-          expect(stretch.from).toBe(end)
-          expect(stretch.to).toBeGreaterThan(end)
-          end = stretch.to
+        for (const interval of recordIntervalsOf(trace, record)) {
+          expect(interval.from).toBe(end)
+          expect(interval.to).toBeGreaterThan(end)
+          end = interval.to
         }
         expect(end).toBe(to)
         expect(timeSharesOf(recordIntervalsOf(trace, record)).reduce((sum, { total }) => sum + total, 0)).toBe(

@@ -18,9 +18,9 @@ import { run, runInputOf } from '../../../support/run.ts'
 const traceOf = (scenario: Scenario) => run(runInputOf(scenario, 0)).trace
 
 function livesOf(scenario: Scenario): RunLifetimes {
-  const lives = new RunLifetimes(traceOf(scenario))
-  lives.advance(Number.POSITIVE_INFINITY)
-  return lives
+  const lifetimes = new RunLifetimes(traceOf(scenario))
+  lifetimes.advance(Number.POSITIVE_INFINITY)
+  return lifetimes
 }
 
 test('in a small run, only records with identical intervals are grouped', () => {
@@ -55,9 +55,9 @@ test('the shares of each lifetime add up to it, to the millisecond', () => {
   const { groups } = livesOf(
     producerScenario({ calls: [send(0, { count: 20, every: 7 })], faults: [muteAt50], topicKnown: false }),
   )
-  for (const lives of groups) {
-    expect(groupTimeShares(lives).reduce((sum, { total }) => sum + total, 0)).toBe(lives.total)
-    expect(lives.stretches.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(lives.total)
+  for (const lifetimes of groups) {
+    expect(groupTimeShares(lifetimes).reduce((sum, { total }) => sum + total, 0)).toBe(lifetimes.total)
+    expect(lifetimes.intervals.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(lifetimes.total)
   }
 })
 
@@ -68,27 +68,27 @@ test('records that share a batch keep their own intervals', () => {
   for (const topicKnown of [true, false]) {
     const scenario = producerScenario({ calls, ...asking, topicKnown, variants: [slow] })
     const trace = traceOf(scenario)
-    for (const { record, stretches } of livesOf(scenario).groups)
-      expect(stretches).toEqual(recordIntervalsOf(trace, record))
+    for (const { record, intervals } of livesOf(scenario).groups)
+      expect(intervals).toEqual(recordIntervalsOf(trace, record))
   }
 })
 
 test('many short intervals are merged into segments of the same total length', () => {
-  const stretches = Array.from({ length: 500 }, (_, i) => ({ from: i * 10, to: i * 10 + 10, ...rest }))
-  const long = [...stretches, { from: 5_000, to: 9_000, ...rest }]
-  const pieces = barSegmentsOf({
+  const intervals = Array.from({ length: 500 }, (_, i) => ({ from: i * 10, to: i * 10 + 10, ...rest }))
+  const long = [...intervals, { from: 5_000, to: 9_000, ...rest }]
+  const segments = barSegmentsOf({
     records: [0],
     outcome: undefined,
     record: 0,
     total: 9_000,
     least: 9_000,
-    stretches: long,
+    intervals: long,
     row: -1,
   })
-  expect(pieces.length).toBeLessThan(100)
-  expect(pieces.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(9_000)
-  expect(pieces.reduce((sum, { parts }) => sum + parts, 0)).toBe(501)
-  expect(pieces.at(-1)).toMatchObject({ from: 5_000, parts: 1 })
+  expect(segments.length).toBeLessThan(100)
+  expect(segments.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(9_000)
+  expect(segments.reduce((sum, { parts }) => sum + parts, 0)).toBe(501)
+  expect(segments.at(-1)).toMatchObject({ from: 5_000, parts: 1 })
 })
 
 const rest = { what: 'queued', rule: rules[HELD_BY_ORDER] as Rule, row: 1, batch: 0, attempt: 1 } as const
@@ -96,12 +96,12 @@ const rest = { what: 'queued', rule: rules[HELD_BY_ORDER] as Rule, row: 1, batch
 test('incremental processing gives the same result', () => {
   const scenario = producerScenario({ calls: [send(0, { count: 120, every: 3 })], faults: [muteAt50] })
   const trace = traceOf(scenario)
-  const pieces = new RunLifetimes(trace)
+  const segments = new RunLifetimes(trace)
   for (let i = 0; i < 12; i++) {
-    expect(pieces.isDone).toBe(false)
-    pieces.advance(10)
+    expect(segments.isDone).toBe(false)
+    segments.advance(10)
   }
-  expect(pieces.isDone).toBe(true)
-  expect(pieces.groups).toEqual(livesOf(scenario).groups)
-  expect(pieces.groups[0]?.stretches).toEqual(recordIntervalsOf(trace, pieces.groups[0]?.record ?? -1))
+  expect(segments.isDone).toBe(true)
+  expect(segments.groups).toEqual(livesOf(scenario).groups)
+  expect(segments.groups[0]?.intervals).toEqual(recordIntervalsOf(trace, segments.groups[0]?.record ?? -1))
 })

@@ -226,7 +226,7 @@ test('the intervals of each record are contiguous, and memory use never exceeds 
       for (let record = 0; record < recordIndexOf(trace).count; record++) {
         const { from, to } = recordLifetimeOf(trace, record)
         const life = recordIntervalsOf(trace, record)
-        expect(life.reduce((at, stretch) => (stretch.from === at ? stretch.to : Number.NaN), from)).toBe(to)
+        expect(life.reduce((at, interval) => (interval.from === at ? interval.to : Number.NaN), from)).toBe(to)
       }
       expect(mostTaken(trace, recordSize)).toBeLessThanOrEqual(memory)
     }),

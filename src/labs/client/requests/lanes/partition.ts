@@ -30,16 +30,16 @@ const toneLabels = {
 /** The lane of a partition. It has an inner lane for each batch, ordered by start time. */
 export function partitionLane(
   partition: number,
-  lives: readonly BatchTimeline[],
+  timelines: readonly BatchTimeline[],
   until: number,
   hasSiblings: boolean,
 ): Lane {
   const labels = new Labels()
   const track = (
     mark: Mark,
-    of: (life: BatchTimeline) => readonly TimelineEntry[],
+    of: (timeline: BatchTimeline) => readonly TimelineEntry[],
     traits: Pick<Track, 'apart' | 'refers' | 'detail'> = {},
-  ) => innerTrack(lives, of, new TrackColumns(mark, labels, undefined, traits), until)
+  ) => innerTrack(timelines, of, new TrackColumns(mark, labels, undefined, traits), until)
   const spans = track('span', ({ phases }) => phases)
   const inside = [
     spans,
@@ -50,17 +50,17 @@ export function partitionLane(
     track('dot', ({ collaterals }) => collaterals, { refers: true }),
   ]
   const { owner: _, ...columns } = spans
-  const density: Track = { ...columns, mark: 'density', tone: stackedTones(lives, spans), toneLabels }
+  const density: Track = { ...columns, mark: 'density', tone: stackedTones(timelines, spans), toneLabels }
   const dots = [inside[4], inside[5]].flatMap((owned) => (owned ? [withoutOwner(owned)] : []))
   return {
     id: `partition ${partition}`,
     name: `Partition ${partition}`,
-    about: `${formatCount(lives.length, 'batch', 'batches')}, up to ${formatNumber(peakOverlap(spans))} at once`,
+    about: `${formatCount(timelines.length, 'batch', 'batches')}, up to ${formatNumber(peakOverlap(spans))} at once`,
     labels: labels.texts,
     tracks: [density, ...dots].filter(({ from }) => from.length > 0),
     inside: {
-      names: lives.map(batchLaneId),
-      abouts: lives.map((life) => subtitleOf(life, hasSiblings)),
+      names: timelines.map(batchLaneId),
+      abouts: timelines.map((timeline) => subtitleOf(timeline, hasSiblings)),
       tracks: inside,
     },
   }
@@ -73,15 +73,15 @@ const withoutOwner = ({ owner: _, apart: __, ...track }: InnerTrack): Track => t
  * run.
  */
 function innerTrack(
-  lives: readonly BatchTimeline[],
-  of: (life: BatchTimeline) => readonly TimelineEntry[],
+  timelines: readonly BatchTimeline[],
+  of: (timeline: BatchTimeline) => readonly TimelineEntry[],
   columns: TrackColumns,
   until: number,
 ): InnerTrack {
   const entries: TimelineEntry[] = []
   const owners: number[] = []
-  for (const [owner, life] of lives.entries()) {
-    for (const entry of of(life)) {
+  for (const [owner, timeline] of timelines.entries()) {
+    for (const entry of of(timeline)) {
       if (entry.from > until) continue
       entries.push(entry)
       owners.push(owner)
@@ -99,12 +99,12 @@ const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline
   columns.setEnd(columns.push(from, deadline, tone, label, row), to)
 
 /** The tone of each phase in the stacked view. */
-function stackedTones(lives: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
-  const next = lives.map(() => 0)
-  return Uint8Array.from(owner, (life) => {
-    const nth = next[life] as number
-    next[life] = nth + 1
-    return tones.indexOf(lives[life]?.phases[nth]?.stacked as Tone)
+function stackedTones(timelines: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
+  const next = timelines.map(() => 0)
+  return Uint8Array.from(owner, (timeline) => {
+    const nth = next[timeline] as number
+    next[timeline] = nth + 1
+    return tones.indexOf(timelines[timeline]?.phases[nth]?.stacked as Tone)
   })
 }
 

@@ -135,9 +135,9 @@ class ProducerLanePass implements ProducerLanes {
 
   finish(until: number): Lane[] {
     this.finishCalls()
-    const lives = [...this.batches, ...this.unbatchedTimelines(until)]
-    for (const life of lives) if (!life.isOver) life.finish(FOREVER)
-    const order = lives.filter(({ phases, ends }) => phases.length + ends.length > 0)
+    const timelines = [...this.batches, ...this.unbatchedTimelines(until)]
+    for (const timeline of timelines) if (!timeline.isOver) timeline.finish(FOREVER)
+    const order = timelines.filter(({ phases, ends }) => phases.length + ends.length > 0)
     order.sort((a, b) => a.from - b.from || a.number - b.number)
     const partitions = groupBy(order, ({ partition }) => partition)
     const lanes = [...partitions]
@@ -176,22 +176,22 @@ class ProducerLanePass implements ProducerLanes {
   private onAppend(at: number, row: number): void {
     const record = this.records[this.field(row, 'record')]
     const batch = this.field(row, 'batch')
-    const life = this.batches[batch]
-    if (!record || !life) return
+    const timeline = this.batches[batch]
+    if (!record || !timeline) return
     record.appendedAt = at
     record.batch = batch
-    life.records++
+    timeline.records++
     // Only the wait of the batch's first record is shown, since it waited longest.
-    if (life.records === 1) this.addSendWaits(life, record, at, row)
+    if (timeline.records === 1) this.addSendWaits(timeline, record, at, row)
   }
 
   /** Adds the waits of a record up to when it was appended to a batch or failed. */
-  private addSendWaits(life: BatchTimeline, { waits }: SentRecord, at: number, row: number): void {
+  private addSendWaits(timeline: BatchTimeline, { waits }: SentRecord, at: number, row: number): void {
     for (let i = waits.length - 1; i >= 0; i--) {
       const wait = waits[i] as StartedWait
       const next = waits[i + 1]
       const to = next?.from ?? at
-      if (wait.from < to) life.prependSendWait({ ...wait, to, ended: next?.began ?? row })
+      if (wait.from < to) timeline.prependSendWait({ ...wait, to, ended: next?.began ?? row })
     }
   }
 
@@ -201,8 +201,9 @@ class ProducerLanePass implements ProducerLanes {
     record.endedAt = at
     record.outcome = this.word(row, 'outcome')
     record.endRow = row
-    const life = this.batches[record.batch]
-    if (life && life.ends.length === 0) life.addOutcome(at, life.endedBy, record.outcome, this.rule(life.endedBy))
+    const timeline = this.batches[record.batch]
+    if (timeline && timeline.ends.length === 0)
+      timeline.addOutcome(at, timeline.endedBy, record.outcome, this.rule(timeline.endedBy))
   }
 
   private onBatchChange(at: number, row: number): void {
@@ -210,18 +211,18 @@ class ProducerLanePass implements ProducerLanes {
     const [from, to] = [this.word(row, 'from'), this.word(row, 'to')]
     const expiresAt = this.field(row, 'expiresAt')
     if (from === 'ABSENT') this.batches[number] = new BatchTimeline(number, this.partitionOf(row), true)
-    const life = this.batches[number]
-    if (!life) return
-    if (from === 'IN_FLIGHT') life.endAttempt(at, row, this.attemptEnd(life, at, row, to))
+    const timeline = this.batches[number]
+    if (!timeline) return
+    if (from === 'IN_FLIGHT') timeline.endAttempt(at, row, this.attemptEnd(timeline, at, row, to))
     if (to === 'OPEN' || to === 'RETRYING') {
-      life.onQueued(at, row, to === 'RETRYING')
-      this.startExpiryBracket(life, at, row, expiresAt)
+      timeline.onQueued(at, row, to === 'RETRYING')
+      this.startExpiryBracket(timeline, at, row, expiresAt)
     } else if (to === 'IN_FLIGHT') {
-      life.onDrained(at, row)
-      if (this.expiry !== 'delivery timeout') life.endExpiryBracket(at)
+      timeline.onDrained(at, row)
+      if (this.expiry !== 'delivery timeout') timeline.endExpiryBracket(at)
     } else {
-      life.endedBy = row
-      life.finish(at)
+      timeline.endedBy = row
+      timeline.finish(at)
     }
   }
 
@@ -229,39 +230,39 @@ class ProducerLanePass implements ProducerLanes {
    * Since 2.1 one expiry timer runs from the batch's creation. Before 2.1 a new one starts each time it enters the
    * accumulator.
    */
-  private startExpiryBracket(life: BatchTimeline, at: number, row: number, expiresAt: number): void {
+  private startExpiryBracket(timeline: BatchTimeline, at: number, row: number, expiresAt: number): void {
     if (!Number.isFinite(expiresAt)) return
-    if (this.expiry !== 'delivery timeout') life.addExpiryBracket(at, row, expiresAt, unsentPhrase)
-    else if (life.expiryBrackets.length === 0) life.addExpiryBracket(at, row, expiresAt, deliveryPhrase)
+    if (this.expiry !== 'delivery timeout') timeline.addExpiryBracket(at, row, expiresAt, unsentPhrase)
+    else if (timeline.expiryBrackets.length === 0) timeline.addExpiryBracket(at, row, expiresAt, deliveryPhrase)
   }
 
-  private attemptEnd(life: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
+  private attemptEnd(timeline: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
     if (to === 'SUCCEEDED') return ['healthy', '']
     if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
     const completed = causeOf(this.trace, row)
     if (completed < 0 || kindOf(this.trace, completed) !== kind.COMPLETED) return ['failed', '']
-    if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(life, completed)]
+    if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(timeline, completed)]
     const expired = causeOf(this.trace, completed)
     if (expired >= 0 && kindOf(this.trace, expired) === kind.EXPIRED) {
-      life.addRequestTimeout(at, expired)
+      timeline.addRequestTimeout(at, expired)
       return ['setting', 'request.timeout.ms']
     }
     const close = this.closeBefore(completed)
     if (close === undefined) return ['failed', 'connection lost']
-    if (at > life.expiresAt) {
-      life.addRequestTimeout(at, close)
+    if (at > timeline.expiresAt) {
+      timeline.addRequestTimeout(at, close)
       return ['setting', 'request.timeout.ms']
     }
     const whose = `${this.requestOf(armedByOf(this.trace, close))} timed out`
-    life.addRequestTimeout(at, close, whose)
+    timeline.addRequestTimeout(at, close, whose)
     return ['collateral', `disconnected · ${whose}`]
   }
 
   /** The error that the broker returned for a batch's attempt. */
-  private errorOf(life: BatchTimeline, completed: number): string {
-    const batches = life.sentRow < 0 ? [] : restFieldsOf(this.trace, life.sentRow)
-    const error = restFieldsOf(this.trace, completed)[batches.indexOf(life.number)]
+  private errorOf(timeline: BatchTimeline, completed: number): string {
+    const batches = timeline.sentRow < 0 ? [] : restFieldsOf(this.trace, timeline.sentRow)
+    const error = restFieldsOf(this.trace, completed)[batches.indexOf(timeline.number)]
     return words[error ?? -1] ?? 'error response'
   }
 
@@ -310,27 +311,27 @@ class ProducerLanePass implements ProducerLanes {
    * partition and outcome share one.
    */
   private unbatchedTimelines(until: number): BatchTimeline[] {
-    const lives = new Map<string, BatchTimeline>()
+    const timelines = new Map<string, BatchTimeline>()
     for (const [number, record] of this.records.entries()) {
       const { waits, endedAt, partition, outcome } = record
       if (record.batch >= 0 || waits.length === 0) continue
       const shared = `${waits.map(({ what, from }) => `${what} ${from}`)} ${endedAt} ${partition} ${outcome}`
-      const life = lives.get(shared) ?? this.unbatchedTimeline(number, record, until)
-      lives.set(shared, life)
-      life.records++
+      const timeline = timelines.get(shared) ?? this.unbatchedTimeline(number, record, until)
+      timelines.set(shared, timeline)
+      timeline.records++
     }
-    return [...lives.values()]
+    return [...timelines.values()]
   }
 
   private unbatchedTimeline(number: number, record: SentRecord, until: number): BatchTimeline {
     const { partition, waits, endedAt, outcome, endRow } = record
-    const life = new BatchTimeline(number, partition, false)
-    this.addSendWaits(life, record, endedAt, outcome ? endRow : (waits.at(-1)?.began ?? endRow))
-    if (outcome === undefined) return life
+    const timeline = new BatchTimeline(number, partition, false)
+    this.addSendWaits(timeline, record, endedAt, outcome ? endRow : (waits.at(-1)?.began ?? endRow))
+    if (outcome === undefined) return timeline
 
-    life.addOutcome(Math.min(endedAt, until), endRow, outcome, this.rule(endRow))
-    life.isOver = true
-    return life
+    timeline.addOutcome(Math.min(endedAt, until), endRow, outcome, this.rule(endRow))
+    timeline.isOver = true
+    return timeline
   }
 
   private partitionOf(row: number): number {
@@ -354,12 +355,12 @@ class ProducerLanePass implements ProducerLanes {
 function lanesPerBatch(lanes: readonly Lane[], order: readonly BatchTimeline[]): Lane[] {
   const byId = new Map(lanes.flatMap((lane) => innerLanesOf(lane, 0)).map((lane) => [lane.id, lane]))
   const main = mainBatchesOf(order)
-  return order.flatMap((life): Lane[] => {
-    const lane = byId.get(batchLaneId(life))
+  return order.flatMap((timeline): Lane[] => {
+    const lane = byId.get(batchLaneId(timeline))
     if (!lane) return []
-    if (!main.includes(life)) return [{ ...lane, role: 'detail' }]
+    if (!main.includes(timeline)) return [{ ...lane, role: 'detail' }]
     return [
-      life === main[0] || (hasTrouble(life) && main.indexOf(life) < MAX_MAIN_BATCHES / 2)
+      timeline === main[0] || (hasTrouble(timeline) && main.indexOf(timeline) < MAX_MAIN_BATCHES / 2)
         ? lane
         : { ...lane, role: 'minor' },
     ]

@@ -39,18 +39,18 @@ function RunTimeSpent({ run }: { readonly run: Run }) {
         Show as a table
       </button>
       {variantNamesOf(run.scenario).map((name, variant) => {
-        const lives = all[variant]
+        const lifetimes = all[variant]
         return (
-          lives && (
-            <section key={variant} className="lives-of" aria-label={`Where the time went, ${name}`}>
+          lifetimes && (
+            <section key={variant} className="lifetimes-of" aria-label={`Where the time went, ${name}`}>
               <h3>{name}</h3>
-              <WorstCaseLine run={run} variant={variant} lives={lives} />
+              <WorstCaseLine run={run} variant={variant} lifetimes={lifetimes} />
               {table ? (
-                <TimeSpentTable run={run} variant={variant} lives={lives} />
+                <TimeSpentTable run={run} variant={variant} lifetimes={lifetimes} />
               ) : (
-                <Bars {...{ run, variant, lives, longest }} onPoint={point} />
+                <Bars {...{ run, variant, lifetimes, longest }} onPoint={point} />
               )}
-              {!lives.isDone && <p role="status">Calculating…</p>}
+              {!lifetimes.isDone && <p role="status">Calculating…</p>}
             </section>
           )
         )
@@ -80,7 +80,7 @@ function useLifetimes(run: Run): readonly RunLifetimes[] {
 }
 
 /** `Worst case: max.block.ms=60000 + delivery.timeout.ms=120000, in total 180 s.`. */
-function WorstCaseLine({ run, variant, lives }: VariantProps) {
+function WorstCaseLine({ run, variant, lifetimes }: VariantProps) {
   const { terms, total, ends, alone, each, needsProducerId } = worstCaseOf(run.scenario, variant)
   const why = needsProducerId && ' No record expires until the producer has its ID.'
   const subject = run.scenario.world.workload.kind === 'produce' ? 'record' : 'call'
@@ -96,7 +96,7 @@ function WorstCaseLine({ run, variant, lives }: VariantProps) {
       {terms.map((term, index) => (
         <span key={term.key}>
           {index > 0 && ' + '}
-          <TermLink {...{ run, variant, lives, term }} />
+          <TermLink {...{ run, variant, lifetimes, term }} />
         </span>
       ))}
       {ends && terms.length > 1 && (
@@ -108,7 +108,7 @@ function WorstCaseLine({ run, variant, lives }: VariantProps) {
       {each && (
         <>
           {' '}
-          The limit for each attempt is <TermLink {...{ run, variant, lives, term: each }} />.
+          The limit for each attempt is <TermLink {...{ run, variant, lifetimes, term: each }} />.
         </>
       )}
       {!ends && ' No setting limits the time after that.'}
@@ -124,8 +124,8 @@ type TermProps = VariantProps & { readonly term: WorstCaseTerm }
  * One term of the worst case. It links to the longest interval that the setting decided, else to where it ended a
  * record or call, else to its field.
  */
-function TermLink({ run, variant, lives, term: { key, value, times } }: TermProps) {
-  const row = longestIntervalRow(lives, key) ?? firstRowEndedBy(run.traces[variant], lives, key)
+function TermLink({ run, variant, lifetimes, term: { key, value, times } }: TermProps) {
+  const row = longestIntervalRow(lifetimes, key) ?? firstRowEndedBy(run.traces[variant], lifetimes, key)
   const { workload } = run.scenario.world
   const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, key, componentOf(workload))
   const go = () => (row === undefined ? focusField(path) : selectEvent(variant, row))
@@ -161,15 +161,15 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
         Point at an interval to see its details. Click it to select its event.
       </p>
     )
-  const { variant, lives, piece } = pointed
-  const { stretch, parts } = piece
-  const { rule, from, to, behind, collateralOf } = stretch
+  const { variant, lifetimes, segment } = pointed
+  const { interval, parts } = segment
+  const { rule, from, to, behind, collateralOf } = interval
   const setting = rule.setting === undefined ? undefined : settingInForce(run.scenario, variant, rule.setting)
   return (
     <p className="life-details" aria-hidden="true">
-      {variantName(run.scenario, variant)} · {lifetimeGroupName(lives)}:{' '}
+      {variantName(run.scenario, variant)} · {lifetimeGroupName(lifetimes)}:{' '}
       {parts > 1 && `${parts} short intervals, the longest is `}
-      <strong>{describeInterval(stretch)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
+      <strong>{describeInterval(interval)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
       <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}
       <code>{setting ? `${setting.key}=${setting.value}` : decidedByLabel(rule)}</code>
       {setting && <span className="quiet"> ({setting.origin})</span>}

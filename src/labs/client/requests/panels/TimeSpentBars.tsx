@@ -30,18 +30,22 @@ import {
 } from './timeSpentTexts.ts'
 
 /** The bar segment that is hovered or focused. */
-export type HoveredSegment = { readonly variant: number; readonly lives: LifetimeGroup; readonly piece: BarSegment }
+export type HoveredSegment = {
+  readonly variant: number
+  readonly lifetimes: LifetimeGroup
+  readonly segment: BarSegment
+}
 
-export type VariantProps = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
+export type VariantProps = { readonly run: Run; readonly variant: number; readonly lifetimes: RunLifetimes }
 
 type BarsProps = VariantProps & {
   readonly longest: number
   readonly onPoint: (pointed: HoveredSegment) => void
 }
 
-export function Bars({ run, variant, lives, longest, onPoint }: BarsProps) {
+export function Bars({ run, variant, lifetimes, longest, onPoint }: BarsProps) {
   const [chosen, choose] = useState<number>()
-  const { groups, count } = lives
+  const { groups, count } = lifetimes
   const opened = chosen ?? longestGroupIndex(groups)
   if (groups.length === 0 && count === 0) return <p className="quiet">No record is sent.</p>
   return (
@@ -50,7 +54,7 @@ export function Bars({ run, variant, lives, longest, onPoint }: BarsProps) {
         <li key={each.records[0]}>
           <LifetimeLine
             {...{ run, variant, longest, onPoint }}
-            lives={each}
+            lifetimes={each}
             open={opened === index}
             onOpen={() => choose(opened === index ? -1 : index)}
           />
@@ -65,33 +69,35 @@ const longestGroupIndex = (groups: readonly LifetimeGroup[]): number =>
   groups.reduce((best, { total }, index) => (total > (groups[best]?.total ?? -1) ? index : best), 0)
 
 type LineProps = Pick<BarsProps, 'run' | 'variant' | 'longest' | 'onPoint'> & {
-  readonly lives: LifetimeGroup
+  readonly lifetimes: LifetimeGroup
   readonly open: boolean
   readonly onOpen: () => void
 }
 
 /** The bar, duration and outcome of a record, a group of similar records, or a call. Expands to show the breakdown. */
-function LifetimeLine({ run, variant, longest, onPoint, lives, open, onOpen }: LineProps) {
-  const name = lifetimeGroupName(lives)
+function LifetimeLine({ run, variant, longest, onPoint, lifetimes, open, onOpen }: LineProps) {
+  const name = lifetimeGroupName(lifetimes)
   return (
     <div className="life">
       <button type="button" className="life-name" aria-expanded={open} onClick={onOpen}>
         <Icon name="down" />
         <span>{name}</span>
       </button>
-      {isEndedBy(run.traces[variant], lives.row, DELIVERY) && <DeliveryBracket lives={lives} longest={longest} />}
+      {isEndedBy(run.traces[variant], lifetimes.row, DELIVERY) && (
+        <DeliveryBracket lifetimes={lifetimes} longest={longest} />
+      )}
       <div className="life-track">
-        <Bar {...{ variant, lives, name, onPoint }} share={lives.total / longest} />
+        <Bar {...{ variant, lifetimes, name, onPoint }} share={lifetimes.total / longest} />
       </div>
-      <LifetimeOutcome variant={variant} lives={lives} />
-      {open && <Breakdown variant={variant} lives={lives} />}
+      <LifetimeOutcome variant={variant} lifetimes={lifetimes} />
+      {open && <Breakdown variant={variant} lifetimes={lifetimes} />}
     </div>
   )
 }
 
 /** Encloses the time that the delivery timeout counts. It starts when send() has added the record to a batch. */
-function DeliveryBracket({ lives: { stretches, total }, longest }: Pick<LineProps, 'lives' | 'longest'>) {
-  const blocked = stretches.reduce((sum, { batch, from, to }) => (batch < 0 ? sum + to - from : sum), 0)
+function DeliveryBracket({ lifetimes: { intervals, total }, longest }: Pick<LineProps, 'lifetimes' | 'longest'>) {
+  const blocked = intervals.reduce((sum, { batch, from, to }) => (batch < 0 ? sum + to - from : sum), 0)
   const range = { '--from': `${(100 * blocked) / longest}%`, '--to': `${(100 * total) / longest}%` }
   return (
     <div className="life-bracket" style={range as CSSProperties}>
@@ -101,40 +107,40 @@ function DeliveryBracket({ lives: { stretches, total }, longest }: Pick<LineProp
 }
 
 /** The outcome and the duration, which links to the final event. */
-function LifetimeOutcome({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
-  const { outcome, row } = lives
-  const [tone, mark] = outcome === undefined ? ['open', '…'] : isSuccessful(lives) ? ['good', '✓'] : ['bad', '✕']
+function LifetimeOutcome({ variant, lifetimes }: Pick<LineProps, 'variant' | 'lifetimes'>) {
+  const { outcome, row } = lifetimes
+  const [tone, mark] = outcome === undefined ? ['open', '…'] : isSuccessful(lifetimes) ? ['good', '✓'] : ['bad', '✕']
   return (
     <p className="life-end">
       <span className="life-total">
         {row < 0 ? (
-          <span className="mono">{formatLifetime(lives)}</span>
+          <span className="mono">{formatLifetime(lifetimes)}</span>
         ) : (
           <button type="button" className="link mono" title="Show the event" onClick={() => selectEvent(variant, row)}>
-            {formatLifetime(lives)}
+            {formatLifetime(lifetimes)}
           </button>
         )}
       </span>{' '}
       <span className={tone}>
         <span aria-hidden="true">{mark}&nbsp;</span>
-        {describeOutcome(lives)}
+        {describeOutcome(lifetimes)}
       </span>
     </p>
   )
 }
 
-type BarProps = Pick<LineProps, 'variant' | 'lives' | 'onPoint'> & { readonly name: string; readonly share: number }
+type BarProps = Pick<LineProps, 'variant' | 'lifetimes' | 'onPoint'> & { readonly name: string; readonly share: number }
 
 const steps: { readonly [key: string]: -1 | 1 } = { ArrowLeft: -1, ArrowRight: 1 }
 
 /** The bar is a single tab stop. The arrow keys move between its segments. */
-function Bar({ variant, lives, name, share, onPoint }: BarProps) {
-  const pieces = useMemo(() => barSegmentsOf(lives), [lives, lives.stretches])
+function Bar({ variant, lifetimes, name, share, onPoint }: BarProps) {
+  const segments = useMemo(() => barSegmentsOf(lifetimes), [lifetimes, lifetimes.intervals])
   const [at, setAt] = useState(0)
-  const here = Math.min(at, pieces.length - 1)
+  const here = Math.min(at, segments.length - 1)
   const keyed = (event: KeyboardEvent<HTMLElement>) => {
     const step = steps[event.key]
-    const end = event.key === 'Home' ? 0 : event.key === 'End' ? pieces.length - 1 : undefined
+    const end = event.key === 'Home' ? 0 : event.key === 'End' ? segments.length - 1 : undefined
     const next = end ?? (step === undefined ? undefined : here + step)
     if (next === undefined) return
     event.preventDefault()
@@ -151,12 +157,12 @@ function Bar({ variant, lives, name, share, onPoint }: BarProps) {
       style={{ width: `${share * 100}%` }}
       onKeyDown={keyed}
     >
-      {pieces.map((piece, index) => (
+      {segments.map((segment, index) => (
         <SegmentButton
           key={index}
-          {...{ variant, piece }}
+          {...{ variant, segment }}
           tabIndex={index === here ? 0 : -1}
-          onPoint={() => onPoint({ variant, lives, piece })}
+          onPoint={() => onPoint({ variant, lifetimes, segment })}
           onFocus={() => setAt(index)}
         />
       ))}
@@ -172,15 +178,15 @@ const colorClassOf = (rule: Rule): string => (isUnbounded(rule) ? 'by-nobody' : 
 
 type SegmentProps = {
   readonly variant: number
-  readonly piece: BarSegment
+  readonly segment: BarSegment
   readonly tabIndex: number
   readonly onPoint: () => void
   readonly onFocus: () => void
 }
 
-function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentProps) {
-  const { from, to } = piece
-  const { what, rule, row } = piece.stretch
+function SegmentButton({ variant, segment, tabIndex, onPoint, onFocus }: SegmentProps) {
+  const { from, to } = segment
+  const { what, rule, row } = segment.interval
   const current = useAppState((state) => {
     const place = selectedEvent(state)
     return place?.variant === variant && place.row === row
@@ -188,10 +194,10 @@ function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentPr
   return (
     <button
       type="button"
-      className={`stretch ${colorClassOf(rule)} is-${what.replace(' ', '-')}`}
+      className={`wait-interval ${colorClassOf(rule)} is-${what.replace(' ', '-')}`}
       style={{ flexGrow: to - from }}
       tabIndex={tabIndex}
-      aria-label={segmentAriaLabel(piece)}
+      aria-label={segmentAriaLabel(segment)}
       aria-current={current ? 'true' : undefined}
       onPointerEnter={onPoint}
       onFocus={() => {
@@ -200,20 +206,20 @@ function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentPr
       }}
       onClick={() => selectEvent(variant, row)}
     >
-      <span className="stretch-name" aria-hidden="true">
-        {segmentLabel(piece.stretch)}
+      <span className="wait-interval-name" aria-hidden="true">
+        {segmentLabel(segment.interval)}
       </span>
     </button>
   )
 }
 
 /** The total time per deciding rule, written as a sum. */
-function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
-  const several = lives.records.length > 1
+function Breakdown({ variant, lifetimes }: Pick<LineProps, 'variant' | 'lifetimes'>) {
+  const several = lifetimes.records.length > 1
   return (
-    <ol className="sum" aria-label={several ? `Breakdown of record ${lives.record}, the slowest` : 'Breakdown'}>
-      {several && <li className="quiet">Record {formatNumber(lives.record)} is the slowest:</li>}
-      {groupTimeShares(lives).map((share, index) => (
+    <ol className="sum" aria-label={several ? `Breakdown of record ${lifetimes.record}, the slowest` : 'Breakdown'}>
+      {several && <li className="quiet">Record {formatNumber(lifetimes.record)} is the slowest:</li>}
+      {groupTimeShares(lifetimes).map((share, index) => (
         <li key={index}>
           <span>{index > 0 && '+'}</span>
           <button
@@ -231,7 +237,7 @@ function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
         </li>
       ))}
       <li>
-        <span>=</span> <strong className="mono">{formatMillis(lives.total)}</strong>
+        <span>=</span> <strong className="mono">{formatMillis(lifetimes.total)}</strong>
       </li>
     </ol>
   )

@@ -12,11 +12,11 @@ import {
   lifetimeGroupName,
 } from './timeSpentTexts.ts'
 
-type Props = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
+type Props = { readonly run: Run; readonly variant: number; readonly lifetimes: RunLifetimes }
 
 /** The table view of the time spent by each record, group of similar records, or call. */
-export function TimeSpentTable({ run, variant, lives }: Props) {
-  const isCall = lives.groups.some(({ call }) => call !== undefined)
+export function TimeSpentTable({ run, variant, lifetimes }: Props) {
+  const isCall = lifetimes.groups.some(({ call }) => call !== undefined)
   return (
     <table className="lab-table">
       <caption className="unseen">
@@ -31,7 +31,7 @@ export function TimeSpentTable({ run, variant, lives }: Props) {
           <th scope="col">ms</th>
         </tr>
       </thead>
-      {lives.groups.map((each) => (
+      {lifetimes.groups.map((each) => (
         <tbody key={each.records[0]}>
           {groupTimeShares(each).map((share, index) => (
             <tr key={index}>

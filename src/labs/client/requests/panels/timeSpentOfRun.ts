@@ -18,17 +18,17 @@ const lifetimeCache = new WeakMap<Run, readonly RunLifetimes[]>()
 export function lifetimesOf(run: Run): readonly RunLifetimes[] {
   const found = lifetimeCache.get(run)
   if (found) return found
-  const lives = run.traces.map((trace) => new RunLifetimes(trace))
-  lifetimeCache.set(run, lives)
-  for (const each of lives) each.advance(INITIAL_RECORDS)
-  advanceLifetimes(lives)
-  return lives
+  const lifetimes = run.traces.map((trace) => new RunLifetimes(trace))
+  lifetimeCache.set(run, lifetimes)
+  for (const each of lifetimes) each.advance(INITIAL_RECORDS)
+  advanceLifetimes(lifetimes)
+  return lifetimes
 }
 
 /** Computes more lifetimes for one time slice. */
-export function advanceLifetimes(lives: readonly RunLifetimes[]): void {
+export function advanceLifetimes(lifetimes: readonly RunLifetimes[]): void {
   const start = performance.now()
-  for (const each of lives)
+  for (const each of lifetimes)
     while (!each.isDone) {
       if (performance.now() - start > TIME_SLICE_MS) return
       each.advance(RECORDS_PER_STEP)

@@ -51,36 +51,36 @@ const isCutShort = ({ what, rule }: Pick<WaitInterval, 'what' | 'rule'>): boolea
   what === 'in flight' && rule.setting === DELIVERY
 
 /** The text in a segment. The delivery timeout covers all segments, so it names none of them. */
-export function segmentLabel(stretch: WaitInterval): string {
-  if (isCutShort(stretch)) return `attempt ${stretch.attempt}, cut short`
-  return stretch.rule.setting === DELIVERY ? intervalKindLabel(stretch) : decidedByLabel(stretch.rule)
+export function segmentLabel(interval: WaitInterval): string {
+  if (isCutShort(interval)) return `attempt ${interval.attempt}, cut short`
+  return interval.rule.setting === DELIVERY ? intervalKindLabel(interval) : decidedByLabel(interval.rule)
 }
 
 /** Whether the wait has no timeout of its own. */
 export const isUnbounded = ({ id }: Rule): boolean => id === 'nothing-ends' || id === 'held-without-leader'
 
 /** `in flight, attempt 2`. The first attempt has no number. */
-export const describeInterval = (stretch: WaitInterval): string =>
-  stretch.attempt > 1 ? `${intervalKindLabel(stretch)}, attempt ${stretch.attempt}` : intervalKindLabel(stretch)
+export const describeInterval = (interval: WaitInterval): string =>
+  interval.attempt > 1 ? `${intervalKindLabel(interval)}, attempt ${interval.attempt}` : intervalKindLabel(interval)
 
 /** The label of an interval kind. An admin client's attempts to fetch metadata first are marked. */
-export function intervalKindLabel(stretch: Pick<WaitInterval, 'what' | 'forMetadata' | 'rule'>): string {
-  const label = kindLabels[stretch.what]
-  if (isCutShort(stretch)) return `${label} and cut short`
-  return stretch.forMetadata ? `${label} (metadata request)` : label
+export function intervalKindLabel(interval: Pick<WaitInterval, 'what' | 'forMetadata' | 'rule'>): string {
+  const label = kindLabels[interval.what]
+  if (isCutShort(interval)) return `${label} and cut short`
+  return interval.forMetadata ? `${label} (metadata request)` : label
 }
 
-const intervalAriaLabel = (stretch: WaitInterval): string =>
-  `${formatMillis(stretch.to - stretch.from)} of ${decidedByLabel(stretch.rule)}: ${describeInterval(stretch)}, ${formatNumber(stretch.from)} to ${formatMillis(stretch.to)}`
+const intervalAriaLabel = (interval: WaitInterval): string =>
+  `${formatMillis(interval.to - interval.from)} of ${decidedByLabel(interval.rule)}: ${describeInterval(interval)}, ${formatNumber(interval.from)} to ${formatMillis(interval.to)}`
 
 /**
  * The screen reader label of a segment. For merged intervals, it gives their count and total, then describes the
  * longest.
  */
-export const segmentAriaLabel = ({ stretch, parts, from, to }: BarSegment): string =>
+export const segmentAriaLabel = ({ interval, parts, from, to }: BarSegment): string =>
   parts === 1
-    ? intervalAriaLabel(stretch)
-    : `${parts} short intervals, ${formatMillis(to - from)} in total. The longest is ${intervalAriaLabel(stretch)}`
+    ? intervalAriaLabel(interval)
+    : `${parts} short intervals, ${formatMillis(to - from)} in total. The longest is ${intervalAriaLabel(interval)}`
 
 /** `in flight, 3 times`. */
 export const describeShare = (share: TimeShare): string =>

@@ -22,7 +22,7 @@ export type LifetimeGroup = {
   /** The record with the longest lifetime represents the group: its number, its lifetime in ms, and its intervals. */
   record: number
   total: number
-  stretches: readonly WaitInterval[]
+  intervals: readonly WaitInterval[]
   /** The shortest lifetime in the group, in ms. */
   least: number
   /** The row at which `record` ended, or -1 if it is unfinished at the end of the run. */
@@ -67,18 +67,18 @@ export class RunLifetimes {
     const total = to - from
     const outcome = recordOutcomeOf(this.trace, record)
     const row = recordIndexOf(this.trace).ended[record] ?? -1
-    const stretches = this.intervalsOf(record, from)
-    const shape = groupKeyOf(outcome, stretches, this.count <= MAX_RECORDS_FOR_EXACT_GROUPING)
+    const intervals = this.intervalsOf(record, from)
+    const shape = groupKeyOf(outcome, intervals, this.count <= MAX_RECORDS_FOR_EXACT_GROUPING)
     const like = this.groupsByKey.get(shape)
     if (like === undefined) {
-      const lives: LifetimeGroup = { records: [record], outcome, record, total, stretches, least: total, row }
-      this.groupsByKey.set(shape, lives)
-      this.groups.push(lives)
+      const group: LifetimeGroup = { records: [record], outcome, record, total, intervals, least: total, row }
+      this.groupsByKey.set(shape, group)
+      this.groups.push(group)
       return
     }
     like.records.push(record)
     like.least = Math.min(like.least, total)
-    if (total > like.total) Object.assign(like, { record, total, stretches, row })
+    if (total > like.total) Object.assign(like, { record, total, intervals, row })
   }
 
   private intervalsOf(record: number, from: number): readonly WaitInterval[] {
@@ -86,28 +86,28 @@ export class RunLifetimes {
     const own = batch[record] ?? -1
     const first = this.firstRecordIntervals.get(own)
     if (first && awaits[record] === -1 && memory[record] === -1) return intervalsSince(first, from)
-    const stretches = recordIntervalsOf(this.trace, record)
-    if (own >= 0) this.firstRecordIntervals.set(own, stretches)
+    const intervals = recordIntervalsOf(this.trace, record)
+    if (own >= 0) this.firstRecordIntervals.set(own, intervals)
     const [oldest] = this.firstRecordIntervals.keys()
     if (oldest !== undefined && this.firstRecordIntervals.size > limits.partitions)
       this.firstRecordIntervals.delete(oldest)
-    return stretches
+    return intervals
   }
 }
 
 function callLifetime(trace: Trace, call: CallRows): LifetimeGroup {
   const total = call.to - call.from
   const outcome = call.end < 0 ? undefined : wordAt(trace, call.end, 'outcome')
-  const stretches = callIntervalsOf(trace, call)
-  return { records: [0], outcome, record: 0, total, stretches, least: total, row: call.end, call: call.name }
+  const intervals = callIntervalsOf(trace, call)
+  return { records: [0], outcome, record: 0, total, intervals, least: total, row: call.end, call: call.name }
 }
 
 /** Clips intervals to the time after `at`. */
-const intervalsSince = (stretches: readonly WaitInterval[], at: number): readonly WaitInterval[] =>
-  stretches.flatMap((each) => (each.to <= at ? [] : [each.from < at ? { ...each, from: at } : each]))
+const intervalsSince = (intervals: readonly WaitInterval[], at: number): readonly WaitInterval[] =>
+  intervals.flatMap((each) => (each.to <= at ? [] : [each.from < at ? { ...each, from: at } : each]))
 
-function groupKeyOf(outcome: Word | undefined, stretches: readonly WaitInterval[], exactly: boolean): string {
-  const things = stretches.map(({ what, rule, from, to }) => {
+function groupKeyOf(outcome: Word | undefined, intervals: readonly WaitInterval[], exactly: boolean): string {
+  const things = intervals.map(({ what, rule, from, to }) => {
     const thing = `${what} ${rule.setting ?? rule.id}`
     return exactly ? `${thing} ${to - from}` : thing
   })
@@ -115,13 +115,13 @@ function groupKeyOf(outcome: Word | undefined, stretches: readonly WaitInterval[
 }
 
 /** The time shares of the record that represents a group. */
-export const groupTimeShares = ({ stretches }: LifetimeGroup): readonly TimeShare[] => timeSharesOf(stretches)
+export const groupTimeShares = ({ intervals }: LifetimeGroup): readonly TimeShare[] => timeSharesOf(intervals)
 
-/** A segment of a bar. It merges `parts` intervals, of which `stretch` is the longest. */
+/** A segment of a bar. It merges `parts` intervals, of which `interval` is the longest. */
 export type BarSegment = {
   readonly from: number
   readonly to: number
-  readonly stretch: WaitInterval
+  readonly interval: WaitInterval
   readonly parts: number
 }
 
@@ -131,22 +131,22 @@ const MAX_SEPARATE_SEGMENTS = 60
 /**
  * Splits a lifetime into bar segments, one per interval. If there are too many, adjacent short intervals are merged.
  */
-export function barSegmentsOf({ stretches, total }: LifetimeGroup): readonly BarSegment[] {
-  const least = stretches.length <= MAX_SEPARATE_SEGMENTS ? 0 : total / MAX_SEPARATE_SEGMENTS
-  const pieces: BarSegment[] = []
-  for (const stretch of stretches) {
-    const { from, to } = stretch
-    const last = pieces.at(-1)
+export function barSegmentsOf({ intervals, total }: LifetimeGroup): readonly BarSegment[] {
+  const least = intervals.length <= MAX_SEPARATE_SEGMENTS ? 0 : total / MAX_SEPARATE_SEGMENTS
+  const segments: BarSegment[] = []
+  for (const interval of intervals) {
+    const { from, to } = interval
+    const last = segments.at(-1)
     if (last && to - from < least && last.to - last.from < least)
-      pieces[pieces.length - 1] = extendSegment(last, stretch)
-    else pieces.push({ from, to, stretch, parts: 1 })
+      segments[segments.length - 1] = extendSegment(last, interval)
+    else segments.push({ from, to, interval, parts: 1 })
   }
-  return pieces
+  return segments
 }
 
-const extendSegment = (piece: BarSegment, next: WaitInterval): BarSegment => ({
-  from: piece.from,
+const extendSegment = (segment: BarSegment, next: WaitInterval): BarSegment => ({
+  from: segment.from,
   to: next.to,
-  stretch: next.to - next.from > piece.stretch.to - piece.stretch.from ? next : piece.stretch,
-  parts: piece.parts + 1,
+  interval: next.to - next.from > segment.interval.to - segment.interval.from ? next : segment.interval,
+  parts: segment.parts + 1,
 })
