@@ -1,7 +1,6 @@
 // Page helpers for the browser tests.
 
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { expect, type Locator, type Page } from '@playwright/test'
 
 /** Opens a link and waits until the timeline is drawn. */
@@ -133,7 +132,7 @@ export const NEW = 'Kafka 2.7'
 export const pixels = (page: Page) =>
   page.locator('canvas.timeline-marks').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
 
-const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const axeScript = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
 /** Runs all axe rules on the page, or on the given parts of it. */
 export async function expectAccessible(page: Page, ...parts: string[]): Promise<void> {
