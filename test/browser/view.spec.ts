@@ -56,6 +56,21 @@ test('the View menu shows all messages, and a link restores that', async ({ page
   await expect(allMessages).toBeChecked()
 })
 
+test('a checkbox of the View menu works as soon as it appears', async ({ page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const box = document.querySelector('[aria-label="All messages"]')
+      if (!box) return
+      observer.disconnect()
+      box.click()
+      queueMicrotask(() => (document.body.dataset.checked = box.checked))
+    }).observe(document, { childList: true, subtree: true })
+  })
+  await openLab(page, 'c1.answer.1')
+  await openViewMenu(page)
+  await expect(page.locator('body')).toHaveAttribute('data-checked', 'true')
+})
+
 test('the View menu shows all lanes, and a link restores that', async ({ page }) => {
   await openLab(page)
   const lanes = page.locator('.timeline-name')

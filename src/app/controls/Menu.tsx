@@ -7,6 +7,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { EffectsBeforePaint } from './EffectsBeforePaint.tsx'
 import './menu.css'
 
 type MenuProps = {
@@ -77,6 +78,7 @@ export function Menu({ label, button, className, isLazy, children }: MenuProps) 
           onKeyDown={onKeyDown}
         >
           {children(close)}
+          <EffectsBeforePaint />
         </fieldset>
       )}
     </div>

@@ -1,4 +1,5 @@
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import { EffectsBeforePaint } from '../../controls/EffectsBeforePaint.tsx'
 import { type Run, useAppState } from '../../state/state.ts'
 import { showsMinimap } from '../../state/view/view.ts'
 import { liveView } from '../liveView.ts'
@@ -16,6 +17,7 @@ export default function TimelineTools({ run, timeline }: { readonly run: Run; re
       <FaultTool timeline={timeline} />
       <MarkedRange run={run} live={liveView} timeline={timeline} />
       {minimap && <Minimap run={run} live={liveView} />}
+      <EffectsBeforePaint />
     </>
   )
 }
