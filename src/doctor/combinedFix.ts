@@ -1,6 +1,7 @@
 // Joins the fixes of a report into one diff. It applies them to the file, and checks the changed file again.
 
 import { formatCount } from '../core/text/grammar.ts'
+import type { Verdict } from '../kafka/verdicts/types.ts'
 import { unreadNotes } from './certainty.ts'
 import type { Change } from './check.ts'
 import { isAtLeast } from './check.ts'
@@ -79,25 +80,24 @@ async function attempt(report: Report, all: readonly Offer[], { rewrite, check }
   return worse ? { kind: 'worse', title: worse.title } : { diff, after }
 }
 
+/** A rejection that rests on a guess is only risky, so the severity does not always tell. */
+const isRejection = ({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean =>
+  severity === 'broken' || rejections.some((each) => rejectionTexts(each).id === id && each.involved[0] === keys[0])
+
 /** The most severe first. Of 2 fixes that give a setting different values, only the first counts, unless it repairs a rejection. */
 function offersIn(report: Report): Offer[] {
-  const all = report.sections.flatMap(({ section, findings }) =>
+  const all = report.sections.flatMap(({ section, findings, verdict }) =>
     findings.flatMap((finding) => {
       const { fix, severity } = finding
-      return fix && !fix.action && fix.changes.length > 0 ? { section, finding, severity, changes: fix.changes } : []
+      if (!fix || fix.action || fix.changes.length === 0) return []
+      return { section, finding, severity, changes: fix.changes, isRepair: isRejection(finding, verdict) }
     }),
   )
-  // A rejection that rests on a guess is only risky.
-  const repairsRejection = ({ section, finding: { id, severity } }: Offer): boolean =>
-    severity === 'broken' ||
-    report.sections.some(
-      (each) => each.section === section && each.verdict.rejections.some((found) => rejectionTexts(found).id === id),
-    )
-  const conflicts = (a: Offer, b: Offer): boolean =>
+  const conflicts = (a: (typeof all)[number], b: Offer): boolean =>
     a.section === b.section &&
-    !repairsRejection(a) &&
+    !a.isRepair &&
     a.changes.some(({ key, value }) => b.changes.some((each) => each.key === key && each.value !== value))
-  const kept: Offer[] = []
+  const kept: typeof all = []
   for (const offer of bySeverity(all)) if (!kept.some((each) => conflicts(each, offer))) kept.push(offer)
   return kept
 }

@@ -101,10 +101,10 @@ const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline
 /** The tone of each phase in the stacked view. */
 function stackedTones(timelines: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
   const next = timelines.map(() => 0)
-  return Uint8Array.from(owner, (timeline) => {
-    const nth = next[timeline] as number
-    next[timeline] = nth + 1
-    return tones.indexOf(timelines[timeline]?.phases[nth]?.stacked as Tone)
+  return Uint8Array.from(owner, (index) => {
+    const nth = next[index] as number
+    next[index] = nth + 1
+    return tones.indexOf(timelines[index]?.phases[nth]?.stacked as Tone)
   })
 }
 
