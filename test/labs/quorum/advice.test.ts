@@ -1,0 +1,52 @@
+// The checks of a scenario, and the conditions that are shown for its run, must agree.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
+import { leastTimeoutsFor, timeoutAdviceFor, withTimeouts } from '../../../src/labs/quorum/scenario/advice.ts'
+import { quorumInputOf } from '../../../src/labs/quorum/scenario/compile.ts'
+import { parse } from '../../../src/library/index.ts'
+
+const latency = fc.integer({ min: 0, max: 300 })
+const link = fc.record({ from: fc.nat(4), to: fc.nat(4), latency }).filter(({ from, to }) => from !== to)
+
+const quorums = fc
+  .record({
+    kafka: fc.constantFrom('3.8', '3.9.1', '4.0', '4.4'),
+    latency,
+    links: fc.uniqueArray(link, { selector: ({ from, to }) => `${from} ${to}`, maxLength: 12 }),
+  })
+  .map(({ kafka, latency, links }) =>
+    parse({ lab: 'quorum', world: { nodes: 5, latency, workload: { links } }, variants: [{ kafka }] }),
+  )
+
+/** The conditions of each follower with each leader. */
+function allConditions(scenario, id: string) {
+  const world = quorumInputOf(scenario, 0).quorum
+  return world.voters.flatMap((leader) =>
+    world.voters.flatMap((follower) =>
+      follower === leader ? [] : conditionsOf(world, leader, follower).filter((each) => each.id === id),
+    ),
+  )
+}
+
+test('a check holds exactly if its condition holds for each follower of each leader', () =>
+  fc.assert(
+    fc.property(quorums, fc.integer({ min: 1000, max: 3200 }), (quorum, fetchTimeout) => {
+      const scenario = withTimeouts(quorum, 0, { fetchTimeout, requestTimeout: 1200 })
+      const checks = timeoutAdviceFor(scenario, 0)
+      for (const id of ['I1', 'I2', 'I5'])
+        expect(
+          checks.every(({ rule, holds }) => rule !== id || holds),
+          id,
+        ).toBe(allConditions(scenario, id).every(({ holds }) => holds))
+    }),
+  ))
+
+test('with the smallest suggested timeouts, each follower of each leader tolerates a lost message', () =>
+  fc.assert(
+    fc.property(quorums, (quorum) => {
+      const scenario = withTimeouts(quorum, 0, leastTimeoutsFor(quorum, 0))
+      expect(allConditions(scenario, 'I5').filter(({ holds }) => !holds)).toEqual([])
+    }),
+  ))
