@@ -43,10 +43,12 @@ export function cardOf(sweep: Sweep): Card {
   const { question, variants } = sweep
   const items = (texts: readonly string[]): Remark[] => texts.map((text) => ({ text }))
   const varied = question.axes.map((axis) => `${axis.input.id} (${formatValues(axis)})`)
+  // With 1 variant, the summary already says it.
+  const ownValueIn = (variant: VariantSweep): string => (variants.length > 1 ? describeOwnValue(question, variant) : '')
   const results = variants.map((variant) => ({
     heading: variants.length > 1 ? `Safe range: ${variant.name}` : 'Safe range',
     items: [
-      { text: `${describeRange(question, variant)} ${describeOwnValue(question, variant)}`.trim() },
+      { text: `${describeRange(question, variant)} ${ownValueIn(variant)}`.trim() },
       ...remarksOf(question, variant),
     ],
   }))
