@@ -46,6 +46,7 @@ export const quorumLimitations: readonly string[] = [
   'A fetch timeout of 0 and durations of more than 1 day follow Kafka’s source code. No recording covers them.',
   'Since Kafka 4.0, a follower stores its vote with its leader. If it voted for itself, it restarts as a candidate. This rule is taken from Kafka’s source code only.',
   'A leader without a high watermark rejects UpdateRaftVoter with REQUEST_TIMED_OUT. This rule is taken from Kafka’s source code only.',
+  'Since Kafka 3.9.1, a voter can send a Fetch to itself while it looks for the leader. This request has the default latency, although it would not leave the host.',
   'The quorum has no brokers or clients. The effect of a missing leader on them is not modeled.',
   'In Kafka 3.7, an observer with an expired fetch timer picks a random node in every iteration of a busy loop. The simulator does this once per millisecond.',
 ]
