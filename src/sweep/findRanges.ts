@@ -79,8 +79,12 @@ export class Line {
       const middles = this.boundaries().flatMap(([a, b]) => (b - a > 1 ? Math.floor((a + b) / 2) : []))
       const edges = this.untested(this.spansOf().flatMap(({ from, to }) => [from, to]))
       if (this.points.events > limit) {
-        this.isExact = middles.length + edges.length === 0
-        return
+        // No more values are added, but a range never ends at a value that lacks the full test.
+        this.isExact = middles.length === 0
+        if (edges.length === 0) return
+        onStep()
+        yield* this.testFully(edges)
+        continue
       }
       if (middles.length > 0) {
         yield* this.add(middles)

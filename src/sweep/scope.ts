@@ -92,7 +92,7 @@ export function describeTests(sweep: Sweep): string[] {
     cells.includes(undefined) &&
       `The runs are large, so the map has only ${cells.filter(Boolean).length} of ${cells.length} cells.`,
     variants.some(({ isExact }) => !isExact) &&
-      'The search reached its limit, so the ends of the ranges are not exact.',
+      'The search reached its limit, so a safe range can be wider than shown.',
     open > 0 && `${formatCount(open, 'run')} did not settle, and counted only what happened until the end.`,
     `This is a sample, not a proof: another seed or start time${values.length > 0 ? ', or a value in between,' : ''} can fail.`,
   ].filter((each) => each !== false)

@@ -122,7 +122,7 @@ export class Setup {
 
   /**
    * Tests all seeds, and all start times with the scenario's own seed. If the runs are too large for that, it tests
-   * fewer. For the worst seed, and around `hints`, it narrows in on the worst start.
+   * fewer. For the worst seed and those of `hints`, it tries other starts and narrows in on the worst.
    */
   *testFully(hints: readonly Case[]): Experiment<void> {
     const seeds = this.hasSeeds ? this.affordable(SEEDS, SEED_EVENTS, MIN_CASES) : 1
@@ -130,12 +130,13 @@ export class Setup {
     yield* runJobs(this.sample(seeds, Infinity))
     yield* runJobs(this.isDrifting ? yield* this.startsAtEvents() : this.starts(step))
     const coarse = Math.max(step, Math.ceil(this.period / MIN_STARTS))
-    yield* runJobs(this.tallies.flatMap(({ worst }) => this.starts(coarse, worst.seed)))
+    const suspects = (): Case[] => [...this.tallies.map(({ worst }) => worst), ...hints]
+    yield* runJobs(suspects().flatMap(({ seed }) => this.starts(coarse, seed)))
     for (let distance = coarse; distance > 1; ) {
       distance = Math.ceil(distance / 2)
       const around = ({ delay, ...rest }: Case): Case[] =>
         [delay - distance, delay + distance].flatMap((near) => (near < 0 ? [] : { ...rest, delay: near }))
-      yield* runJobs(this.repeat([...this.tallies.map(({ worst }) => worst), ...hints].flatMap(around)))
+      yield* runJobs(this.repeat(suspects().flatMap(around)))
     }
     this.full = { seeds, step }
   }
