@@ -6,6 +6,7 @@ import type { Experiment, Measurement } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Change } from './changes.ts'
 import { faultsOf, withoutFaults } from './changes.ts'
+import { withFaultsLater } from './conditions.ts'
 import { gainOf } from './gain.ts'
 import type { Subject } from './subject.ts'
 import type { Tester } from './tester.ts'
@@ -31,6 +32,8 @@ export const FULL_GAIN = 0.9
 /** A tenth of a timeout can cut a wait by 90%, but the problem is still there. */
 const MOST_WHILE_REMAINING = 0.85
 const MAX_CONFIRMED = 4
+/** The latency or the response time passes about this often until a request completes. */
+const DELAYS_PER_REQUEST = 4
 
 type Kind = Change['kind'] | 'pair'
 
@@ -74,7 +77,7 @@ export class Search {
         },
       ]
     })
-    const found = yield* this.withoutHarmful(tried)
+    const found = yield* this.withoutEscapes(yield* this.withoutHarmful(tried))
     this.effects.push(...found)
     yield* this.confirmLargest(found)
   }
@@ -133,6 +136,27 @@ export class Search {
     }
     const misleading = shorter.filter(isMisleading)
     return effects.filter((effect) => !misleading.includes(effect))
+  }
+
+  /**
+   * Leaves out shorter times that only get the work done before the faults start. The result is back if the faults
+   * start earlier too.
+   */
+  private *withoutEscapes(effects: readonly Effect[]): Experiment<readonly Effect[]> {
+    const { scenario, measure, base } = this.subject
+    const faults = faultsOf(scenario)
+    const firstFaultAt = Math.min(...faults.map((index) => scenario.world.faults[index].at))
+    const moved = effects.flatMap((effect) => {
+      const [{ kind, input, value }, second] = effect.changes
+      if (faults.length === 0 || second || effect.gain < FULL_GAIN || input?.bounds?.unit !== 'ms') return []
+      const saved = (Number(input.get(scenario, 0)) - Number(value)) * (kind === 'setting' ? 1 : DELAYS_PER_REQUEST)
+      if (!(saved > 0 && saved < firstFaultAt)) return []
+      return { effect, scenario: withFaultsLater(this.changed(effect.changes), faults, -saved) }
+    })
+    const results = yield* this.tester.measure(moved.map((each) => ({ scenario: each.scenario })))
+    const was = base.readings[measure]
+    const escapes = moved.filter((_, n) => was && results[n]?.readings[measure]?.value === was.value)
+    return effects.filter((effect) => escapes.every((each) => each.effect !== effect))
   }
 
   /** A change also shifts the random timing, so a gain with one seed can be luck. */

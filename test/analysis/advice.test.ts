@@ -5,6 +5,7 @@ import { describeVerdict, verifyAdvice } from '../../src/analysis/verify.ts'
 import { reportOf } from '../../src/export/report.ts'
 import { suggestedTimeoutsFor, timeoutAdviceFor, withTimeouts } from '../../src/labs/quorum/scenario/advice.ts'
 import { parse } from '../../src/library/index.ts'
+import { transcript } from '../../src/results/transcript.ts'
 import { perform, runScenario } from '../../src/runs/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { analyzed } from '../support/results.ts'
@@ -84,4 +85,22 @@ test('no change that gives up a guarantee is listed', () => {
   expect(JSON.stringify(variants.map(({ changes }) => changes))).not.toMatch(
     /unclean.leader.election.enable=true|acks=[01]/,
   )
+})
+
+test('a shorter time that only sends the record before the fault starts is neither the cause nor advice', () => {
+  const scenario = parse({
+    lab: 'requests',
+    until: '25 s',
+    world: {
+      service: 10,
+      faults: [{ kind: 'black hole', node: 0, at: 5025 }],
+      workload: { calls: [0, 5000].map((at) => ({ what: 'send', at })) },
+    },
+    variants: [
+      { kafka: '3.7', config: { 'linger.ms': 20, 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 15_000 } },
+    ],
+  })
+  const text = transcript(analyzed(runScenario(scenario)))
+  expect(text).toContain('delivery.timeout.ms=15000 ends the wait')
+  expect(text).not.toContain('This avoids it')
 })
