@@ -88,7 +88,9 @@ export function chanceOf(
     const isSame = sides.every(({ samples }) =>
       samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
     )
-    const chance = sides.length > 0 && runs > 1 ? `${runs} seeds agree${isSame ? '' : ' within 10%'}.` : ''
+    // The seeds may agree on this measure, and still decide the difference in another.
+    const chance =
+      sides.length > 0 && runs > 1 && !chanceDecides ? `${runs} seeds agree${isSame ? '' : ' within 10%'}.` : ''
     return { chance, chanceDecides, worst: undefined }
   }
   const nameOf = ({ index }: Subject): string =>

@@ -101,6 +101,8 @@ export type Check = CheckTexts & {
 
 /** A world with its faults, in which configurations are compared. */
 export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'> & {
+  /** The id of the measure that shows the finding, if that is not the most serious one. */
+  readonly comparedOn?: string
   /** The settings to simulate, if not the given ones. Those that the lab lacks are left out. */
   settings?(config: Configuration): Settings
   /** False for a setting of the lab that cannot affect this run. */

@@ -91,9 +91,9 @@ function variantOf(setup: Setup, name: string, config: Configuration): Variant {
 
 /** A scenario with a variant for each name. Undefined if the lab does not simulate a release or a value. */
 export function scenarioOf(setup: Setup, configs: { readonly [name: string]: Configuration }): Scenario | undefined {
-  const { lab, title, seed, until, world } = setup
+  const { lab, title, seed, until, world, comparedOn } = setup
   const variants = Object.entries(configs).map(([name, config]) => variantOf(setup, name, config))
-  const parsed = parse({ v: 1, lab, title, seed, until, world, variants })
+  const parsed = parse({ v: 1, lab, title, seed, until, world, variants, ...(comparedOn && { measure: comparedOn }) })
   return 'scenario' in parsed && configRejectionsOf(parsed.scenario).length === 0 ? parsed.scenario : undefined
 }
 

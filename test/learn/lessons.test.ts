@@ -88,8 +88,9 @@ describe.each(lessons)('$title', (lesson) => {
       const { scenario } = withTyped(scenarioOfScene(scene), typed)
       return perform(judge(modelOf(scenario), scenario, task)).checks.map(({ holds, outcome }) => holds || outcome)
     }
-    expect(passes({})).not.toEqual([true, true])
-    expect(passes(task.solution)).toEqual([true, true])
+    const solved = task.checks.map(() => true)
+    expect(passes({})).not.toEqual(solved)
+    expect(passes(task.solution)).toEqual(solved)
   }, 120_000)
 
   test('has an address for each step', () => {

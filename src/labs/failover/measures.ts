@@ -9,4 +9,5 @@ export const failoverMeasures = {
   duplicates: { label: 'Extra copies of records in the log', unit: 'count', better: 'less' },
   failedButWritten: { label: 'Records that fail but are in the log', unit: 'count', better: 'less' },
   leaderless: { label: 'Longest time without a working leader', unit: 'ms', better: 'less' },
+  expired: { label: 'Broker sessions that expire', unit: 'count', better: 'less' },
 } as const satisfies Measures

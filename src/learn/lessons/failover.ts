@@ -19,6 +19,9 @@ const fault = (kind: string, node = 0, on = true): object => ({ kind, node, at: 
 const healthy = sceneOf('5 s', [], {})
 const killed = sceneOf('18 s', [fault('kill')], { name: 'a killed leader' })
 const frozen = sceneOf('40 s', [fault('pause')], { name: 'a frozen leader' })
+const task = sceneOf('40 s', [fault('pause'), { ...fault('pause', 0, false), until: '6.5 s' }], {
+  name: 'a frozen leader',
+})
 const follower = sceneOf('18 s', [fault('kill', 2)], {
   name: 'a killed follower',
   config: { 'min.insync.replicas': 2 },
@@ -141,13 +144,14 @@ export const failover: Lesson = {
       expected: ['v2.outage < 1 s'],
     },
     {
-      scene: frozen,
+      scene: task,
       text: 'Your turn. The leader freezes. Shorten the outage. A retry before the election waits at the frozen broker again.',
       task: {
         inputs: [SESSION, REQUEST],
         checks: [
-          ['Writes stop for at most 8 s', 'outage <= 8 s'],
+          ['Writes stop for at most 8 s', 'outage <= 8 s with fault 1'],
           ['No record fails', 'failed = 0'],
+          ['A pause of 1.5 s does not end the session', 'expired = 0 with fault 2'],
         ],
         solution: { [SESSION]: '4 s', [REQUEST]: '5 s' },
       },

@@ -41,6 +41,7 @@ testCheck('broker-session', [
   ['longer than the delivery timeout', server({ [SESSION]: 180_000 }), 'risky', 'default timeouts fails to send', `${SESSION}=9000`],
   ['the fix covers 3 heartbeats', server({ [SESSION]: 60_000, [INTERVAL]: 5000 }), 'notable', '', `${SESSION}=15000`],
   ['the producer is in the file', beside(server({ [SESSION]: 20_000 }), impatient), 'risky', 'The producer in this file', `${SESSION}=9000`],
+  ['no spare replica', server({ [SESSION]: 9000, 'min.insync.replicas': 3 }), 'fine', 'With min.insync.replicas=3, writes stop until'],
   ['only the broker role', broker({ [SESSION]: 180_000 }), 'notable', 'has no effect on fencing here'],
   ['the same value as the controller', beside(broker({ [SESSION]: 18_000 }), controller({ [SESSION]: 18_000 })), 'fine', 'has no effect'],
   ['the fix covers the slowest broker', { ...controller({ [SESSION]: 45_000 }), others: [broker({}), broker({ [INTERVAL]: 5000 })] }, 'notable', `${INTERVAL}=5000`, `${SESSION}=15000`],

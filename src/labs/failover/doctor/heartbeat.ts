@@ -73,6 +73,7 @@ async function tryFencing(
   const attempt = (title: string, lasts: number, ...faults: Fault[]) =>
     runTrial(config, run, {
       ...clusterSetup(cluster, title, lasts, faults),
+      comparedOn: 'expired',
       measure: measureWrites,
       isGood: ({ fencings }, each) => fencings === 0 && (each === config || coversTwo(inForce(each))),
       candidates: candidatesOf(config),

@@ -12,6 +12,7 @@ import {
   type Cluster,
   clusterSetup,
   describeFailed,
+  describeNoSpareReplica,
   formatOutage,
   LONGEST_RUN,
   measureWrites,
@@ -64,7 +65,12 @@ export const replicaLagCheck: Check = {
     return {
       severity: result ? severityOf(result.before, config) : lag > USUAL_LAG ? 'notable' : 'fine',
       keys: [LAG],
-      sentence: ['With ', settingIn(config, LAG), `, a stalled follower blocks writes with acks=all ${effect}`],
+      sentence: [
+        'With ',
+        settingIn(config, LAG),
+        `, a stalled follower blocks writes with acks=all ${effect}`,
+        describeNoSpareReplica(config),
+      ],
       ...evidenceOf(result, NOT_SIMULATED, (after) => `Writes stop for ${formatOutage(after)}, and no record fails.`),
     }
   },

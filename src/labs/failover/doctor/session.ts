@@ -14,6 +14,7 @@ import {
   type Cluster,
   clusterSetup,
   describeFailed,
+  describeNoSpareReplica,
   formatOutage,
   measureWrites,
   NOT_SIMULATED,
@@ -81,6 +82,7 @@ export const sessionCheck: Check = {
         settingIn(inForce(config), key),
         `, a killed leader stops writes for ${formatOutage(result.before)}.`,
         describeFailed(result.before, config),
+        describeNoSpareReplica(config),
         isLimited
           ? ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionTimeout)}.`
           : '',

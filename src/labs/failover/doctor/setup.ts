@@ -3,9 +3,9 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import { fieldOf, rowsOfKind, type Trace } from '../../../core/trace/trace.ts'
-import { word } from '../../../core/trace/words.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
 import type { Configuration, Setup } from '../../../doctor/check.ts'
+import { givenFactor, MIN_ISR, minIsrOf } from '../../../doctor/cluster.ts'
 import { repair } from '../../../doctor/repair.ts'
 import { GIVEN, scenarioOf } from '../../../doctor/trial.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
@@ -19,7 +19,6 @@ import { compile } from '../scenario/compile.ts'
 import { defaultFailover } from '../scenario/types.ts'
 import type { ClusterConfig, Phases } from '../scenario/world.ts'
 import { seededPhases } from '../simulation/context.ts'
-import { SESSION } from '../trace/events.ts'
 import { modeIn } from './timers.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the Broker failover lab.'
@@ -87,12 +86,12 @@ export type Writes = {
 
 export function measureWrites(trace: Trace, scenario: Scenario): Writes {
   const run = failoverRun(trace, compile(scenario, 0))
-  const { outage } = readingsOf(run)
+  const { outage, expired } = readingsOf(run)
   return {
     outage: outage?.value ?? 0,
     isOngoing: outage?.atLeast === true,
     failed: run.failed.length,
-    fencings: rowsOfKind(trace, SESSION).filter((row) => fieldOf(trace, row, 'state') === word('fenced')).length,
+    fencings: expired?.value ?? 0,
   }
 }
 
@@ -105,4 +104,12 @@ export function describeFailed({ failed }: Writes, { others }: Configuration): s
   if (failed === 0) return ''
   const isOwn = others.some(({ component }) => component === 'producer')
   return ` ${isOwn ? 'The producer in this file' : 'A producer with default timeouts'} fails to send ${formatCount(failed, 'record')}.`
+}
+
+/** A sentence to append if the file's topics cannot lose a replica. The runs have the default minimum. */
+export function describeNoSpareReplica(config: Configuration): string {
+  const minIsr = minIsrOf(config)
+  return minIsr > 1 && minIsr >= (givenFactor(config) ?? defaultFailover.replicas)
+    ? ` This assumes a spare replica. With ${MIN_ISR}=${minIsr}, writes stop until the broker is back in the ISR.`
+    : ''
 }

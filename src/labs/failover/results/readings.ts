@@ -1,9 +1,10 @@
 // Reads the measures of a failover, and whether its outcome is known.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../core/measure.ts'
-import { kindOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { hasRule, kindOf, rowsOfKind, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { PARTITION, PROCESS, SESSION, TRUNCATED } from '../trace/events.ts'
+import { SESSION_EXPIRED, ZOOKEEPER_SESSION_EXPIRED } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { lengthOf } from './periods.ts'
 
@@ -38,8 +39,19 @@ export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> 
       figure: '# failed but written',
     }),
     leaderless: leaderlessReading(run),
+    // After a crash, this is what should happen.
+    expired: countReading(expiredSessionsOf(run.trace), 'ordinary', {
+      subject: 'the cluster',
+      predicate: 'has #',
+      noun: 'expired broker session',
+    }),
   }
 }
+
+const expiredSessionsOf = (trace: Trace): number[] =>
+  rowsOfKind(trace, SESSION).filter(
+    (row) => hasRule(trace, row, SESSION_EXPIRED) || hasRule(trace, row, ZOOKEEPER_SESSION_EXPIRED),
+  )
 
 function outageReading({ longest, outages, usualWait, failed }: FailoverRun): Reading {
   const value = longest ? lengthOf(longest) : 0
