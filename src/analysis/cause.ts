@@ -156,8 +156,9 @@ export class CauseFinder {
   private mainEffect(): Effect | undefined {
     const { search, enough, subject, reading } = this
     // A latency of 1 ms cannot be halved, and half of a timeout may not be enough for the next step. Doubling shows both.
+    // For a problem, this counts only for the timeout that the trace names first.
     const slowsDown = ({ changes: [{ kind, input, value }], gain }: Effect): boolean =>
-      !isBad(reading) &&
+      (!isBad(reading) || (reading?.noun === undefined && input === this.candidates.described[0])) &&
       gain <= -LARGE_GAIN &&
       (kind === 'input' || value === 2 * Number(input?.get(subject.scenario, 0)))
     const isDueToFault =

@@ -3,6 +3,7 @@
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { capitalize, lowerFirst } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
+import { sysctlNames } from '../kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../kafka/settings/form.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import type { LabModel } from '../labs/model.ts'
@@ -37,9 +38,12 @@ export const idInForce = (scenario: Scenario, id: string): string =>
 
 /** The settings and the other possible causes of a scenario with 1 variant. Each is listed once. */
 export function factorsOf(scenario: Scenario): Input[] {
-  const all = inputsOf(scenario).filter(
-    (input) => (isSetting(input) || input.isFactor) && !input.isImplied && input.get(scenario, 0) !== undefined,
-  )
+  const all = inputsOf(scenario).filter((input) => {
+    const value = input.get(scenario, 0)
+    // No Kafka client can set this socket option, so it is a cause only if the scenario has it.
+    const isAbsent = value === undefined || (input.id === sysctlNames.userTimeout && value === 0)
+    return (isSetting(input) || input.isFactor) && !input.isImplied && !isAbsent
+  })
   const keys = all.map((input) => input.keyIn?.(scenario, 0) ?? input.id)
   return all.filter((input, n) => input.id === keys[n] || !all.some(({ id }) => id === keys[n]))
 }

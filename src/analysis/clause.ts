@@ -67,11 +67,16 @@ export function clauseOf(side: Explained): Clause {
     faults.every((index) => subject.scenario.world.faults[index].until === undefined) &&
     effects.every(({ gain }) => gain < FULL_GAIN) &&
     effects.some((effect) => effect.changes[0].id === main.changes[0].id && delaysFailure(subject, effect))
+  // The cause is known only from a longer value, so a shorter one alone may not help.
+  const pair = main.gain < 0 ? effects.find(({ changes, gain }) => changes.length > 1 && gain >= LARGE_GAIN) : undefined
   return {
     ...limitClause(side, main),
-    conclusion: isHopeless ? 'a longer timeout only delays the failure' : withoutFault,
+    conclusion: isHopeless ? 'a longer timeout only delays the failure' : pair ? describePair(pair) : withoutFault,
   }
 }
+
+const describePair = ({ changes }: Effect): string =>
+  `it takes a shorter ${changes.map(({ id }) => id).join(' and a shorter ')} to change it much`
 
 function faultClause(side: Explained): Clause {
   const { main, limit, effects, isComplete } = side.finding
@@ -88,7 +93,7 @@ function faultClause(side: Explained): Clause {
   const { isCutOff, length } = side.subject
   const conclusion = much
     ? much.changes.length > 1
-      ? `it takes a shorter ${much.changes.map(({ id }) => id).join(' and a shorter ')} to change it much`
+      ? describePair(much)
       : `only a large change of ${much.changes[0].id} shortens it`
     : `${none} ${helps ? 'changes it much' : 'helps'}${isCutOff ? ` within ${formatRunLength(length.until)}` : ''}`
   if (own) return toPlainText(own.text).startsWith('no timeout') ? own : { ...own, conclusion }

@@ -85,7 +85,7 @@ describe('edited scenarios', () => {
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client waits at least 20 s for metadata',
-      'Broker 1 drops all packets. No tested timeout helps.',
+      'Broker 1 drops all packets. No timeout helps.',
     ],
     [
       'only the latency differs',

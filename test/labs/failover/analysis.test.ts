@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { run } from '../../../src/library/index.ts'
 import { command } from '../../support/command.ts'
 
 test('if only 2 shorter timeouts together end an outage sooner, the reason names both', async () => {
@@ -9,5 +10,27 @@ test('if only 2 shorter timeouts together end an outage sooner, the reason names
     variants: [{ kafka: '3.9', config: { 'request.timeout.ms': '10 s' } }],
   }
   const { reason } = JSON.parse((await command('run - --format json', JSON.stringify(scenario))).stdout)
-  expect(reason).toContain('a shorter broker.session.timeout.ms and a shorter request.timeout.ms')
+  expect(reason).toContain('a shorter request.timeout.ms and a shorter broker.session.timeout.ms')
+})
+
+test('a wait of the producer that outlasts the election is the cause, even if the election takes most of it', async () => {
+  const scenario = {
+    lab: 'failover',
+    until: 'auto',
+    world: { nodes: 5, firstBroker: 0, faults: [{ kind: 'black hole', node: 0, at: '20 s' }] },
+    variants: [{ kafka: '4.4', config: { 'request.timeout.ms': '12 s' } }],
+  }
+  const { stdout } = await command('run -', JSON.stringify(scenario))
+  expect(stdout).toContain('Cause (setting): request.timeout.ms')
+  expect(stdout).not.toMatch(/TCP.user.timeout/i)
+})
+
+test.each([
+  ['pause', '6 s', 0],
+  ['pause', '16 s', 1],
+  ['shut down', '16 s', 0],
+])('a %s from 5 s to %s lets %i sessions expire', (kind, until, expired) => {
+  const world = { faults: [{ kind, node: 0, at: '5 s', until }] }
+  const { variants } = run({ lab: 'failover', until: '20 s', world, variants: [{ kafka: '4.4' }] })
+  expect(variants[0].measures.expired.value).toBe(expired)
 })

@@ -14,7 +14,8 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { LabEvents } from '../../model.ts'
 import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
 import type { Outage, Part } from '../results/outages.ts'
-import { formatLength, lengthOf, longestOf } from '../results/periods.ts'
+import { byInfluence } from '../results/outages.ts'
+import { formatLength, lengthOf } from '../results/periods.ts'
 import { describeParts } from '../results/result.ts'
 import { compile } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
@@ -92,7 +93,7 @@ function decided(trace: Trace, row: number, scenario: Scenario, variant: number)
   const factorOf = (of: number): DecidingFactor =>
     (isClusterEvent(trace, of) ? decidedInCluster : decidedForRecords)(trace, of, scenario, variant)
   const [run, outage] = outageEndedBy(trace, row, scenario, variant)
-  const part = outage && longestOf(run.partsOf(outage))
+  const part = outage && byInfluence(run.partsOf(outage)).at(0)
   if (!outage || !part) return factorOf(row)
   const factor = factorOf(part.endRow < 0 ? row : part.endRow)
   const lead = `No writes for ${formatLength(outage)}${factor.setting ? ', mainly from' : ''}`

@@ -21,6 +21,15 @@ export type Part = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'
   readonly wait?: ProducerWait
 }
 
+/**
+ * The parts, the one that decides most first. A wait of the producer counts from its start, because it runs during
+ * the parts before it: a faster election would not end it sooner.
+ */
+export function byInfluence(parts: readonly Part[]): Part[] {
+  const influenceOf = ({ from, to, wait }: Part): number => to - (wait?.from ?? from)
+  return parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
+}
+
 /** All waits for an acknowledgment in a partition, in order. `records` are those of the partition. */
 export function outagesOf(trace: Trace, partition: number, records: readonly ProducedRecord[]): Outage[] {
   const acknowledged = records.filter(({ isAcknowledged }) => isAcknowledged).sort((a, b) => a.ended - b.ended)

@@ -15,8 +15,8 @@ import { PARTITION, TRUNCATED } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { type FailoverRun, failoverRun } from './failoverRun.ts'
-import type { Part } from './outages.ts'
-import { formatLength, lengthOf } from './periods.ts'
+import { byInfluence, type Part } from './outages.ts'
+import { formatLength } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
 
 type Described = FailoverRun & {
@@ -42,9 +42,8 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   }
   const run = { ...failoverRun(trace, compile(scenario, 0)), setting, about }
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
-  const ofOutage = parts
+  const ofOutage = byInfluence(parts)
     .filter(({ kind }) => measure !== 'leaderless' || kind === 'leader failed' || kind === 'no leader')
-    .sort((a, b) => lengthOf(b) - lengthOf(a))
     .flatMap((part) => partStatement(run, part) ?? [])
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
