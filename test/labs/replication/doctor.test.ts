@@ -109,6 +109,8 @@ test.for([
   ['transaction-log', 'the default', broker(1, '3.6'), `notable ${LOG}=1 ${LOG_MIN}=1`, 'only if a client uses'],
   ['transaction-log', 'the file sets it', broker(2, '3.6', { [LOG]: 3 }), `risky ${LOG}=2 ${LOG_MIN}=1`, ''],
   ['transaction-log', 'a producer needs it', { ...broker(2, '3.6'), others: transactional }, `risky ${LOG}=2 ${LOG_MIN}=1`, ''],
+  ['transaction-log', 'no spare replica', broker(3, '3.9', { [LOG_MIN]: 3 }), 'risky', 'While 1 broker is down'],
+  ['internal-topics', 'only the offsets have no spare replica', broker(3, '3.9', { 'offsets.topic.replication.factor': 2, 'min.insync.replicas': 2 }), 'risky', 'cannot commit'],
   ['transaction-log', 'its own minimum is 2', broker(1, '3.6', { [LOG]: 1 }), 'notable', `default ${LOG_MIN}=2`],
 ] as const)('%s: %s', async ([id, , config, expected, says]) => {
   const outcome = await examine(id, config)

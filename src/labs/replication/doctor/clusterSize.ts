@@ -16,7 +16,7 @@ import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../../kafka/versions.ts'
-import { limitsMinIsr, storesPartitions } from './setup.ts'
+import { factorOf, limitsMinIsr, storesPartitions } from './setup.ts'
 
 const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr'
 const noRun = 'No lab simulates how a topic is created.'
@@ -69,6 +69,24 @@ function tooFewReplicas(config: Configuration, factor: string, minIsr: string, e
   }
 }
 
+/** Undefined unless a write to an internal topic needs all of its replicas. `effect` is a clause. */
+function noSpareReplica(config: Configuration, factor: string, minIsr: string, effect: string): Outcome | undefined {
+  const replicas = numberIn(config, factor)
+  if (!storesPartitions(config) || !(replicas > 1 && numberIn(config, minIsr) >= replicas)) return undefined
+  return {
+    severity: 'risky',
+    keys: [minIsr, factor],
+    sentence: [
+      ...describeSetting(config, minIsr),
+      ' leaves no spare replica with ',
+      settingIn(config, factor),
+      `. While 1 broker is down, ${effect}.`,
+    ],
+    noRun: 'No lab simulates the internal topics.',
+    noFix: `Use 3 replicas with a minimum of 2. If the topic already exists, change the topic too.`,
+  }
+}
+
 /** Undefined unless the cluster could keep the offsets on more than 1 broker. */
 function singleOffsetsReplica(config: Configuration): Outcome | undefined {
   if (!storesPartitions(config) || numberIn(config, OFFSETS_FACTOR) !== 1 || (certainBrokers(config) ?? 1) < 3)
@@ -112,8 +130,13 @@ const offsetsCheck: Check = {
     const tooMany = isEnforced ? tooManyReplicas(config, OFFSETS_FACTOR, effect) : undefined
     // The check of min.insync.replicas reports a value that no topic can reach.
     if (tooMany || numberIn(config, MIN_ISR) > (certainBrokers(config) ?? Number.POSITIVE_INFINITY)) return tooMany
+    // It also reports that no topic has a spare replica.
+    const isSpecific = numberIn(config, MIN_ISR) < factorOf(config)
     return (
       tooFewReplicas(config, OFFSETS_FACTOR, MIN_ISR, 'No group can commit to an offsets topic with that factor.') ??
+      (isSpecific
+        ? noSpareReplica(config, OFFSETS_FACTOR, MIN_ISR, 'the groups with offsets on it cannot commit')
+        : undefined) ??
       singleOffsetsReplica(config)
     )
   },
@@ -135,7 +158,8 @@ const transactionLogCheck: Check = {
         : []
     const outcome =
       tooManyReplicas(config, TRANSACTION_FACTOR, effect, minIsr) ??
-      tooFewReplicas(config, TRANSACTION_FACTOR, TRANSACTION_MIN_ISR, effect)
+      tooFewReplicas(config, TRANSACTION_FACTOR, TRANSACTION_MIN_ISR, effect) ??
+      noSpareReplica(config, TRANSACTION_FACTOR, TRANSACTION_MIN_ISR, 'the transactions with state on it fail')
     if (!outcome || config.others.some(({ given }) => 'transactional.id' in given)) return outcome
     return {
       ...outcome,
