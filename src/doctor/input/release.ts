@@ -51,9 +51,13 @@ function releaseOfLog({ component, pairs }: Group): string {
 /** A shorter block is an excerpt, and says nothing about the settings that the release lacks. */
 const MIN_LOGGED = 15
 
-const usesZooKeeper = ({ component, pairs, origin }: Group): boolean =>
-  component === 'broker' &&
-  [...pairs, ...(origin.deployment?.defaults ?? [])].some(({ key }) => key.startsWith('zookeeper.'))
+/** A KRaft server needs ZooKeeper only for a migration (KIP-866). Otherwise such settings were left in the file. */
+function usesZooKeeper({ component, pairs, origin }: Group): boolean {
+  const all = [...pairs, ...(origin.deployment?.defaults ?? [])]
+  const isKRaft = all.some(({ key, value }) => key === 'process.roles' && value)
+  const needed = isKRaft ? 'zookeeper.metadata.migration.' : 'zookeeper.'
+  return component === 'broker' && all.some(({ key }) => key.startsWith(needed))
+}
 
 export const unnamedRelease: Fact<string> = assumed(
   minorOf(exactVersions[exactVersions.length - 1]),

@@ -136,6 +136,8 @@ test.each([
   ['image:\n  repository: bitnami/kafka\n  tag: 3.9.0-debian-12-r4\nminInsyncReplicas: 2', '3.9.0'],
   ['spec:\n  kafka:\n    replicas: 3\n    version: 4.0.0', '4.0.0'],
   ['zookeeper.connect=z:2181', '3.9'],
+  ['process.roles=broker\nzookeeper.session.timeout.ms=18000', '4.4'],
+  ['process.roles=controller\nzookeeper.metadata.migration.enable=true', '3.9'],
   ['consumer.timeout.ms=5000\nrebalance.max.retries=4', '1.1'],
   ['metadata.broker.list=b:9092\nproducer.type=sync', '1.1'],
   ['version: "3.8"\nimage: spring-kafka:3.1.0\ntimeout.ms: 5', '4.4'],
