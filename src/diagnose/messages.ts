@@ -74,7 +74,7 @@ const producerMessages: readonly Message[] = [
     settings: [MAX_BLOCK],
     values: blocked,
     meaning: 'send() got no metadata of the topic. In Kafka 0.8.2, the setting is metadata.fetch.timeout.ms.',
-    causes: ['bootstrap', 'advertised', 'no-topic', 'tls'],
+    causes: ['bootstrap', 'advertised', 'no-topic', 'tls', 'firewall'],
     run: { situation: 'first send', endsIn: metadataTimesOut, kafka: '2.2' },
   },
   {
@@ -86,7 +86,7 @@ const producerMessages: readonly Message[] = [
     settings: [REQUEST],
     values: (ms) => ({ [REQUEST]: elapsed(ms, 30_000) }),
     meaning: 'A batch waited too long in the producer’s buffer.',
-    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader'],
+    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'firewall'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired-unsent' }], kafka: '2.0' },
   },
   {
@@ -96,7 +96,7 @@ const producerMessages: readonly Message[] = [
     source: 'RecordBatch',
     settings: [REQUEST],
     meaning: 'A batch waited too long in the buffer of a Kafka 0.9 producer.',
-    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader'],
+    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'firewall'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired-unsent' }], kafka: '0.9' },
   },
   {
@@ -108,7 +108,7 @@ const producerMessages: readonly Message[] = [
     settings: ['delivery.timeout.ms'],
     values: (ms) => ({ 'delivery.timeout.ms': elapsed(ms, 120_000) }),
     meaning: 'A batch was not acknowledged in time. If it was ever sent, its records may still be in the log.',
-    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'broker-paused', 'min-isr', 'quota'],
+    causes: ['advertised', 'too-fast', 'broker-down', 'no-leader', 'broker-paused', 'firewall', 'min-isr', 'quota'],
     run: { situation: 'records', endsIn: [{ rule: 'batch-expired' }] },
   },
   {
@@ -125,7 +125,7 @@ const producerMessages: readonly Message[] = [
       ...(batch >= 0 && { 'batch.size': exactly(batch) }),
     }),
     meaning: 'buffer.memory was full, and send() waited for space. The record was not written.',
-    causes: ['too-fast', 'broker-down', 'quota'],
+    causes: ['too-fast', 'broker-down', 'firewall', 'quota'],
     run: { situation: 'full buffer', endsIn: [{ rule: 'memory-timed-out' }] },
   },
   {
