@@ -30,7 +30,8 @@ export type Difference = {
   readonly values: readonly string[]
 }
 
-const MISSING = 'not available'
+/** The value of a setting that a release lacks. */
+export const MISSING = 'not available'
 
 /**
  * Compares effective values, because defaults differ between releases. A single variant has its release, and the

@@ -68,9 +68,9 @@ export class Line {
     if (axis && at !== undefined && at >= axis.from && at <= axis.to) this.tested.set(at, this.own)
   }
 
-  /** Narrows each boundary down to 2 adjacent values, and tests those in full. */
-  *search(onStep: () => void): Experiment<void> {
-    const limit = this.points.events + SEARCH_EVENTS
+  /** Narrows each boundary down to 2 adjacent values, and tests those in full. It adds no value after `events`. */
+  *search(onStep: () => void, events: number = SEARCH_EVENTS): Experiment<void> {
+    const limit = this.points.events + events
     let between = BETWEEN_EVENTS
     yield* this.testFully([this.own])
     for (;;) {
@@ -79,7 +79,7 @@ export class Line {
       const middles = this.boundaries().flatMap(([a, b]) => (b - a > 1 ? Math.floor((a + b) / 2) : []))
       const edges = this.untested(this.spansOf().flatMap(({ from, to }) => [from, to]))
       if (this.points.events > limit) {
-        // No more values are added, but a range never ends at a value that lacks the full test.
+        // A range never ends at a value that lacks the full test.
         this.isExact = middles.length === 0
         if (edges.length === 0) return
         onStep()

@@ -3,6 +3,7 @@
 import { formatMillis } from '../core/text/duration.ts'
 import { formatCount, formatList } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
+import { differencesOf, MISSING } from '../export/differences.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { labOf } from '../labs/index.ts'
@@ -32,6 +33,7 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
     settingKeys.includes(id) ||
     (whenEmpty !== undefined && id !== 'until') ||
     id in (scenario.variants[variant].world ?? {})
+  const differing = differencesOf({ scenario, model }).filter(({ isKey, label }) => isKey && !isVaried(label))
   const ofVariants = variants.map(({ name, index, scenario: alone }) => {
     const [variant] = alone.variants
     const values = changedInputsOf(alone).flatMap((input) =>
@@ -41,7 +43,12 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
     )
     const switches = changedSwitches(variant).map((each) => shortSwitchText(each, switchValue(variant, each)))
     const release = isVaried('kafka') || name.includes(releaseName(variant.kafka)) ? [] : [releaseName(variant.kafka)]
-    return `${name}: ${[...release, ...values, ...switches, values.length > 0 ? 'otherwise defaults' : 'defaults'].join(', ')}.`
+    // A reader would take "defaults" to be the same in all variants.
+    const defaults = (isVaried('kafka') || variants.length === 1 ? [] : differing).flatMap(({ label, values: all }) =>
+      all[index] === MISSING || values.some((text) => text.startsWith(`${label}=`)) ? [] : `${label}=${all[index]}`,
+    )
+    const rest = `${values.length > 0 ? 'otherwise ' : ''}defaults${defaults.length > 0 ? ` (${defaults.join(', ')})` : ''}`
+    return `${name}: ${[...release, ...values, ...switches, rest].join(', ')}.`
   })
   return [...model.describe(scenario), ...faults, ...ofVariants]
 }

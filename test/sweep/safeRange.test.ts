@@ -7,6 +7,7 @@ import { presetOf } from '../../src/scenario/findPreset.ts'
 import { inputOf } from '../../src/scenario/inputs/inputs.ts'
 import { summaryOfSweep } from '../../src/sweep/answer.ts'
 import { sweepReportOf } from '../../src/sweep/report.ts'
+import { assumptionsOf } from '../../src/sweep/scope.ts'
 import { runOf } from '../support/run.ts'
 import { crash, FETCH, pause, quorum, swept } from './scenarios.ts'
 
@@ -259,4 +260,12 @@ test('an input that matters only with other seeds is not said to have no effect'
   expect(
     summaryOfSweep(swept(scenario, ['socket.connection.setup.timeout.ms=1s..5s'], ['metadata < 1 min'])),
   ).not.toContain('no effect')
+})
+
+test('the assumptions name the defaults in which the releases differ', () => {
+  const scenario = parse({ lab: 'requests', variants: [{ kafka: '2.8' }, { kafka: '4.4', config: { retries: 5 } }] })
+  const [old, recent] = assumptionsOf(swept(scenario, ['linger.ms=1..2'], ['failed = 0'])).slice(-2)
+  expect(old).toMatch(/: defaults \(.*acks=1/)
+  expect(recent).toMatch(/: retries=5, otherwise defaults \(.*acks=all/)
+  expect(recent).not.toMatch(/\(.*(linger\.ms|retries)=/)
 })
