@@ -86,7 +86,8 @@ export class Search {
   *confirmTried(): Experiment<void> {
     if (this.seeds.length === 0) return
     this.effects.splice(0, Infinity, ...this.effects.map((effect) => ({ ...effect, isConfirmed: false })))
-    yield* this.confirmLargest([...this.effects])
+    // The gains of large changes would crowd out those that say more.
+    for (const isFar of [false, true]) yield* this.confirmLargest(this.effects.filter((each) => each.isFar === isFar))
   }
 
   private *confirmLargest(effects: readonly Effect[]): Experiment<void> {
@@ -168,9 +169,10 @@ export class Search {
       const before = this.otherSeeds?.[n]
       return before && after ? this.gain(before, after) : []
     })
+    if (gains.length === 0) return effect
     // It may help only with those seeds that show the problem, while luck helps as often as it harms.
-    const mean = gains.reduce((sum, gain) => sum + gain, 0) / Math.max(1, gains.length)
-    return { ...effect, gain: Math.min(effect.gain, Math.max(0, 2 * mean)), isConfirmed: gains.length > 0 }
+    const mean = gains.reduce((sum, gain) => sum + gain, 0) / gains.length
+    return { ...effect, gain: Math.min(effect.gain, Math.max(0, 2 * mean)), isConfirmed: true }
   }
 
   private changed(changes: readonly Change[]): Scenario {

@@ -83,13 +83,14 @@ export class Verifier {
     const price = own.find(
       ({ id, gain, isSerious }) => gain < 0 && (isSerious || isMargin(labOf(scenario).measures[id])),
     )
+    const costs = worse ? [] : yield* this.costOf(changed)
+    // The scenario may have one of the usual faults.
+    const prices = price && !costs.some((cost) => cost.endsWith(`${price.text}.`)) ? [sentence('', price.text)] : []
     return {
       cases: cases.length,
       worse,
       remaining: cases.filter(({ is }) => remains(is.readings[target])).length,
-      tradeOffs: worse
-        ? []
-        : [...new Set([...(price ? [sentence('', price.text)] : []), ...(yield* this.costOf(changed))])],
+      tradeOffs: worse ? [] : [...new Set([...prices, ...costs])],
     }
   }
 

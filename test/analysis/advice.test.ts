@@ -94,13 +94,27 @@ test('a shorter time that only sends the record before the fault starts is neith
     world: {
       service: 10,
       faults: [{ kind: 'black hole', node: 0, at: 5025 }],
-      workload: { calls: [0, 5000].map((at) => ({ what: 'send', at })) },
+      jitter: true,
+      nodes: 1,
+      workload: { topicKnown: false, calls: [0, 5000].map((at) => ({ what: 'send', at })) },
     },
     variants: [
-      { kafka: '3.7', config: { 'linger.ms': 20, 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 15_000 } },
+      { kafka: '3.7.1', config: { 'linger.ms': 20, 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 15_000 } },
     ],
   })
   const text = transcript(analyzed(runScenario(scenario)))
   expect(text).toContain('delivery.timeout.ms=15000 ends the wait')
   expect(text).not.toContain('This avoids it')
+})
+
+test('with jitter, a halved setting is confirmed although larger changes of others gain more', () => {
+  const faults = [0, 1, 2].map((node) => ({ kind: 'refuse', node, until: '40 s' }))
+  const config = { 'reconnect.backoff.ms': '1 s', 'reconnect.backoff.max.ms': '30 s' }
+  const scenario = parse({
+    lab: 'client',
+    until: 'auto',
+    world: { jitter: true, faults },
+    variants: [{ kafka: '3.9', config }],
+  })
+  expect(transcript(analyzed(runScenario(scenario)))).toContain('Cause (setting): reconnect.backoff.max.ms')
 })

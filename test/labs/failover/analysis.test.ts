@@ -34,3 +34,16 @@ test.each([
   const { variants } = run({ lab: 'failover', until: '20 s', world, variants: [{ kafka: '4.4' }] })
   expect(variants[0].measures.expired.value).toBe(expired)
 })
+
+test('if a follower stalls in a large run, the cause is its timeout and not acks', async () => {
+  const world = {
+    workload: { partitions: 3 },
+    faults: [{ kind: 'cut replication', node: 2, at: '5 s', until: '2 min' }],
+  }
+  const { stdout } = await command(
+    'run -',
+    JSON.stringify({ lab: 'failover', until: 'auto', world, variants: [{ kafka: '3.9' }] }),
+  )
+  expect(stdout).toContain('Cause (setting): replica.lag.time.max.ms')
+  expect(stdout).toContain('Max lag time 15 s')
+})

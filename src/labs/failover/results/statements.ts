@@ -118,7 +118,9 @@ function detectionStatement({ trace, input, setting }: Described, part: Part, br
     const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'
     return statement([`${broker} leads for `, timeOf(part), ', until ', timeout, end])
   }
-  return statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
+  const { text, about } = statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
+  // The timeout is tested before acks, which only avoids the wait by giving up a guarantee.
+  return { text, about: about.toReversed() }
 }
 
 function waitStatement(
