@@ -36,10 +36,15 @@ export type Diagnosis = {
   readonly unknown: Log['unknown']
 }
 
+/** With more, the delivery timeout ends a record first. */
+const MANY_RETRIES = 10_000
+
 const NO_MATCH = 'No known message of Kafka’s Java clients or servers was found'
 
 /** The diagnosis without its runs. */
-export function diagnosisOf({ kafka, occurrences, unknown }: Log): Diagnosis {
+export function diagnosisOf({ kafka, occurrences, unknown, retriesLeft }: Log): Diagnosis {
+  // Sender.completeBatch logs what is left after the retry that it starts.
+  const retries = retriesLeft && retriesLeft.most < MANY_RETRIES ? retriesLeft.most + 1 : undefined
   const { scoreOf, evidenceFor } = weigh(occurrences)
   const ordered = occurrences.toSorted((a, b) => Number(a.message.isMinor ?? 0) - Number(b.message.isMinor ?? 0))
   const matches = ordered.map((occurrence): Match => {
@@ -47,16 +52,21 @@ export function diagnosisOf({ kafka, occurrences, unknown }: Log): Diagnosis {
     const values = withKnownValues(occurrence, occurrences)
     const ranked = message.causes.toSorted((a, b) => scoreOf(b) - scoreOf(a))
     const listed = ranked.map((id) => listedCause(id, message.settings.length > 0))
-    return { ...occurrence, values, timer: describeTimer(message.settings, values), causes: listed }
+    const implied = retries !== undefined && occurrence.process === 'producer' ? { retries: String(retries) } : {}
+    const settings = { ...implied, ...occurrence.settings }
+    return { ...occurrence, settings, values, timer: describeTimer(message.settings, values), causes: listed }
   })
   if (matches.length === 0) return { kafka, headline: NO_MATCH, summary: describeUnknown(unknown), matches, unknown }
 
   const [best] = matches.flatMap((match) => match.causes).toSorted((a, b) => scoreOf(b.id) - scoreOf(a.id))
-  const hasSettings = matches.some(({ settings }) => Object.keys(settings).length > 0)
+  const hasSettings = occurrences.some(({ settings }) => Object.keys(settings).length > 0)
   const release = kafka ? `Kafka ${kafka}` : 'a release that has the message'
   const used = `The runs use ${release}, ${hasSettings ? 'and the settings in the log' : 'the numbers in the text, and otherwise the defaults'}.`
-  const summary = [evidenceFor(best.id), 'A log alone proves no cause.', used, describeUnknown(unknown)]
-  return { kafka, headline: headlineFor(best.id), summary: summary.join(' ').trim(), matches, unknown }
+  const limit =
+    retries !== undefined && `The producer has a limit of at least ${formatCount(retries, 'retry', 'retries')}`
+  const ofRetries = limit && `${limit}${retriesLeft?.fewest === 0 ? ', and a batch used its last one' : ''}.`
+  const summary = [evidenceFor(best.id), ofRetries, 'A log alone proves no cause.', used, describeUnknown(unknown)]
+  return { kafka, headline: headlineFor(best.id), summary: summary.filter(Boolean).join(' '), matches, unknown }
 }
 
 const headlineFor = (id: CauseId): string =>

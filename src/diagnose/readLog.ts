@@ -32,6 +32,8 @@ export type Occurrence = {
 export type Log = {
   readonly kafka: string | undefined
   readonly occurrences: readonly Occurrence[]
+  /** The most and the fewest retries that a producer had left for a batch. Absent if no line says so. */
+  readonly retriesLeft?: { readonly most: number; readonly fewest: number }
   /** The entries that report a timeout in unknown words: their number, and the first lines. */
   readonly unknown: { readonly count: number; readonly lines: readonly number[] }
 }
@@ -58,6 +60,7 @@ const byClue = groupBy(messages, ({ clue }) => clue)
 const CLUE = new RegExp([...byClue.keys()].map((clue) => clue.replace(/[.()]/g, '\\$&')).join('|'), 'g')
 const TIME = /(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/
 const EPOCH = /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})\b|"epochSecond": ?(\d{10})\b/
+const RETRIES_LEFT = /, retrying \((\d{1,10}) attempts left\)/
 const ANY_TIMEOUT = /imed out|TimeoutException/
 /** The configuration check also takes source code, which names exceptions. */
 const SOURCE_CODE = /^\s*(?:import |(?:\} ?)?catch ?\()/
@@ -104,6 +107,7 @@ export class LogReader {
   private dumps: Dump[] = []
   private openDump: Dump | undefined
   private kafka: string | undefined
+  private retriesLeft: Log['retriesLeft']
   private rest = ''
   private line = 0
   private time: string | undefined
@@ -132,7 +136,8 @@ export class LogReader {
     this.add('\n')
     this.endEntry()
     const occurrences = [...this.found.values()].flat().sort((a, b) => a.line - b.line)
-    return { kafka: this.kafka, occurrences, unknown: this.unknown }
+    const { kafka, unknown, retriesLeft } = this
+    return { kafka, occurrences, unknown, ...(retriesLeft && { retriesLeft }) }
   }
 
   private readLine(raw: string): void {
@@ -146,10 +151,18 @@ export class LogReader {
       if (this.readSetting(part.trimEnd()) || SOURCE_CODE.test(part)) continue
       if (part.includes('Kafka version') || part.includes('kafka-clients-')) this.kafka ??= namedReleaseIn(part)
       if (this.unknownLine === undefined && ANY_TIMEOUT.test(part)) this.unknownLine = this.line
+      if (part.includes(' attempts left)')) this.readRetries(part)
       CLUE.lastIndex = 0
       for (let hit = CLUE.exec(part); hit; hit = CLUE.exec(part))
         this.readHit(hit[0], part.slice(Math.max(hit.index - AROUND, 0), hit.index + AROUND))
     }
+  }
+
+  private readRetries(line: string): void {
+    const left = Number(RETRIES_LEFT.exec(line)?.[1])
+    if (Number.isNaN(left)) return
+    const { most = left, fewest = left } = this.retriesLeft ?? {}
+    this.retriesLeft = { most: Math.max(most, left), fewest: Math.min(fewest, left) }
   }
 
   private endEntry(): void {

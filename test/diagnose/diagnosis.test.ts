@@ -159,3 +159,24 @@ test.each([
 ])('with max.block.ms=%i, the first cause is that %s', async (ms, cause) =>
   expect((await diagnose(`Topic t not present in metadata after ${ms} ms.`)).headline).toContain(cause),
 )
+
+describe('the attempts that are left', () => {
+  const logWith = (...left) =>
+    left
+      .map(
+        (n) =>
+          `WARN Got error produce response on topic-partition a-1, retrying (${n} attempts left). Error: NOT_ENOUGH_REPLICAS`,
+      )
+      .join('\n')
+
+  test('give the runs a limit on retries, and the summary says that it was reached', async () => {
+    const { summary, matches } = await diagnose(logWith(2, 1, 0))
+    expect(summary).toContain('a limit of at least 3 retries, and a batch used its last one')
+    expect(Object.values(runsOf(matches[0])[0].scenario.variants[0].config)[0]).toMatchObject({ retries: 3 })
+  })
+
+  test('are no limit with the default', () => {
+    const { summary, matches } = diagnosisOf(readLog(logWith(2_147_483_646)))
+    expect([summary.includes('retries'), matches[0].settings]).toEqual([false, {}])
+  })
+})
