@@ -40,6 +40,7 @@ const cases: readonly Case[] = [
   ['M5', 'off on purpose', producer('4.4', { 'enable.idempotence': false }), 'fine'],
   ['failover', 'defaults', producer('4.4', {}), 'fine', 'delivered after 30'],
   ['failover', 'fail fast', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }), 'notable', `${DELIVERY}=5000`, `${DELIVERY}=40000`],
+  ['failover', 'enough for a single record only', producer('3.9', { [DELIVERY]: 35_000 }), 'notable', 'a record is sent every second', `${DELIVERY}=45000`],
   ['failover', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'lost without an error', 'acks=all'],
   ['failover', 'no retries by default', producer('2.0', {}), 'notable', 'retries=0', 'retries=200'],
   ['failover', 'no request timeout', producer('0.8.2', {}), 'notable', 'still pending', 'Upgrade to Kafka 2.7.'],

@@ -22,16 +22,26 @@ import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict
 import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
 import { FIRST_WITH_SETUP_TIMEOUT } from '../../doctor/parts.ts'
 import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
-import { describeFate, fateOf, isDelivered, type RecordFate, recordEvidenceOf, recordSetup } from './recordTrial.ts'
+import {
+  describeFate,
+  fateOf,
+  isDelivered,
+  type RecordFate,
+  recordEvidenceOf,
+  recordSetup,
+  worstFateOf,
+} from './recordTrial.ts'
 import { firstCallTest } from './smokeTests.ts'
 
 const RETRIES = 'retries'
+const STREAM_INTERVAL = 1000
 
 /** The leader drops all packets, and another broker takes over `lasts` ms later. */
-export const failoverSetup = (config: Configuration, lasts = FAILOVER): Setup =>
+export const failoverSetup = (config: Configuration, lasts = FAILOVER, every?: number): Setup =>
   recordSetup(config, {
     title: 'The leader becomes unreachable, and another broker takes over',
     lasts,
+    ...(every && { every }),
     faults: (at) => [
       { at, kind: 'black hole', node: 0, on: true },
       { at: at + lasts, kind: 'take over', node: 1, on: true },
@@ -39,6 +49,9 @@ export const failoverSetup = (config: Configuration, lasts = FAILOVER): Setup =>
   })
 
 const attemptTime = (config: Configuration): number => numberIn(config, LINGER) + numberIn(config, REQUEST)
+
+/** Whether the delivery timeout leaves less than a failover after the first attempt. */
+const isTight = (config: Configuration): boolean => numberIn(config, DELIVERY) - attemptTime(config) < FAILOVER
 
 const hasDeliveryTimeout = (config: Configuration): boolean => settingOf(config.kafka, DELIVERY) !== undefined
 
@@ -116,8 +129,7 @@ export const retryTimeCheck: Check = {
     })
     if (!trial) return undefined
     const isFine = isDelivered(trial.before)
-    const isTight = numberIn(config, DELIVERY) - attemptTime(config) < FAILOVER
-    if (!isFine && !(isTight && trial.before.endedBy === DELIVERY)) return undefined
+    if (!isFine && !(isTight(config) && trial.before.endedBy === DELIVERY)) return undefined
     const delivery = settingIn(config, DELIVERY)
     return {
       severity: isFine ? 'fine' : 'notable',
@@ -194,16 +206,20 @@ export const failoverCheck: Check = {
   source: 'NetworkClient.handleTimedOutRequests, KIP-91',
   components: ['producer'],
   async examine(config, run) {
-    const candidates = failoverCandidates(config)
-    const trial = await runTrial(config, run, {
-      ...failoverSetup(config),
-      measure: fateOf,
-      isGood: isDelivered,
-      candidates,
-      mayReset: true,
-      upgrades: [FIRST_WITH_SETUP_TIMEOUT],
-    })
-    if (!trial) return undefined
+    const attempt = (every?: number) =>
+      runTrial(config, run, {
+        ...failoverSetup(config, FAILOVER, every),
+        measure: every ? worstFateOf : fateOf,
+        isGood: isDelivered,
+        candidates: failoverCandidates(config),
+        mayReset: true,
+        upgrades: [FIRST_WITH_SETUP_TIMEOUT],
+      })
+    const single = await attempt()
+    if (!single) return undefined
+    // Each further record starts a new poll of up to request.timeout.ms, so the producer can notice a timeout late.
+    const stream = isDelivered(single.before) && isTight(config) ? await attempt(STREAM_INTERVAL) : undefined
+    const trial = stream && !isDelivered(stream.before) ? stream : single
     const { before } = trial
     const isFine = isDelivered(before)
     const key = before.outcome === 'ok' ? 'acks' : before.endedBy
@@ -212,7 +228,7 @@ export const failoverCheck: Check = {
       severity: isFine ? 'fine' : 'notable',
       keys: [...new Set([...blamed, DELIVERY, REQUEST])],
       sentence: [
-        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, a record ${describeFate(before)}`,
+        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeFate(before)}`,
         ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
         '.',
       ],

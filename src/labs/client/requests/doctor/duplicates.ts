@@ -120,7 +120,11 @@ export const idempotenceCheck: Check = {
     const conflicts = conflictChanges(config)
     const keys = [IDEMPOTENCE, ...conflicts.map(({ key }) => key)]
     if (isIdempotent(config))
-      return { severity: 'fine', keys, sentence: ['Idempotence is on, so a retry does not write a record twice.'] }
+      return {
+        severity: 'fine',
+        keys,
+        sentence: ['Idempotence is on, so a retry does not write a record twice, unless an earlier batch has expired.'],
+      }
     const source = sourceOf(config, IDEMPOTENCE)
     if (IDEMPOTENCE in config.given)
       return {

@@ -37,11 +37,13 @@ type Incident = {
   readonly lasts: number
   /** How long the connection is unused before the fault, in ms. */
   readonly idle?: number
+  /** More records follow the second one, this many ms apart, until the fault is over. */
+  readonly every?: number
   faults(at: number): readonly Fault[]
 }
 
 /** A first record opens the connection to the leader. A second one is sent when the faults start. */
-export function recordSetup(config: Configuration, { title, lasts, idle = 0, faults }: Incident): Setup {
+export function recordSetup(config: Configuration, { title, lasts, idle = 0, every, faults }: Incident): Setup {
   const { latency } = config.assumed
   const linger = numberIn(config, LINGER)
   const at = Math.min(ceilToSeconds(linger + 10 * latency + 1), LONGEST_RUN / 2) + idle
@@ -49,19 +51,27 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, fau
   const request = numberIn(config, REQUEST) || 0
   // The run should show how the record ends, unless that takes much longer than the fault.
   const delivery = Math.min(numberIn(config, DELIVERY) || 0, 4 * RECOVERY)
+  const second = { ...sendAt(at), ...(every && { every, count: Math.ceil(lasts / every) }) }
   return {
     lab: 'requests',
     title,
     seed: 1,
     until: at + Math.min(ceilToSeconds(Math.max(linger + lasts + request + RECOVERY, delivery + 1000)), LONGEST_RUN),
-    world: produceWorld(3, produceWorkload([sendAt(), sendAt(at)]), faults(at), { latency }),
+    world: produceWorld(3, produceWorkload([sendAt(), second]), faults(at), { latency }),
   }
 }
 
 /** What becomes of the last record of a run. */
-export function fateOf(trace: Trace): RecordFate {
-  const { count, called, ended, batch, copies } = recordIndexOf(trace)
-  const record = count - 1
+export const fateOf = (trace: Trace): RecordFate => fateOfRecord(trace, recordIndexOf(trace).count - 1)
+
+/** What becomes of the first record that is not delivered, or else of the slowest. */
+export function worstFateOf(trace: Trace): RecordFate {
+  const fates = Array.from({ length: recordIndexOf(trace).count }, (_, record) => fateOfRecord(trace, record))
+  return fates.find((fate) => !isDelivered(fate)) ?? fates.reduce((a, b) => (b.took > a.took ? b : a))
+}
+
+function fateOfRecord(trace: Trace, record: number): RecordFate {
+  const { called, ended, batch, copies } = recordIndexOf(trace)
   const row = ended[record]
   return {
     outcome: recordOutcomeOf(trace, record),
