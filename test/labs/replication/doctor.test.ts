@@ -19,6 +19,13 @@ const broker = (brokers: number | undefined, kafka: string, given = {}, basis?: 
 testCheck('M13', [
   ['2 of 3 tolerate a failure', topic('4.4', 3, 2), 'fine', 'with 1 broker down'],
   ['3 of 3 need every broker', topic('4.4', 3, 3), 'risky', 'while 1 broker is down', `${MIN}=2`],
+  [
+    'a spare replica also needs clean elections',
+    topic('4.4', 3, 3, true),
+    'risky',
+    'while 1 broker is down',
+    `${MIN}=2 ${UNCLEAN}=false`,
+  ],
   ['2 of 2 run as 3 of 3', topic('4.4', 2, 2), 'risky', `equivalent for 3 replicas, ${MIN}=3`, REASSIGN],
   ['5 of 5 run as 3 of 3', topic('2.8', 5, 5), 'risky', 'equivalent', `${MIN}=4`],
   ['4 of 3 are never reached', topic('3.6', 3, 4), 'broken', 'all brokers running', `${MIN}=2`],

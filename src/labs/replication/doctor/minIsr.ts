@@ -20,6 +20,7 @@ import {
   partitionSetup,
   storesPartitions,
 } from './setup.ts'
+import { allowsUncleanElection, UNCLEAN } from './uncleanElection.ts'
 
 export const minIsrCheck: Check = {
   id: 'M13',
@@ -108,7 +109,9 @@ async function smallCluster(config: Configuration, run: Runner, brokers: number)
 }
 
 async function tolerance(config: Configuration, run: Runner): Promise<Tolerance> {
-  const changes = tolerantSettings(config)
+  // While each write needs all replicas, an unclean election loses none. With a spare replica, it does.
+  const needsClean = factorOf(config) > 1 && spareReplicas(config) <= 0 && allowsUncleanElection(config)
+  const changes = [...tolerantSettings(config), ...(needsClean ? [changeTo(UNCLEAN, 'false')] : [])]
   const noFix = objectionToTolerance(config, changes)
   const outcome = await judge(config, run, noFix ? [] : [changes])
   if (outcome.severity === 'fine') return outcome
@@ -116,7 +119,12 @@ async function tolerance(config: Configuration, run: Runner): Promise<Tolerance>
   // A new replication factor does not change existing topics, but a new minimum does.
   const addsReplicas = changes.some(({ key }) => key === factorKey(config))
   const action = `First give ${config.component === 'topic' ? 'the topic' : 'each existing topic'} 3 replicas with a partition reassignment.`
-  return { ...outcome, fix: { ...outcome.fix, ...(addsReplicas && { action }) } }
+  const why = needsClean ? [' With a spare replica, an unclean election could lose acknowledged records.'] : []
+  return {
+    ...outcome,
+    fix: { ...outcome.fix, ...(addsReplicas && { action }) },
+    withFix: [...(outcome.withFix ?? []), ...why],
+  }
 }
 
 type Candidates = readonly (readonly Change[])[]

@@ -1,7 +1,7 @@
 // Checks whether a replica outside the ISR can become the leader.
 
 import { code } from '../../../core/text/richText.ts'
-import type { Check } from '../../../doctor/check.ts'
+import type { Check, Configuration } from '../../../doctor/check.ts'
 import { MIN_ISR, minIsrOf, topicSettings } from '../../../doctor/cluster.ts'
 import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
@@ -10,7 +10,12 @@ import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { replicas } from '../scenario/read.ts'
 import { factorOf, formatLost, lossTrial, NOT_SIMULATED, partitionSetup, storesPartitions } from './setup.ts'
 
-const UNCLEAN = 'unclean.leader.election.enable'
+export const UNCLEAN = 'unclean.leader.election.enable'
+
+const valueInForce = (config: Configuration): string | undefined =>
+  valueIn({ ...config, given: topicSettings(config) }, UNCLEAN)?.toLowerCase()
+
+export const allowsUncleanElection = (config: Configuration): boolean => valueInForce(config) === 'true'
 
 export const uncleanElectionCheck: Check = {
   id: 'unclean',
@@ -19,10 +24,9 @@ export const uncleanElectionCheck: Check = {
   source: 'KAFKA-1028',
   components: ['broker', 'topic'],
   async examine(config, run) {
-    const value = valueIn({ ...config, given: topicSettings(config) }, UNCLEAN)?.toLowerCase()
     if (!storesPartitions(config) || !replicationBehaviorOf(config.kafka).uncleanSetting) return undefined
-    const start = ['With ', code(`${UNCLEAN}=${value}`)]
-    if (value !== 'true')
+    const start = ['With ', code(`${UNCLEAN}=${valueInForce(config)}`)]
+    if (!allowsUncleanElection(config))
       return {
         severity: 'fine',
         keys: [UNCLEAN],
