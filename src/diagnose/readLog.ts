@@ -4,6 +4,7 @@
 import { groupBy } from '../core/groupBy.ts'
 import { namedReleaseIn } from '../doctor/input/release.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
+import { ASSIGNOR_KEY, INSTANCE_KEY, simulatedAssignorOf } from '../kafka/settings/settings.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import { messages } from './messages.ts'
 import type { MessageFacts, Process, Values } from './types.ts'
@@ -189,6 +190,8 @@ export class LogReader {
     if (!key) this.openDump = undefined
     else if (key === 'client.id') dump.id = value
     else if (key === 'bootstrap.servers') dump.servers = value
+    else if (key === INSTANCE_KEY) dump.settings[key] = value === 'null' ? 'none' : 'per-consumer'
+    else if (key === ASSIGNOR_KEY) dump.settings[key] = simulatedAssignorOf(value)
     else if (simulatedKeys.has(key) && PLAIN_VALUE.test(value)) dump.settings[key] = value.toLowerCase()
     return key !== undefined
   }

@@ -180,3 +180,15 @@ describe('the attempts that are left', () => {
     expect([summary.includes('retries'), matches[0].settings]).toEqual([false, {}])
   })
 })
+
+test('the assignor and a static member are taken from the logged settings, without the member’s name', () => {
+  const { occurrences } = readLog(`ConsumerConfig values:
+\tgroup.instance.id = billing-0
+\tpartition.assignment.strategy = [class org.apache.kafka.clients.consumer.CooperativeStickyAssignor]
+
+WARN consumer poll timeout has expired. This means the time between subsequent calls to poll() was longer`)
+  expect(occurrences[0].settings).toEqual({
+    'group.instance.id': 'per-consumer',
+    'partition.assignment.strategy': 'CooperativeStickyAssignor',
+  })
+})

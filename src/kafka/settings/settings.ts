@@ -97,6 +97,10 @@ export const simulatedChoices: Ranges = {
   [INSTANCE_KEY]: [choice('2.3.0', NEWEST, 'none', 'per-consumer')],
 }
 
+/** The choice that stands for a list of assignors. A consumer rebalances cooperatively only if all of them can. */
+export const simulatedAssignorOf = (list: string): string =>
+  list.split(',').every((name) => name.includes('CooperativeSticky')) ? 'CooperativeStickyAssignor' : 'RangeAssignor'
+
 /** The recorded settings of a component. Clients also get the setting of the KIP-601 draft. */
 function rangesOf(component: Component): Ranges {
   if (component === 'controller') return controllerSettings

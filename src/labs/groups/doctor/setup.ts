@@ -5,6 +5,7 @@ import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../c
 import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
 import { changeTo, scenarioOf, type Trial } from '../../../doctor/trial.ts'
+import { simulatedAssignorOf } from '../../../kafka/settings/settings.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
 import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
@@ -41,13 +42,12 @@ export const isClassic = (config: Configuration): boolean =>
 /** The consumer's settings in the lab's words, and the broker's settings for groups. */
 function groupSettings(config: Configuration): Settings {
   const { [keys.assignor]: assignors = '', [keys.instanceId]: instance, ...others } = config.given
-  // A consumer rebalances cooperatively only if all its assignors can.
-  const isCooperative = assignors.split(',').every((name) => name.includes('CooperativeSticky'))
+  const assignor = simulatedAssignorOf(assignors)
   return {
     ...Object.fromEntries(Object.entries(brokerFor(config).given).filter(([key]) => key.startsWith('group.'))),
     // A consumer ignores the settings of a broker.
     ...Object.fromEntries(Object.entries(others).filter(([key]) => definitionOf('consumer', config.kafka, key))),
-    ...(isCooperative && { [keys.assignor]: 'CooperativeStickyAssignor' }),
+    ...(assignor !== 'RangeAssignor' && { [keys.assignor]: assignor }),
     ...(instance && { [keys.instanceId]: 'per-consumer' }),
   }
 }
