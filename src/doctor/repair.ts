@@ -1,15 +1,18 @@
 // Turns Kafka's rejections into findings, and changes the configuration until Kafka accepts it.
 
 import { code, type RichTextParts } from '../core/text/richText.ts'
+import { PROTOCOL_KEY } from '../kafka/settings/groupProtocol.ts'
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { Rejection } from '../kafka/verdicts/types.ts'
 import { rejectionsOf, verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import type { Change, Configuration, Finding } from './check.ts'
+import { brokerFor } from './cluster.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
 import { isProtected } from './harm.ts'
 import { isAboutOneValue, rejectionTexts } from './rejectionTexts.ts'
 import { repairCandidates } from './repairCandidates.ts'
+import { settingIn } from './sentences.ts'
 import { objectionTo, withChanges } from './trial.ts'
 
 /** `config` has the changes of the earlier steps. */
@@ -102,9 +105,20 @@ function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Findin
     ...(noFix && { noFix }),
     ...(hasFix && {
       fix: { changes, verifiedBy: 'verdict' },
-      withFix: [`Kafka ${repaired.kafka} ${isOnly ? 'accepts the configuration' : 'no longer reports this error'}.`],
+      withFix: [
+        `Kafka ${repaired.kafka} ${isOnly ? 'accepts the configuration' : 'no longer reports this error'}.`,
+        ...describeBrokerSession(repaired, changes),
+      ],
     }),
   }
+}
+
+/** With the consumer protocol (KIP-848), a session timeout that a fix removes is replaced by that of the broker. */
+function describeBrokerSession(config: Configuration, changes: readonly Change[]): RichTextParts {
+  const isRemoved = changes.some(({ key, value }) => key === 'session.timeout.ms' && value === undefined)
+  if (!isRemoved || config.given[PROTOCOL_KEY]?.trim().toLowerCase() !== 'consumer') return []
+  const broker = { ...config, ...brokerFor(config) }
+  return [' The session timeout is then the broker’s ', settingIn(broker, 'group.consumer.session.timeout.ms'), '.']
 }
 
 /** A finding for each rejection, in Kafka's order, and the configuration with all their fixes. */

@@ -61,3 +61,10 @@ test('a short delivery timeout names the sum, and the last release that accepts 
   expect(sentenceOf(30_000)).toMatch(/30005.*Kafka 3\.9\.2 still accepts/)
   expect(sentenceOf(29_999)).not.toContain('still accepts')
 })
+
+test('a fix that removes the session timeout for the consumer protocol names the one that applies instead', () => {
+  const { findings } = repair(
+    configOf('consumer', '4.1', { 'group.protocol': 'consumer', 'session.timeout.ms': 120_000 }),
+  )
+  expect(toPlainText(findings[0].withFix)).toContain('the broker’s group.consumer.session.timeout.ms=45000')
+})
