@@ -105,3 +105,12 @@ test('a value that passes the run of a task only by luck does not pass the task'
   expect(runOf(scenario).readings[0].elections.value).toBe(0)
   expect(perform(judge(modelOf(scenario), scenario, task)).checks[0].holds).toBe(false)
 })
+
+test.each([
+  ['failover', { 'broker.session.timeout.ms': '2 s', 'request.timeout.ms': '3 s' }],
+  ['consumers', { 'session.timeout.ms': '5 s', 'max.poll.interval.ms': '7 min' }],
+])('the task of %s is not solved by a session that is too short for a real cluster', (id, typed) => {
+  const { scene, task } = lessons.find((lesson) => lesson.id === id).steps.find((step) => step.task)
+  const { scenario } = withTyped(scenarioOfScene(scene), typed)
+  expect(perform(judge(modelOf(scenario), scenario, task)).checks.map(({ holds }) => holds)).toContain(false)
+})

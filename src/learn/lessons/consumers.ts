@@ -4,12 +4,12 @@ const [SESSION, POLL] = ['session.timeout.ms', 'max.poll.interval.ms']
 const crashes = { kind: 'crash', node: 1, at: 10_000 }
 const batchOf = (length: number): object => ({ kind: 'slow batch', node: 1, at: 10_000, until: 10_000 + length })
 
-const sceneOf = (until: string, faults: readonly object[], releases = ['4.4']): Scene => ({
+const sceneOf = (until: string, faults: readonly object[], releases = ['4.4'], knobs = {}): Scene => ({
   scenario: {
     lab: 'groups',
     until,
     world: { nodes: 2, latency: 50, workload: { partitions: 2 }, faults },
-    variants: releases.map((kafka) => ({ kafka })),
+    variants: releases.map((kafka) => ({ kafka, knobs })),
   },
   moments: {
     start: 'RUN',
@@ -26,7 +26,8 @@ const crash = sceneOf('70 s', [crashes])
 const slow = sceneOf('90 s', [batchOf(60_000)])
 const stuck = sceneOf('6 min', [batchOf(360_000)])
 const both = sceneOf('90 s', [batchOf(60_000)], ['0.10.0', '4.4'])
-const task = sceneOf('70 s', [crashes, { ...batchOf(360_000), on: false }])
+// A session timeout that a broker rejects must not solve it.
+const task = sceneOf('70 s', [crashes, { ...batchOf(360_000), on: false }], ['4.4'], { sessionLimits: true })
 
 export const consumers: Lesson = {
   id: 'consumers',
