@@ -17,7 +17,13 @@ import type { Tester } from './tester.ts'
 import type { Verdict } from './verify.ts'
 import { describeVerdict, Verifier } from './verify.ts'
 
-export type Remedy = { readonly change: Change; readonly after: Measurement; readonly verdict: Verdict }
+export type Remedy = {
+  readonly change: Change
+  readonly after: Measurement
+  readonly verdict: Verdict
+  /** The lab's sentence about a missing margin. */
+  readonly caution: string | undefined
+}
 
 const MAX_INPUTS = 3
 /** Of the values that avoid the result, only this many from each end are verified. */
@@ -61,7 +67,8 @@ export function* findRemedy(
     )) {
       const verdict = yield* verifier.verify(change.apply(scenario, 0))
       if (!verdict || verdict.worse || verdict.remaining >= (best?.verdict.remaining ?? Infinity)) continue
-      best = { change, after, verdict }
+      const caution = tester.model.verification?.(change.apply(scenario, 0)).cautionFor?.(change.id)
+      best = { change, after, verdict, caution }
       if (verdict.remaining === 0) return best
     }
   }
@@ -127,13 +134,13 @@ export function listChanges(
           id.includes('timeout') && near.every((other) => other.changes[0].id !== id || isUnchanged(other)),
       )
       .slice(0, 1),
-  ].map(({ changes: [change], after }): Omit<Remedy, 'verdict'> & Partial<Remedy> => ({ change, after }))
+  ].map(({ changes: [change], after }): Pick<Remedy, 'change' | 'after'> & Partial<Remedy> => ({ change, after }))
   const shown = [...(remedy ? [remedy] : []), ...listed]
     .filter(({ change }, n, all) => all.findIndex((other) => other.change.id === change.id) === n)
     .slice(0, MAX_LISTED)
     .filter(({ after }) => !remedy || new Set(figuresOf(subject, after)).size > 1)
   const largest = Math.max(1, measured(base), ...shown.map(({ after }) => measured(after)))
-  return shown.map(({ change: { label, isShared, apply }, after, verdict }) => {
+  return shown.map(({ change: { label, isShared, apply }, after, verdict, caution = '' }) => {
     const [was, is] = figuresOf(subject, after)
     const { measures } = labOf(scenario)
     const price = measuresBySeverity({ scenario, readings: [after.readings] }).find(
@@ -154,7 +161,7 @@ export function listChanges(
       share: measured(after) / largest,
       isShared,
       apply,
-      ...(verdict && { advice: describeVerdict(verdict) }),
+      ...(verdict && { advice: `${describeVerdict(verdict)} ${caution}`.trim() }),
     }
   })
 }

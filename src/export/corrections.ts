@@ -92,6 +92,11 @@ export const corrections: readonly Correction[] = [
     text: 'From Kafka 4.0, a follower of a stable leader rejects pre-votes from the start of the run, because it has already fetched.',
     labs: ['quorum'],
   },
+  {
+    id: 'lag-after-backlog',
+    text: 'No time is skipped before a group has worked off its last large batches. With a backlog, the growth of the lag is that of the second half of the run.',
+    labs: ['groups'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change a scenario's results. */

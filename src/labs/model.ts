@@ -52,6 +52,8 @@ export type Verification = {
   readonly driftTime?: number
   /** Whether a fault at 0 ms is an event that could also come later. By default, it is part of the setup. */
   startsAnyTime?(fault: Fault): boolean
+  /** A sentence if the value of a setting works in the runs, but lacks the margin that the lab knows it needs. */
+  cautionFor?(key: string): string | undefined
   /** The other ways in which the same cluster can be set up, such as with another leader. */
   readonly arrangements?: readonly Condition[]
   /** The faults under which a change has its trade-off, each with the ids of the measures that can show it. */

@@ -30,6 +30,12 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
     .filter(({ text }, n) => marks.findIndex((each) => each.text === text) === n)
     .map(({ text, at }) => `At ${formatPosition(axis, at)}, for ${text}`)
 
+  const cautions = (safe.length > 0 ? entries : []).flatMap(([at, point]) => {
+    const [{ scenario }] = setupsOf([point])
+    const caution = model.verification?.(scenario).cautionFor?.(axis.input.keyIn?.(scenario, 0) ?? '')
+    return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
+  })
+
   const setups = setupsOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
   const remarks: string[] = []
   for (const setup of setups) {
@@ -49,6 +55,7 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
       ...missing.map(({ id }) => `The measure ${id} does not apply to this scenario. Choose another.`),
       ...ofOwn,
       ...ofEnds,
+      ...cautions.slice(0, 1),
       ...remarks,
       ...(hasNoJitter
         ? [

@@ -2,6 +2,7 @@
 
 import { buildLanes } from '../../core/lanes/laneBuilder.ts'
 import type { LabModel } from '../model.ts'
+import { describeMissingMargin } from './advice/batches.ts'
 import { faultRemarks } from './advice/faultRemarks.ts'
 import { settingMarks } from './advice/marks.ts'
 import { events } from './explain/events.ts'
@@ -27,10 +28,12 @@ export const model: LabModel = {
   statements,
   remarks,
   verification(scenario) {
-    const { heartbeatInterval } = groupWorldOf(scenario, 0).config
+    const world = groupWorldOf(scenario, 0)
+    const { heartbeatInterval } = world.config
     const crash = { kind: 'crash', node: 0, at: 2 * heartbeatInterval, on: true }
     return {
       period: heartbeatInterval,
+      cautionFor: (key) => describeMissingMargin(world, key),
       usualFaults: [
         { label: 'if a consumer crashes', fault: crash, measures: ['unread'] },
         { label: 'if a consumer hangs', fault: { ...crash, kind: 'slow batch' }, measures: ['unread'] },

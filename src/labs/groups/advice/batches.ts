@@ -86,6 +86,15 @@ export function checkBatches(world: GroupWorld): BatchCheck {
   return { ...figures, verdict: isBounded || timePerRecord === 0 ? 'enough' : 'unbounded' }
 }
 
+/** A sentence if `key` limits the batches or their time, and they fit only without the margin. */
+export function describeMissingMargin(world: GroupWorld, key: string): string | undefined {
+  const { verdict, needed, limitKey } = checkBatches(world)
+  const lacksMargin = (verdict === 'tight' || verdict === 'rebalance') && needed > world.config.maxPollInterval
+  return lacksMargin && [limitKey, settingKeys.maxPollRecords].includes(key)
+    ? `To be safe in a rebalance too, these batches need ${limitKey}=${ceilToSeconds(needed)}.`
+    : undefined
+}
+
 /** The longest batch for which the current timeouts are enough. */
 export function timeThatFits(world: GroupWorld): number {
   const { maxPollInterval, sessionTimeout } = world.config

@@ -2,6 +2,7 @@
 
 import { fieldOf, hasRule, timeOfRow } from '../../../core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
+import { usualBacklogOf } from '../simulation/consumer/records.ts'
 import type { GroupSeries } from '../trace/events.ts'
 import { BATCH_SIZE } from '../trace/rules.ts'
 import type { GroupRun } from './groupRun.ts'
@@ -41,16 +42,22 @@ export function isOverloaded(world: GroupWorld): boolean {
 }
 
 /** The most records that a group which keeps up can have waiting. */
-export function usualLagOf({ partitions, recordEvery, latency, faults, consumers }: GroupWorld): number {
-  const roundTrip = 2 * (latency + Math.max(0, ...faults.map(({ slower }) => slower)))
-  return partitions * (2 + (consumers[0].commitsSync ? 10 * Math.ceil(roundTrip / recordEvery) : 0))
-}
+export const usualLagOf = (world: GroupWorld): number => world.partitions * usualBacklogOf(world)
 
 /** The records per minute that the lag has gained since the last fault. 0 if it only grows until a consumer takes over. */
 export function lagGrowthOf(run: GroupRun): number {
-  const { world, lag, lagGained, gainedIn } = run
+  const { world, lag } = run
+  const { lagGained, gainedIn } = world.backlog > 0 ? lateGainOf(run) : run
   const grows = (isOverloaded(world) || keepsRebalancing(run)) && lagGained > 0 && lag > 2 * world.partitions
   return grows ? Math.max(1, Math.round((60_000 * lagGained) / Math.max(gainedIn, 1))) : 0
+}
+
+/** The gain in the second half of the time. A group can work off a part of its backlog first, and then get stuck. */
+function lateGainOf(run: GroupRun): Pick<GroupRun, 'lagGained' | 'gainedIn'> {
+  const { trace, lag, gainedIn } = run
+  const samples = (trace.series as GroupSeries).lag
+  const index = samples.findIndex((at, n) => n % 2 === 0 && at >= trace.until - gainedIn / 2 && at < trace.until)
+  return index < 0 ? run : { lagGained: lag - samples[index + 1], gainedIn: trace.until - samples[index] }
 }
 
 /** About when the group has worked off its initial backlog, in ms. Undefined if it has no backlog or never does. */

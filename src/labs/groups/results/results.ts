@@ -19,6 +19,8 @@ export function fullResult(run: VariantRun): VariantResult {
   const isOpen = gap?.endRow === -1
   const row = gap ? decidingRowOf(trace, gap) : -1
   const limit = trace.ended === 'until' ? [] : [`The run reaches its ${limitOf(run)} at ${formatTime(trace.until)}. `]
+  const lagReason = lagGrowthOf(run) > 0 ? describeReason('lagGrowth', run) : undefined
+  const gapReason = gap && describeReason('unread', run) !== lagReason ? describeReason('unread', run) : ''
   const unread = gap
     ? [
         `Nobody reads ${describeUnread(run)} `,
@@ -26,7 +28,7 @@ export function fullResult(run: VariantRun): VariantResult {
         '. The longest gap starts at ',
         linkedNumber(formatDuration(gap.from), gap.startRow),
         '. ',
-        describeReason('unread', run),
+        gapReason,
       ]
     : ['No partition waits for a consumer.']
   return {
@@ -35,9 +37,7 @@ export function fullResult(run: VariantRun): VariantResult {
     row,
     sentence: [
       ...limit,
-      ...(lagGrowthOf(run) > 0
-        ? [`The group falls behind. ${describeProgress(run)}. `, describeReason('lagGrowth', run), ' ']
-        : []),
+      ...(lagReason ? [`The group falls behind. ${describeProgress(run)}. `, lagReason, ' '] : []),
       ...unread,
     ],
     caller: [...describeEffects(run), ...describeSkips(run)],

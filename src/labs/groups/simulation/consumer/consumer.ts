@@ -8,7 +8,7 @@ import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
 import { createProcess, drawUpTo, type Host, isBusy, isInCommitSync, isSettled, type Process } from './process.ts'
-import { abandonBatch, doneInBatch } from './records.ts'
+import { abandonBatch, doneInBatch, usualBacklogOf } from './records.ts'
 
 /** The consumer at `index` of the world. It is down until it is started. */
 export function createConsumer(context: GroupContext, index: number): Consumer {
@@ -142,5 +142,7 @@ function isSteady(self: Process): boolean {
   if (isInCommitSync(self) && self.commitDeadline < Infinity && context.isBlocked(host.index)) return false
   if (context.isBlocked(host.index)) return context.now - self.confirmedAt > longestTimer
   if (!isSettled(self)) return false
-  return owned.length === 0 || (self.keepsUp && !host.slowBatch && owned.length * timePerRecord <= recordEvery)
+  // After a backlog, the batches take a while to shrink.
+  const hasCaughtUp = self.keepsUp && self.batchSize <= owned.length * usualBacklogOf(context.world)
+  return owned.length === 0 || (hasCaughtUp && !host.slowBatch && owned.length * timePerRecord <= recordEvery)
 }

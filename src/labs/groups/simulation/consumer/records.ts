@@ -112,3 +112,9 @@ export function abandonBatch(self: Process): void {
       delivered[partition] = Math.max(processed[partition], repeated[partition])
   }
 }
+
+/** The most records that a partition has waiting if its consumer keeps up. */
+export function usualBacklogOf({ recordEvery, latency, faults, consumers }: GroupWorld): number {
+  const roundTrip = 2 * (latency + Math.max(0, ...faults.map(({ slower }) => slower)))
+  return 2 + (consumers[0].commitsSync ? 10 * Math.ceil(roundTrip / recordEvery) : 0)
+}

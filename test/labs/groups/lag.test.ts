@@ -1,0 +1,38 @@
+// The lag of groups that start with a backlog, and the advice for them.
+
+import { expect, test } from 'vitest'
+import { run, sweep } from '../../../src/library/index.ts'
+import { command } from '../../support/command.ts'
+
+const groupWith = (until: string, workload: object) => ({
+  lab: 'groups',
+  until,
+  world: { nodes: 3, workload: { partitions: 6, ...workload } },
+  variants: [{ kafka: '3.9' }],
+})
+const measuresOf = (scenario) => run(scenario).variants[0].measures
+
+test.each([7000, 10_000, 12_345])('a run that skips time ends without a lag after a backlog of %i', (backlog) => {
+  const { lag } = measuresOf(groupWith('31 min', { timePerRecord: 50, recordEvery: 500, backlog }))
+  expect(lag.value).toBeLessThanOrEqual(12)
+})
+
+test.each(['1 h', '2 h'])('a stuck group falls behind by all records that arrive, in a run of %s', (until) => {
+  const { lagGrowth } = measuresOf(groupWith(until, { timePerRecord: 800, recordEvery: 5000, backlog: 2000 }))
+  expect(lagGrowth.value).toBe(72)
+})
+
+test('a poll interval that only just covers a batch comes with the value that has a margin', async () => {
+  const scenario = groupWith('20 min', { timePerRecord: 1000, recordEvery: 10_000, backlog: 1000 })
+  const { stdout } = await command('run -', JSON.stringify({ ...scenario, measure: 'removals' }))
+  expect(stdout).toMatch(/This avoids it\..* these batches need max\.poll\.interval\.ms=1004000\./)
+})
+
+test('a safe range that starts at the time of a batch names the value that has a margin', () => {
+  const scenario = groupWith('20 min', { timePerRecord: 1000, recordEvery: 10_000, backlog: 1000 })
+  const { variants } = sweep(scenario, {
+    vary: ['max.poll.interval.ms=500000..500001'],
+    requirements: ['removals = 0'],
+  })
+  expect(variants[0].remarks.join()).toContain('these batches need max.poll.interval.ms=1004000')
+})
