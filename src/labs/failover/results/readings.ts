@@ -39,14 +39,17 @@ export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> 
       figure: '# failed but written',
     }),
     leaderless: leaderlessReading(run),
-    // After a crash, this is what should happen.
-    expired: countReading(expiredSessionsOf(run.trace), 'ordinary', {
+    expired: countReading(expiredSessionsOf(run.trace), shouldKeepSessions(run) ? 'problem' : 'ordinary', {
       subject: 'the cluster',
       predicate: 'has #',
       noun: 'expired broker session',
     }),
   }
 }
+
+/** After a crash, a session is meant to expire. It should outlast a pause that is shorter than its timeout. */
+const shouldKeepSessions = ({ input: { faults, config } }: FailoverRun): boolean =>
+  faults.every(({ kind, at, until }) => kind === 'pause' && until - at < config.sessionTimeout)
 
 const expiredSessionsOf = (trace: Trace): number[] =>
   rowsOfKind(trace, SESSION).filter(
