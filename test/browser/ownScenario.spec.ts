@@ -1,7 +1,7 @@
 // Scenarios built from "New scenario", as a new user would. A step is a click, a choice or a typed value.
 
 import { expect, type Page, test } from '@playwright/test'
-import { headline, holdTrials, openAllSettings, openLab, pictured, tested } from './lab.ts'
+import { framesLater, headline, holdTrials, openAllSettings, openLab, pictured, tested } from './lab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -119,6 +119,30 @@ test('Back closes a dialog and stays in the app', async ({ page }) => {
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.goForward()
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/controller/)
+})
+
+test('Forward reopens a dialog even if it comes before the close event that follows Back', async ({ page }) => {
+  await openLab(page)
+  await click(page, 'Check my configuration')
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('textbox').first().waitFor()
+  await page.evaluate(() => {
+    const held = []
+    const holdEvent = (event) => {
+      event.stopPropagation()
+      held.push(() => event.target.dispatchEvent(new Event('close')))
+    }
+    addEventListener('close', holdEvent, { capture: true, once: true })
+    // This listener follows that of the page.
+    addEventListener('popstate', () => history.state?.dialog && held.splice(0).map((run) => run()))
+  })
+  await page.goBack()
+  await expect(dialog).toHaveCount(0)
+  await framesLater(page)
+  await page.goForward()
+  await framesLater(page)
+  await expect(dialog).toBeVisible()
+  expect(await page.evaluate(() => history.state?.dialog.dialog)).toBe('doctor')
 })
 
 test('the first Play starts at the beginning', async ({ page }) => {

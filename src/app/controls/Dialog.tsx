@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useId, useRef } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useId, useRef } from 'react'
 import { trackDialog } from '../state/dialogHistory.ts'
 
 /** Closes the enclosing dialog, which returns the focus to the element that opened it. */
@@ -22,7 +22,12 @@ export function Dialog({ title, label, kind, head = closeButton, onClose, childr
   const heading = useId()
   useEffect(() => dialog.current?.showModal?.(), [])
   const close = () => dialog.current?.close?.()
-  useEffect(() => trackDialog(() => dialog.current?.close?.()), [])
+  // The close event comes later, possibly after a Forward that has opened the dialog again.
+  const closeAtOnce = useEffectEvent(() => {
+    close()
+    onClose()
+  })
+  useEffect(() => trackDialog(() => closeAtOnce()), [])
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click beside the sheet closes it; Esc does so too, by the browser.
     <dialog
