@@ -27,8 +27,7 @@ export function fullResult(run: VariantRun): VariantResult {
         linkedNumber(formatUnread(run), row),
         '. The longest gap starts at ',
         linkedNumber(formatDuration(gap.from), gap.startRow),
-        '. ',
-        gapReason,
+        `. ${gapReason}`.trimEnd(),
       ]
     : ['No partition waits for a consumer.']
   return {
