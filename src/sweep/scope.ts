@@ -3,7 +3,7 @@
 import { formatMillis } from '../core/text/duration.ts'
 import { formatCount, formatList } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { differencesOf, MISSING } from '../export/differences.ts'
+import { type Difference, differencesOf, MISSING } from '../export/differences.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { labOf } from '../labs/index.ts'
@@ -33,7 +33,8 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
     settingKeys.includes(id) ||
     (whenEmpty !== undefined && id !== 'until') ||
     id in (scenario.variants[variant].world ?? {})
-  const differing = differencesOf({ scenario, model }).filter(({ isKey, label }) => isKey && !isVaried(label))
+  // A reader would take "defaults" to be the same in all variants.
+  const differing = variants.length > 1 && !isVaried('kafka') ? differencesOf({ scenario, model }) : []
   const ofVariants = variants.map(({ name, index, scenario: alone }) => {
     const [variant] = alone.variants
     const values = changedInputsOf(alone).flatMap((input) =>
@@ -43,15 +44,23 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
     )
     const switches = changedSwitches(variant).map((each) => shortSwitchText(each, switchValue(variant, each)))
     const release = isVaried('kafka') || name.includes(releaseName(variant.kafka)) ? [] : [releaseName(variant.kafka)]
-    // A reader would take "defaults" to be the same in all variants.
-    const defaults = (isVaried('kafka') || variants.length === 1 ? [] : differing).flatMap(({ label, values: all }) =>
-      all[index] === MISSING || values.some((text) => text.startsWith(`${label}=`)) ? [] : `${label}=${all[index]}`,
-    )
+    const isStated = (key: string): boolean => isVaried(key) || values.some((text) => text.startsWith(`${key}=`))
+    const defaults = unstatedSettings(differing, index, isStated)
     const rest = `${values.length > 0 ? 'otherwise ' : ''}defaults${defaults.length > 0 ? ` (${defaults.join(', ')})` : ''}`
     return `${name}: ${[...release, ...values, ...switches, rest].join(', ')}.`
   })
   return [...model.describe(scenario), ...faults, ...ofVariants]
 }
+
+/** A variant's settings among `differences`, as `key=value`. A setting that was renamed has both keys in its label. */
+const unstatedSettings = (
+  differences: readonly Difference[],
+  variant: number,
+  isStated: (key: string) => boolean,
+): string[] =>
+  differences.flatMap(({ isKey, label, values }) =>
+    isKey && values[variant] !== MISSING && !label.split(' / ').some(isStated) ? `${label}=${values[variant]}` : [],
+  )
 
 /** `580`, `20 to 50`. */
 function formatBetween(numbers: readonly number[]): string {

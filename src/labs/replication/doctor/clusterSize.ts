@@ -20,6 +20,7 @@ import { factorOf, limitsMinIsr, storesPartitions } from './setup.ts'
 
 const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr'
 const noRun = 'No lab simulates how a topic is created.'
+const NO_INTERNAL_TOPICS = 'No lab simulates the internal topics.'
 
 const describeSetting = (config: Configuration, key: string): RichTextParts => [
   ...(key in config.given ? [] : ['The default ']),
@@ -64,7 +65,7 @@ function tooFewReplicas(config: Configuration, factor: string, minIsr: string, e
     severity: 'risky',
     keys: [minIsr, factor],
     sentence: [...describeSetting(config, minIsr), ' is above ', settingIn(config, factor), `. ${effect}`],
-    noRun: 'No lab simulates the internal topics.',
+    noRun: NO_INTERNAL_TOPICS,
     noFix: `Give the topic more replicas, or lower ${minIsr}.`,
   }
 }
@@ -82,8 +83,8 @@ function noSpareReplica(config: Configuration, factor: string, minIsr: string, e
       settingIn(config, factor),
       `. While 1 broker is down, ${effect}.`,
     ],
-    noRun: 'No lab simulates the internal topics.',
-    noFix: `Use 3 replicas with a minimum of 2. If the topic already exists, change the topic too.`,
+    noRun: NO_INTERNAL_TOPICS,
+    noFix: 'Use 3 replicas with a minimum of 2. If the topic already exists, change the topic too.',
   }
 }
 
@@ -99,7 +100,7 @@ function singleOffsetsReplica(config: Configuration): Outcome | undefined {
       settingIn(config, OFFSETS_FACTOR),
       ', a group has no coordinator while the broker with its offsets is down.',
     ],
-    noRun: 'No lab simulates the internal topics.',
+    noRun: NO_INTERNAL_TOPICS,
     noFix:
       'The setting does not change an offsets topic that exists. Give it 3 replicas with a partition reassignment.',
   }
@@ -131,10 +132,10 @@ const offsetsCheck: Check = {
     // The check of min.insync.replicas reports a value that no topic can reach.
     if (tooMany || numberIn(config, MIN_ISR) > (certainBrokers(config) ?? Number.POSITIVE_INFINITY)) return tooMany
     // It also reports that no topic has a spare replica.
-    const isSpecific = numberIn(config, MIN_ISR) < factorOf(config)
+    const othersHaveSpare = numberIn(config, MIN_ISR) < factorOf(config)
     return (
       tooFewReplicas(config, OFFSETS_FACTOR, MIN_ISR, 'No group can commit to an offsets topic with that factor.') ??
-      (isSpecific
+      (othersHaveSpare
         ? noSpareReplica(config, OFFSETS_FACTOR, MIN_ISR, 'the groups with offsets on it cannot commit')
         : undefined) ??
       singleOffsetsReplica(config)
