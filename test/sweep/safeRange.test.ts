@@ -271,8 +271,8 @@ test('the assumptions name the defaults in which the releases differ', () => {
 })
 
 test('a renamed setting that a variant sets is not listed among its defaults', () => {
-  const variants = [{ kafka: '0.8.1' }, { kafka: '4.4', config: { acks: '0' } }]
+  const variants = [{ kafka: '0.8.1' }, { kafka: '4.4', config: { acks: '1' } }]
   const scenario = parse({ lab: 'replication', world: { workload: { schedule: 'p; f B' } }, variants })
   const recent = assumptionsOf(swept(scenario, ['min.insync.replicas=1..2'], ['lost = 0'])).at(-1)
-  expect(recent.match(/acks=/g)).toEqual(['acks='])
+  expect(recent).toMatch(/: acks=1, otherwise defaults \((?!.*acks)/)
 })
