@@ -13,9 +13,9 @@ import { command } from '../support/command.ts'
 import { corpus, readCorpus } from '../support/corpus.ts'
 import { runOf } from '../support/run.ts'
 
-const folder = fileURLToPath(new URL('971d93af/', import.meta.url))
+const folder = fileURLToPath(new URL('0.1.0-971d93af/', import.meta.url))
 const surface = JSON.parse(readFileSync(`${folder}surface.json`, 'utf8'))
-const entries = readCorpus('971d93af.jsonl.gz')
+const entries = readCorpus('0.1.0-971d93af/links.jsonl.gz')
 const onWarning = ({ path, what }) => expect.fail(`warning at ${path}: ${what}`)
 
 const presetWording = new Set(

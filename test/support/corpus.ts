@@ -13,4 +13,4 @@ export const readCorpus = (file: string) =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
-export const corpus: readonly Entry[] = readCorpus('links.jsonl.gz')
+export const corpus: readonly Entry[] = readCorpus('0.1.0-23c1ba3/links.jsonl.gz')
