@@ -94,7 +94,7 @@ const bindImportsOnce = (): Plugin => ({
 })
 
 /** It unloads all modules. In a shared worker, the files after it would have to load and optimize them again. */
-const UNLOADING_TEST = 'test/compat/links.test.ts'
+const UNLOADING_TEST = 'test/worker/loadEngine.test.ts'
 
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
@@ -152,7 +152,7 @@ export default defineConfig({
           setupFiles: ['test/support/propertySeed.ts'],
         },
       },
-      { extends: true, test: { name: 'links', environment: 'node', include: [UNLOADING_TEST] } },
+      { extends: true, test: { name: 'unloading', environment: 'node', include: [UNLOADING_TEST] } },
       {
         extends: true,
         test: {

@@ -3,7 +3,6 @@
 import type { Scenario, Workload } from '../scenario/scenario.ts'
 
 type Correction = {
-  /** The name of its file in test/compat/corrections, if it has one. */
   readonly id: string
   /** What the simulation does now, in sentences for users. */
   readonly text: string

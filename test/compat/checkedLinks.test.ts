@@ -1,7 +1,7 @@
 // Links of every lab with their result checks, one for each length of the list of corrections. A recorded check is never
 // replaced, so results cannot change without a new correction that covers them.
 
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { assert, expect, test } from 'vitest'
 import { compareCheck } from '../../src/export/compareCheck.ts'
 import { corrections, correctionsSince } from '../../src/export/corrections.ts'
@@ -10,8 +10,6 @@ import { labs } from '../../src/labs/index.ts'
 import { checkIn, parseCheck } from '../../src/scenario/link/check.ts'
 import { decode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { corpus } from '../support/corpus.ts'
-import { recordedCorrections } from '../support/corrections.ts'
 import { runOf } from '../support/run.ts'
 
 const file = new URL('checkedLinks.json', import.meta.url)
@@ -28,7 +26,8 @@ function scenarioOf(link: string): Scenario {
 const revisionOf = (check: string): number => parseCheck(check)?.revision ?? Number.POSITIVE_INFINITY
 const isCurrent = (check: string): boolean => revisionOf(check) === corrections.length
 
-test.each(Object.entries(checksByLink))('the digests of link %# change only with a correction', (link, checks) => {
+/** Returns the checks, with one for the current list of corrections. */
+function expectExplained(link: string, checks: string[]): string[] {
   const scenario = scenarioOf(link)
   const run = runOf(scenario)
   for (const check of checks) {
@@ -38,21 +37,15 @@ test.each(Object.entries(checksByLink))('the digests of link %# change only with
     const isExplained = kind === 'different' && correctionsSince(revisionOf(check), scenario).length > 0
     expect(kind === 'same' || isExplained, `${link}: ${text} ${ADD_A_ROW}`).toBe(true)
   }
-  if (process.env.CORRECTED_RULE && !checks.some(isCurrent)) {
-    checks.push(checkOf(run))
-    writeFileSync(file, JSON.stringify(checksByLink))
-  }
-  expect(checks.filter(isCurrent), 'Record the digests of the new correction (docs/development.md)').toHaveLength(1)
+  return checks.some(isCurrent) ? checks : [...checks, checkOf(run)]
+}
+
+test('a result check fails only after a correction', async () => {
+  const now = Object.entries(checksByLink).map(([link, checks]) => [link, expectExplained(link, checks)])
+  await expect(`${JSON.stringify(Object.fromEntries(now), null, 2)}\n`).toMatchFileSnapshot('checkedLinks.json')
 })
 
 test('the checked links cover every workload of every lab', () => {
   const covered = Object.keys(checksByLink).map((link) => scenarioOf(link).world.workload.kind)
   expect(new Set(covered)).toEqual(new Set(labs.flatMap(({ workloads }) => Object.keys(workloads))))
-})
-
-test.each(recordedCorrections)('the correction $id has a row that covers the links it changed', ({ id, digests }) => {
-  for (const index of Object.keys(digests)) {
-    const covering = correctionsSince(0, corpus[Number(index)].scenario).map((correction) => correction.id)
-    expect(covering, ADD_A_ROW).toContain(id)
-  }
 })

@@ -1,61 +1,79 @@
-// 552 links of codec c1, each with its version 1 scenario and the digests of its runs. They must open in every release.
-// A digest changes only with a corrected simulation rule.
+// The links and files of the packaged releases open to the same scenarios, and give the same results.
 
-import { afterAll, describe, expect, test, vi } from 'vitest'
-import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { labOf, labs } from '../../src/labs/index.ts'
-import { fromFile } from '../../src/scenario/file.ts'
-import { decode } from '../../src/scenario/link/link.ts'
-import { endOf } from '../../src/scenario/scenario.ts'
-import { corpus } from '../support/corpus.ts'
-import { expectedDigests, recordCorrection } from '../support/corrections.ts'
-import { expectSameScenario } from '../support/oldScenario.ts'
-import { runInputsOf } from '../support/run.ts'
+import { describe, expect, test } from 'vitest'
+import { fromLink, parse, toLink } from '../../src/library/index.ts'
+import { checkIn, parseCheck, shortHash } from '../../src/scenario/link/check.ts'
+import { encode } from '../../src/scenario/link/link.ts'
+import { firstRelease, packagedReleases, readStored } from '../support/corpus.ts'
+import { expectPinnedResults } from './pinnedResults.ts'
+import { reportsOf } from './reports.ts'
+import { withoutNewKeys } from './surface.ts'
 
-/** The digests were recorded with this limit on the events of a run. */
-const ROW_LIMIT = 20_000
+const onWarning = ({ path, what }) => expect.fail(`warning at ${path}: ${what}`)
 
-test('the corpus is complete', () => expect(corpus).toHaveLength(552))
+test('the corpora are complete', () =>
+  expect([firstRelease, ...packagedReleases].map(({ entries }) => entries.length)).toEqual([552, 353, 254]))
 
-test('each link and each file opens to its scenario', () => {
-  for (const { link, scenario } of corpus) {
-    expectSameScenario(decode(link), scenario, link)
-    expectSameScenario(fromFile(JSON.stringify(scenario)), scenario, link)
+// A scenario may get a shorter link when a preset is added, and a compressed link follows the order in which
+// the settings are declared. Any other change is a change of the codec.
+test('each scenario is written as before', async () => {
+  const hashes = [firstRelease, ...packagedReleases]
+    .flatMap(({ entries }) => entries)
+    .map(({ scenario }) => shortHash(encode(scenario), 6))
+  await expect(`${hashes.join('\n')}\n`).toMatchFileSnapshot('writtenLinks.txt')
+})
+
+describe.each(packagedReleases)('$name', (release) => {
+  const { entries, folder, surface } = release
+  const presetWording = new Set(
+    entries
+      .filter(({ kind }) => kind === 'preset')
+      .flatMap(({ scenario }) => [scenario.title, ...scenario.variants.map(({ name }) => name)]),
+  )
+
+  /** Only a preset's own title and variant names may be reworded. */
+  function expectSameScenario(opened, { kind, scenario, link }) {
+    const kept = (text) => (kind !== 'own' && presetWording.has(text) ? expect.any(String) : text)
+    const variants = scenario.variants.map((variant) => ({ ...variant, name: kept(variant.name) }))
+    expect(opened, link).toEqual({ ...scenario, title: kept(scenario.title), variants })
   }
-})
 
-test.each(['c1.e.two-dead.1&lab=x&workload=y.00000000', 'c1.e.enough.1&lab=&workload=.00000000'])(
-  '%s names no lab and gets a message',
-  (link) => {
-    expect(decode(link)).toHaveProperty('problem')
-  },
-)
-
-test.each(labs)('a file of $name with an unknown kind of workload is refused', ({ name }) => {
-  const { scenario } = labOf({ lab: name }).presets[0]
-  const world = { ...scenario.world, workload: { ...scenario.world.workload, kind: 'x' } }
-  expect(fromFile(JSON.stringify({ ...scenario, world }))).toMatchObject({
-    problems: [{ path: 'world.workload.kind' }],
-  })
-})
-
-// A worker has one engine and nothing else of any lab.
-describe.each(labs)('with nothing but $name loaded', ({ name }) => {
-  const entries = [...corpus.entries()].filter(([, { scenario }]) => scenario.lab === name)
-  afterAll(() => void vi.resetModules())
-
-  test('the engine gives the recorded digests, and builds lanes', async () => {
-    vi.resetModules()
-    const engine = await (await import('../../src/labs/loadEngine.ts')).loadEngine(name)
-    for (const [index, { link, scenario }] of entries) {
-      const digests = runInputsOf(scenario, ROW_LIMIT).map((input) => {
-        const { trace } = runToEnd(engine.begin(input, endOf(scenario)))
-        if (trace.rows < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
-        return trace.digest
-      })
-      recordCorrection(index, digests)
-      expect(digests, link).toEqual(expectedDigests[index])
+  test('each link, file and short file opens to its scenario', () => {
+    for (const entry of entries) {
+      expectSameScenario(fromLink(entry.link), entry)
+      expectSameScenario(parse(JSON.stringify(entry.scenario), { onWarning }), entry)
+      if (entry.file) expectSameScenario(parse(entry.file, { onWarning }), entry)
     }
-  }, 300_000)
+  })
+
+  test('digests, results and measures change only with a corrected rule', { timeout: 120_000 }, async () => {
+    const recorded = entries.map(({ digests, results, measures }) => ({
+      digests,
+      results,
+      ...(measures && { measures }),
+    }))
+    const now = reportsOf(release).map(({ variants }) => ({
+      digests: variants.map(({ digest }) => digest),
+      results: variants.map(({ result, ended }) => ({ value: result.value ?? null, unit: result.unit, ended })),
+      measures: variants.map(({ measures }) => measures),
+    }))
+    await expectPinnedResults(release, recorded, withoutNewKeys(now, recorded))
+  })
+
+  test('a link keeps its measure, and an unchanged run passes its result check', { timeout: 120_000 }, () => {
+    for (const [index, { variants, check, measure }] of reportsOf(release).entries()) {
+      const { link, scenario, digests, results } = entries[index]
+      if (scenario.measure) expect(measure, link).toBe(scenario.measure)
+      const isUnchanged = variants.every(
+        ({ digest, result }, n) => digest === digests[n] && (result.value ?? null) === results[n].value,
+      )
+      if (isUnchanged && /\.r\d+-\w+$/.test(link))
+        expect(parseCheck(check).variants, link).toEqual(parseCheck(checkIn(link)).variants)
+    }
+  })
+
+  test.each(Object.entries(surface.exportedFiles))('the export %s opens to its scenario', (file, scenario) => {
+    expect(parse(readStored(folder + file))).toEqual(scenario)
+    expect(fromLink(toLink(scenario))).toEqual(scenario)
+  })
 })

@@ -1,16 +1,33 @@
-// Links of codec c1, each with its scenario and the digests of its runs.
+// What earlier releases offered. Each has a folder in test/compat, named after its version and commit.
 
 import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
-import type { Scenario } from '../../src/scenario/scenario.ts'
 
-type Entry = { kind: string; link: string; scenario: Scenario; rows: number[] }
+/** Unpacks a file that ends in .gz. */
+export const readStored = (path: string): Buffer =>
+  path.endsWith('.gz') ? gunzipSync(readFileSync(path)) : readFileSync(path)
 
-export const readCorpus = (file: string) =>
-  gunzipSync(readFileSync(new URL(`../compat/${file}`, import.meta.url)))
+export const readJsonLines = (path: string) =>
+  readStored(path)
     .toString()
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
 
-export const corpus: readonly Entry[] = readCorpus('0.1.0-23c1ba3/links.jsonl.gz')
+function releaseOf(name: string) {
+  const folder = fileURLToPath(new URL(`../compat/${name}/`, import.meta.url))
+  return { name, folder, entries: readJsonLines(`${folder}links.jsonl.gz`) }
+}
+
+/** It had links and scenario files, but no package. */
+export const firstRelease = releaseOf('0.1.0-23c1ba3')
+
+/** Links of codec c1, each with its scenario and the digests of its runs. */
+export const corpus = firstRelease.entries
+
+/** `surface` lists the exports, commands and formats of the package. */
+export const packagedReleases = ['0.1.0-971d93af', '1.0.0-d81b152a'].map(releaseOf).map((release) => ({
+  ...release,
+  surface: JSON.parse(readFileSync(`${release.folder}surface.json`, 'utf8')),
+}))

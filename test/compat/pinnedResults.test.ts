@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { corrections } from '../../src/export/corrections.ts'
+import { labNames, labs } from '../../src/labs/index.ts'
+import { unexplainedChanges } from './pinnedResults.ts'
+
+const entries = labs.flatMap(({ name, presets }) => presets.map(({ scenario }) => ({ link: name, scenario })))
+
+/** The labs in which a changed digest is accepted, if the digests were recorded after this many rules. */
+function excusedLabs(recordedAfter: number): string[] {
+  const isExcused = (entry) =>
+    unexplainedChanges([entry], [{ corrections: recordedAfter }], [{ digests: [1] }], [{ digests: [2] }]).length === 0
+  return labNames.filter((name) => entries.some((entry) => entry.link === name && isExcused(entry)))
+}
+
+test('a new rule excuses changes only in the labs that it names', () =>
+  expect(excusedLabs(corrections.length - 1).sort()).toEqual([...corrections.at(-1).labs].sort()))
+
+test('a rule excuses nothing once its changes are recorded', () => expect(excusedLabs(corrections.length)).toEqual([]))

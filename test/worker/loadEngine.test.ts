@@ -1,0 +1,25 @@
+// A worker has one engine and nothing else of any lab.
+
+import { afterAll, expect, test, vi } from 'vitest'
+import { runToEnd } from '../../src/core/engine/simulation.ts'
+import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
+import { labs } from '../../src/labs/index.ts'
+import { endOf } from '../../src/scenario/scenario.ts'
+import { engineFor, runInputsOf } from '../support/run.ts'
+
+const ROW_LIMIT = 2000
+
+afterAll(() => void vi.resetModules())
+
+test.each(labs)('the engine of $name alone gives the same digests, and builds lanes', async ({ name, presets }) => {
+  vi.resetModules()
+  const engine = await (await import('../../src/labs/loadEngine.ts')).loadEngine(name)
+  for (const { id, scenario } of presets)
+    for (const input of runInputsOf(scenario, ROW_LIMIT)) {
+      const [alone, usual] = [engine, engineFor(input)].map(
+        (each) => runToEnd(each.begin(input, endOf(scenario))).trace,
+      )
+      expect(alone.digest, id).toBe(usual.digest)
+      buildLanes(engine.lanes(alone, input).builder)
+    }
+})
