@@ -16,7 +16,7 @@ import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
 import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
-import { analyzed } from '../support/results.ts'
+import { analyzedPreset } from '../support/presetRuns.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -97,8 +97,8 @@ describe('run', () => {
     const [{ id, scenario }] = labOf({ lab: name }).presets
     const report = reportOf(runScenario(scenario), { events: true })
     expect(JSON.parse(await output(`run ${id} --events --quick --format json`))).toEqual(report)
-    expect(JSON.parse(await output(`run ${id} --format json`))).toEqual(reportOf(analyzed(runScenario(scenario))))
-    const rows = csvParse(await output(`run ${id} --events --format csv`))
+    expect(JSON.parse(await output(`run ${id} --format json`))).toEqual(reportOf(analyzedPreset(scenario)))
+    const rows = csvParse(await output(`run ${id} --events --quick --format csv`))
     expect(rows.map((row) => [Number(row.time_ms ?? row.step), row.text])).toEqual(
       report.variants.flatMap(({ events }) => events!.map(({ at, text }) => [at, text])),
     )

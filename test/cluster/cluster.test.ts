@@ -13,13 +13,13 @@ import { headlessLabs } from '../../src/labs/headless.ts'
 import { labOf } from '../../src/labs/index.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { parse } from '../../src/library/index.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
 import { setNodeCount } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { limits } from '../../src/scenario/scenario.ts'
+import { runOf } from '../support/run.ts'
 
 function clusterOf(scenario, variant = 0) {
-  const run = runScenario(scenario, { extend: false })
+  const run = runOf(scenario)
   const trace = run.traces[variant]
   const { builder } = headlessLabs[scenario.lab].engine.lanes(trace, run.model.compile(scenario, variant))
   const cluster = buildCluster(run, variant, buildLanes(builder))

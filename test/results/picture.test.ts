@@ -7,11 +7,11 @@ import { faultLaneOf } from '../../src/results/faultLane.ts'
 import { chooseCompared, measureOf } from '../../src/results/measures.ts'
 import { foldableLaneIds, shownLanes } from '../../src/results/shownLanes.ts'
 import { initialRange } from '../../src/results/view.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { runOf } from '../support/run.ts'
 
 function firstView(scenario) {
-  const plain = runScenario(scenario, { extend: false })
+  const plain = runOf(scenario)
   const variants = plain.traces.map((trace, variant) => {
     const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, plain.model.compile(scenario, variant))
     return { group: buildLanes(builder), opens }

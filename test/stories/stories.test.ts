@@ -1,19 +1,16 @@
-// Runs each scenario to its end and compares the transcript with a snapshot. Commit a changed line only with the reason
+// Runs each scenario to its end and compares its story with a snapshot. Commit a changed line only with the reason
 // for the change.
 
 import { expect, test } from 'vitest'
-import { transcript } from '../../src/results/transcript.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { analyzed } from '../support/results.ts'
+import { analyzedPreset } from '../support/presetRuns.ts'
+import { storyOf } from './story.ts'
 
-const presets = allPresets
+const textOf = (scenario: Scenario): string => storyOf(analyzedPreset(scenario))
 
-const textOf = (scenario: Scenario): string => transcript(analyzed(runScenario(scenario)))
-
-test.each(presets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
+test.each(allPresets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
   await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)
 })
 

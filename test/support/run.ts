@@ -1,12 +1,14 @@
 // Runs any lab's simulation synchronously in the test's thread.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
+import { memoize } from '../../src/core/memoize.ts'
 import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as failover } from '../../src/labs/failover/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
 import { headlessLabs } from '../../src/labs/headless.ts'
+import { labs } from '../../src/labs/index.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
@@ -35,7 +37,8 @@ export const run = (input: object) => runToEnd(beginRun(input))
 export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))
 
 /** The run of one variant. */
-export const traceOf = (scenario: Scenario, variant = 0): Trace => run(runInputOf(scenario, variant)).trace
+export const traceOf = (scenario: Scenario, variant = 0): Trace =>
+  presetScenarios.has(scenario) ? runOf(scenario).traces[variant] : run(runInputOf(scenario, variant)).trace
 
 /** The schedules of revision 1 of these presets lose no record on a real broker, so tests use revision 2. */
 const correctedPresets = ['kafka-1555-case-3-2', 'one-message-behind', 'kafka-1555-two-failures']
@@ -67,5 +70,11 @@ export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): st
   })
 }
 
-/** Runs a scenario to its own end only, with a limit on its events if one is given. */
-export const runOf = (scenario: Scenario, rowLimit?: number) => runScenario(scenario, { rowLimit, extend: false })
+const presetScenarios = new Set(labs.flatMap(({ presets }) => presets.map(({ scenario }) => scenario)))
+const runOfPreset = memoize((scenario: Scenario) => runScenario(scenario, { extend: false }))
+
+/** Runs a scenario to its own end only, with a limit on its events if one is given. Tests share the run of a preset. */
+export const runOf = (scenario: Scenario, rowLimit?: number) =>
+  rowLimit === undefined && presetScenarios.has(scenario)
+    ? runOfPreset(scenario)
+    : runScenario(scenario, { rowLimit, extend: false })

@@ -16,7 +16,7 @@ import { withShownMessages } from '../../src/timeline/shownMessages.ts'
 import { type DrawnText, stubCanvas } from '../support/canvas.ts'
 import { lanesAt } from '../support/lanes.ts'
 import { lanesOfRun } from '../support/results.ts'
-import { run, runInputsOf } from '../support/run.ts'
+import { runInputsOf, traceOf } from '../support/run.ts'
 
 /** The timeline in windows of 1440, 1024 and 390 px, and with a larger font. */
 const screens = [
@@ -64,7 +64,7 @@ test.each(allPresets.map(({ id, scenario }) => [id, scenario] as const))(
     const log = stubCanvas()
     const surface = new CanvasSurface(document.createElement('canvas'))
     const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
-    const all = runInputsOf(scenario).map((input) => lanesOfRun(run(input).trace, input))
+    const all = runInputsOf(scenario).map((input, variant) => lanesOfRun(traceOf(scenario, variant), input))
     const steps = labOf(scenario).steps !== undefined
     const { until } = scenario
     for (const group of all) expect(lanesAt(group, 'summary').lanes).toHaveLength(1)

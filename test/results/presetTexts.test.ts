@@ -1,0 +1,37 @@
+// The wording of results and events, on the presets. test/stories has their data.
+
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../src/core/text/richText.ts'
+import { declarationOf, ruleOf } from '../../src/core/trace/trace.ts'
+import { labs } from '../../src/labs/index.ts'
+import { headlineOf, headlineText } from '../../src/results/headline.ts'
+import { comparedOf } from '../../src/results/measures.ts'
+import { notableRows } from '../../src/results/notableEvents.ts'
+import { normalizeSpaces, transcript } from '../../src/results/transcript.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+import { analyzedPreset } from '../support/presetRuns.ts'
+
+const timeout = 120_000
+const presetsOf = (lab: string) => allPresets.filter(({ scenario }) => scenario.lab === lab)
+const expectLines = (lines: string[], file: string) =>
+  expect(`${normalizeSpaces(lines.join('\n'))}\n`).toMatchFileSnapshot(`texts/${file}.txt`)
+
+test.each(labs)('the headlines and reasons of $name', { timeout }, async ({ name }) => {
+  const lines = presetsOf(name).flatMap(({ id, scenario }) => {
+    const run = analyzedPreset(scenario)
+    expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
+    return [id, `  ${headlineText(headlineOf(run, comparedOf(run)))}`, `  ${toPlainText(run.analysis.reason)}`]
+  })
+  await expectLines(lines, `${name}.answers`)
+})
+
+test.each(labs)('a sentence for each kind of event and rule of $name', { timeout }, async ({ name }) => {
+  const lines = new Map<string, string>()
+  for (const { model, traces } of presetsOf(name).map(({ scenario }) => analyzedPreset(scenario)))
+    for (const trace of traces)
+      for (const row of notableRows(trace)) {
+        const key = `${declarationOf(trace, row).name} (${ruleOf(trace, row).id})`
+        if (!lines.has(key)) lines.set(key, `${key}: ${model.events.sentence(trace, row)}`)
+      }
+  await expectLines([...lines.values()].sort(), `${name}.events`)
+})
