@@ -37,6 +37,7 @@ export default defineConfig({
     baseURL,
     // A service worker would download all labs in each test, and hide requests from page.route.
     serviceWorkers: 'block',
+    permissions: ['clipboard-read', 'clipboard-write'],
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
       args: [
@@ -44,7 +45,10 @@ export default defineConfig({
         // With software GL, a canvas of 1,000 marks drops every other frame. Plain software rendering does not.
         '--disable-gpu',
         // A test's page is short-lived. Compiling it ahead of time and optimizing it fully costs more than it saves.
-        '--js-flags=--max-lazy --no-turbofan --invocation-count-for-maglev=5000',
+        '--js-flags=--max-lazy --no-turbofan --invocation-count-for-maglev=5000 --no-flush-bytecode --min-semi-space-size=32',
+        // Without RenderDocument, a page load reuses the tab's frame. This list replaces Playwright's, so it repeats the
+        // features of that list that delay input or use the network.
+        '--disable-features=RenderDocument,PaintHolding,HttpsUpgrades,HttpsFirstBalancedModeAutoEnable,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,PreconnectToSearch,AimEnabled,LensOverlay',
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',

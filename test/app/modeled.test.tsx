@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import Help from '../../src/app/frame/Help.tsx'
 import Modeled from '../../src/app/modeled/ModeledDialog.tsx'
 import { quorumCases, recordedCases } from '../../src/app/modeled/recordingCounts.ts'
@@ -18,16 +18,6 @@ import { quorumLimitations } from '../../src/labs/quorum/modeled.ts'
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
 import { brokerFaults } from '../../src/models/client/faults.ts'
 import { openLab } from '../support/page.ts'
-
-// jsdom has the dialog element, but not the methods that open it.
-beforeAll(() => {
-  HTMLDialogElement.prototype.showModal = function () {
-    this.open = true
-  }
-  HTMLDialogElement.prototype.close = function () {
-    this.open = false
-  }
-})
 
 beforeEach(() => openLab())
 afterEach(() => closeModeledDialog())

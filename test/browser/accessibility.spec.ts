@@ -1,9 +1,10 @@
-import { type Browser, type BrowserContextOptions, expect, type Page, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import {
   chooseFromMenu,
   expectAccessible,
   figure,
   headline,
+  holdTrials,
   inBothThemes,
   NEW,
   openAllSettings,
@@ -12,12 +13,7 @@ import {
   pictured,
 } from './lab.ts'
 import { boxOf, expectNoHorizontalScroll } from './measure.ts'
-
-/** A page in a new browser context with these device options. */
-async function pageOf(browser: Browser, options: BrowserContextOptions): Promise<Page> {
-  const context = await browser.newContext({ ...options, baseURL: test.info().project.use.baseURL ?? '' })
-  return context.newPage()
-}
+import { test } from './sharedTab.ts'
 
 const sizes = [
   ['1440 × 900', { width: 1440, height: 900 }],
@@ -27,9 +23,9 @@ const sizes = [
 
 for (const [name, viewport] of sizes) {
   test(`at ${name}: axe finds no violation in either theme, nothing scrolls sideways, targets have 24 px`, async ({
-    browser,
+    page,
   }) => {
-    const page = await pageOf(browser, { viewport })
+    await page.setViewportSize(viewport)
     await openLab(page)
     await inBothThemes(page, async () => {
       await expectAccessible(page)
@@ -47,7 +43,6 @@ for (const [name, viewport] of sizes) {
       })
       expect(small).toEqual([])
     })
-    await page.context().close()
   })
 }
 
@@ -64,6 +59,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
 })
 
 test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {
+  await holdTrials({ page })
   await openLab(page)
   await page.getByRole('button', { name: 'Menu' }).click()
   await expectAccessible(page, '.header')
@@ -80,7 +76,7 @@ test('the main menu, the presets, the help and all settings are accessible', asy
 })
 
 test('on a phone, the headline stays visible above the scenario sheet', async ({ browser }) => {
-  const page = await pageOf(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   await openLab(page)
   await page.getByRole('button', { name: 'Scenario', exact: true }).tap()
   const sheet = page.getByRole('dialog', { name: 'Scenario' })
@@ -91,5 +87,5 @@ test('on a phone, the headline stays visible above the scenario sheet', async ({
   await page.getByRole('button', { name: 'Done' }).tap()
   await expect(sheet).toBeHidden()
   await expect(figure(page, NEW)).toHaveText(/^6\.\d\ss$/)
-  await page.context().close()
+  await page.close()
 })

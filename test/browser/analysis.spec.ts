@@ -1,7 +1,8 @@
 // The tested cause, chance and advice, with real workers.
 
-import { expect, test } from '@playwright/test'
-import { headline, openAllSettings, openLab, tested } from './lab.ts'
+import { expect } from '@playwright/test'
+import { headline, openAllSettings, openLab, reopen, tested } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 const CONTROLLERS =
   'c1.e.return.1&title=My+three+controllers&until=6000&latency=1&links=1-2-40,1-3-80,2-1-40,2-3-120,3-1-80,3-2-120&f1=pause,1,2000-2800&variants=1&v1.kafka=4.4.b1dd917e'
@@ -21,7 +22,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
   await expect(headline(page)).toContainText(/1\sunnecessary election.*none.*fetch timeout 4/)
   const text = await headline(page).textContent()
   await page.waitForURL(/fetch|c1\.z/)
-  await openLab(page, new URL(page.url()).hash.slice(1))
+  await reopen(page)
   await expect(headline(page)).toHaveText(text)
 })
 

@@ -1,7 +1,20 @@
 // Comparing variants on the timeline: the pair, its first difference, the overlay, and links that restore them.
 
-import { expect, type Locator, type Page, test } from '@playwright/test'
-import { band, framesLater, headline, holdTrials, NEW, OLD, openLab, openViewMenu, pictured, settled } from './lab.ts'
+import { expect, type Locator, type Page } from '@playwright/test'
+import {
+  band,
+  framesLater,
+  headline,
+  holdTrials,
+  NEW,
+  OLD,
+  openLab,
+  openViewMenu,
+  pictured,
+  reopen,
+  settled,
+} from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -74,7 +87,7 @@ test('an overlay draws both variants in one group, and a mark selects its own va
   await expect(page.locator('.why h2')).toContainText('send()')
 })
 
-test('a link restores the overlay and the differences filter', async ({ page, context }) => {
+test('a link restores the overlay and the differences filter', async ({ page }) => {
   await openLab(page)
   await (await overlaySwitch(page)).check()
   await page.keyboard.press('Escape')
@@ -82,14 +95,13 @@ test('a link restores the overlay and the differences filter', async ({ page, co
   await page.getByRole('button', { name: 'Only differences' }).click()
   const link = () => page.evaluate(() => location.hash.slice(1))
   await expect.poll(link).toMatch(/differences/)
-  const other = await context.newPage()
-  await openLab(other, await link())
-  await expect(await overlaySwitch(other)).toBeChecked()
-  await other.getByRole('tab', { name: 'Events' }).click()
-  await expect(other.getByRole('region', { name: 'Only differences' })).toBeVisible()
-  await other.getByRole('button', { name: 'Remove this filter' }).click()
-  await (await overlaySwitch(other)).uncheck()
-  await expect.poll(() => other.evaluate(() => location.hash)).not.toMatch(/differences|overlay/)
+  await reopen(page)
+  await expect(await overlaySwitch(page)).toBeChecked()
+  await page.getByRole('tab', { name: 'Events' }).click()
+  await expect(page.getByRole('region', { name: 'Only differences' })).toBeVisible()
+  await page.getByRole('button', { name: 'Remove this filter' }).click()
+  await (await overlaySwitch(page)).uncheck()
+  await expect.poll(() => page.evaluate(() => location.hash)).not.toMatch(/differences|overlay/)
 })
 
 test('an edit of a variant below the window does not scroll the page', async ({ page }) => {

@@ -1,7 +1,8 @@
 // Each lab, opened from a link in a new tab, survives the controls of its first screen and the forms behind them.
 
-import { expect, type Locator, type Page, test } from '@playwright/test'
-import { openAllSettings, openLab, pictured } from './lab.ts'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { holdTrials, openAllSettings, openLab, pictured, releaseTrials } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 /** Sections and forms load on demand, so an error can come later than the click. */
 async function settle(page: Page): Promise<void> {
@@ -20,6 +21,7 @@ for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
+    await holdTrials({ page })
     await openLab(page, link)
 
     if (!link.includes('k1555')) {
@@ -34,6 +36,7 @@ for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 
     await settle(page)
     await dialog.getByRole('button', { name: 'Done' }).click()
 
+    await releaseTrials(page)
     // In reverse, so that the controls that open another scenario come last.
     for (const button of (await page.locator(':is(main, .answer) button:visible:enabled').elementHandles()).reverse()) {
       await button.evaluate((element: HTMLElement) => element.isConnected && element.click())

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { figure, NEW, OLD, openLab, pictured } from './lab.ts'
+import { figure, holdTrials, NEW, OLD, openLab, pictured } from './lab.ts'
 
 /** Serves a worker with an injected bug that is triggered at this latency. */
 async function trap(page: Page, latency: number, error: string): Promise<void> {
@@ -17,6 +17,8 @@ async function trap(page: Page, latency: number, error: string): Promise<void> {
 }
 
 const latency = (page: Page) => page.getByRole('textbox', { name: 'Latency' })
+
+test.beforeEach(holdTrials)
 
 test('a failed simulation shows a message, a link and the last run, and the next edit works', async ({ page }) => {
   await trap(

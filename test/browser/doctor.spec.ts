@@ -1,7 +1,8 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { chooseFromMenu, copiedBy, copyFromShare, dropFile, expectAccessible, openLab } from './lab.ts'
 import { contentsOf } from './link.ts'
 import { boxOf } from './measure.ts'
+import { test } from './sharedTab.ts'
 
 const TITLE = 'Check my configuration'
 const SECRET = 'hunter2'
@@ -31,8 +32,6 @@ async function expandAll(page: Page): Promise<void> {
     .locator('details')
     .evaluateAll((all) => all.map((each) => each.toggleAttribute('open', true)))
 }
-
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 test('a finding leads to its run and back, and no secret leaves the text box', async ({ page }) => {
   const sent: string[] = []

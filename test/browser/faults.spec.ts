@@ -1,9 +1,10 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { presetScenario } from '../support/run.ts'
 import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
 import { linkTo } from './link.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 

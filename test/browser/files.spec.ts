@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { dropFile, openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test('a dropped file lists all of its problems, or opens with its warnings', async ({ page }) => {
   await openLab(page)

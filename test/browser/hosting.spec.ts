@@ -11,7 +11,6 @@ import { chooseFromShare, copyFromShare, expectAccessible, openLab, tested } fro
 
 const { launchOptions } = config.use
 test.use({
-  permissions: ['clipboard-read', 'clipboard-write'],
   launchOptions: {
     ...launchOptions,
     args: [...launchOptions.args, '--no-proxy-server', '--host-resolver-rules=MAP classroom.test 127.0.0.1'],

@@ -8,8 +8,11 @@ export async function openLab(page: Page, link = ''): Promise<void> {
   // Changing only the fragment would not reload the page, so the previous scenario would remain briefly.
   if (page.url() !== 'about:blank') await page.goto('about:blank')
   await page.goto(link === '' ? '/' : `/#${link}`)
-  await expect(page.locator('html')).toHaveAttribute('data-ready', '1')
+  await page.waitForFunction(() => document.documentElement.dataset.ready)
 }
+
+/** Opens the address of the page again, as someone who gets the link would. */
+export const reopen = (page: Page) => openLab(page, new URL(page.url()).hash.slice(1))
 
 /** Waits until the timeline reflects every accepted edit, including text that a field still holds back. */
 export async function pictured(page: Page): Promise<void> {
@@ -41,9 +44,11 @@ export async function holdTrials({ page }: { page: Page }): Promise<void> {
   })
 }
 
+export const releaseTrials = (page: Page) => page.evaluate(() => globalThis.releaseTrials?.())
+
 /** Waits until the result is tested, and returns its reason. */
 export async function tested(page: Page): Promise<Locator> {
-  await page.evaluate(() => globalThis.releaseTrials?.())
+  await releaseTrials(page)
   const reason = page.locator('.reason[aria-busy=false]')
   await reason.waitFor()
   return reason

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { labs } from '../../src/labs/index.ts'
 import {
   band,
@@ -12,6 +12,7 @@ import {
   tested,
 } from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
+import { test } from './sharedTab.ts'
 
 /** 4 variants, of which B and D are compared. The initially selected event is in B. */
 const FOUR = 'c1.enough.1'
@@ -26,20 +27,18 @@ async function editFetchTimeout(page: Page): Promise<void> {
   await pictured(page)
 }
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ reducedMotion: 'reduce' })
+test.beforeEach(holdTrials)
 
 test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
-  test.beforeEach(holdTrials)
 
-  for (const { title: lab } of labs)
+  for (const {
+    title: lab,
+    presets: [first],
+  } of labs)
     test(`${lab} opens with at most 300 words and 48 controls, no small text and no layout shift`, async ({ page }) => {
-      await openLab(page)
-      if (lab !== 'Connections') {
-        await button(page, lab).click()
-        await page.waitForURL(/#c1\.(?!two-dead)/)
-        await openLab(page, new URL(page.url()).hash.slice(1))
-      }
+      await openLab(page, `c1.${first.link}.${first.revision}`)
       // Input loads the editing tools, which must not move anything either.
       await page.mouse.move(1, 1)
       await page.locator('.marked').waitFor({ state: 'attached' })
@@ -122,7 +121,6 @@ for (const viewport of [
     })
 
     test('the skip links come first and lead to each panel', async ({ page }) => {
-      await holdTrials({ page })
       await openLab(page)
       await page.keyboard.press('Tab')
       for (const [name, target] of [
@@ -145,7 +143,6 @@ for (const viewport of [
 for (const width of [1440, 390]) {
   test(`the menu and the search bring a section into view at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
-    await holdTrials({ page })
     await openLab(page)
     await chooseFromMenu(page, 'Results in detail')
     await expect(page.locator('.measures')).toBeInViewport()
@@ -171,7 +168,6 @@ for (const width of [1440, 390]) {
 }
 
 test('a low window has one column and room for the lanes', async ({ page }) => {
-  await holdTrials({ page })
   for (const [width, height, preset] of [
     [844, 390, FOUR],
     [932, 430, 'c1.elr.1'],
@@ -189,7 +185,6 @@ test('a low window has one column and room for the lanes', async ({ page }) => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
-  test.beforeEach(holdTrials)
 
   test('the name, the headline, the fault and each variant come first, and the axis stays in view', async ({
     page,
@@ -244,20 +239,24 @@ test.describe('on a phone', () => {
   })
 })
 
-test('text follows a larger browser font size, in fewer columns', async ({ page, context }) => {
-  const session = await context.newCDPSession(page)
-  await session.send('Page.setFontSizes', { fontSizes: { standard: 24 } })
-  for (const [width, columns] of [
-    [1440, /middle/],
-    [390, /narrow/],
-  ] as const) {
-    await page.setViewportSize({ width, height: 900 })
-    await openLab(page)
-    await expect(page.locator('.page')).toHaveClass(columns)
-    await expect(page.locator('body')).toHaveCSS('font-size', '21px')
-    expect((await densityOf(page)).smallestFont).toBeGreaterThanOrEqual(18)
-    await expect(button(page, 'View')).toBeInViewport({ ratio: 1 })
-    await expectBandsFit(page)
-    await expectNoHorizontalScroll(page)
-  }
+test.describe(() => {
+  test.use({ hasOwnTab: true })
+
+  test('text follows a larger browser font size, in fewer columns', async ({ page, context }) => {
+    const session = await context.newCDPSession(page)
+    await session.send('Page.setFontSizes', { fontSizes: { standard: 24 } })
+    for (const [width, columns] of [
+      [1440, /middle/],
+      [390, /narrow/],
+    ] as const) {
+      await page.setViewportSize({ width, height: 900 })
+      await openLab(page)
+      await expect(page.locator('.page')).toHaveClass(columns)
+      await expect(page.locator('body')).toHaveCSS('font-size', '21px')
+      expect((await densityOf(page)).smallestFont).toBeGreaterThanOrEqual(18)
+      await expect(button(page, 'View')).toBeInViewport({ ratio: 1 })
+      await expectBandsFit(page)
+      await expectNoHorizontalScroll(page)
+    }
+  })
 })

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { copyFromShare, expectAccessible, openLab, openSection } from './lab.ts'
+import { test } from './sharedTab.ts'
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'], reducedMotion: 'reduce' })
+test.use({ reducedMotion: 'reduce' })
 
 const button = (page, name: string) => page.getByRole('button', { name, exact: true })
 const text = (page) => page.locator('.lesson-text')

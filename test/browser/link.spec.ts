@@ -1,13 +1,12 @@
-import { deflateRawSync } from 'node:zlib'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { copyFromShare, figure, headline, holdTrials, NEW, openLab, openViewMenu, pictured } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
 const setupTimeout = (page: Page) => page.getByRole('textbox', { name: 'Setup timeout' })
 
 test('a shared link restores the scenario and the view', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openLab(page)
   await setupTimeout(page).fill('4000')
   await pictured(page)
@@ -55,28 +54,14 @@ test('two tabs have independent scenarios', async ({ page, context }) => {
   await expect(other).toHaveURL(/#c1\.leader\.1$/)
 })
 
-const bomb = `c1.z.${deflateRawSync(Buffer.alloc(20_000_000)).toString('base64url').slice(0, 15_000)}.00000000`
-
-const bad: readonly (readonly [name: string, link: string])[] = [
-  ['that was cut', 'c1.e.two-dead.1&v2.socket.connection.setup.timeout.ms=40'],
-  ['of garbage', '%%%%~~~~not-a-link'],
-  ['of a future version', 'c9.something'],
-  ['of an unknown preset', 'c1.nobody-knows.1'],
-  ['that is far too long', `c1.z.${'A'.repeat(50_000)}`],
-  ['that expands to 20 MB', bomb],
-  ['with a broken checksum', 'c1.e.two-dead.1&latency=7.00000000'],
-]
-
-for (const [name, link] of bad) {
-  test(`a link ${name} shows a message, and the page works`, async ({ page }) => {
-    await openLab(page, link)
-    const notice = page.getByRole('alert')
-    await expect(notice).toBeVisible()
-    await expect(notice).toContainText('was loaded')
-    await expect(figure(page, NEW)).toBeVisible()
-    await page.getByRole('button', { name: 'Close this notice' }).click()
-    await expect(notice).toHaveCount(0)
-    await setupTimeout(page).fill('5000')
-    await pictured(page)
-  })
-}
+test('a link of garbage shows a message, and the page works', async ({ page }) => {
+  await openLab(page, '%%%%~~~~not-a-link')
+  const notice = page.getByRole('alert')
+  await expect(notice).toBeVisible()
+  await expect(notice).toContainText('was loaded')
+  await expect(figure(page, NEW)).toBeVisible()
+  await page.getByRole('button', { name: 'Close this notice' }).click()
+  await expect(notice).toHaveCount(0)
+  await setupTimeout(page).fill('5000')
+  await pictured(page)
+})

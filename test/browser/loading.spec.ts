@@ -1,32 +1,37 @@
 import { gzipSync } from 'node:zlib'
-import { expect, test } from '@playwright/test'
-import { figure, OLD, openLab } from './lab.ts'
+import { expect } from '@playwright/test'
+import { figure, holdTrials, OLD, openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
 
-// The budget is 350 kB. Requests and Broker failover miss it (docs/development.md). Their limits keep them from growing further.
-for (const [link, limit] of [
-  ['', 350],
-  ['c1.mute.2', 405],
-  ['c1.frozen.1', 390],
-  ['c1.enough.1', 350],
-  ['c1.k1555-1.1', 350],
-  ['c1.slow-batch.2', 350],
-] as const)
-  test(`the first screen of #${link} takes at most ${limit} kB of script, workers included`, async ({ page }) => {
-    // All workers load the same scripts, and the browser downloads them once.
-    const sizes = new Map<string, Promise<number>>()
-    page.on('response', (response) => {
-      if (response.url().endsWith('.js') && !sizes.has(response.url()))
-        sizes.set(
-          response.url(),
-          response.body().then((body) => gzipSync(body, { level: 9 }).length),
-        )
+test.describe(() => {
+  test.use({ hasOwnTab: true })
+
+  // The budget is 350 kB. Requests and Broker failover miss it (docs/development.md). Their limits keep them from growing further.
+  for (const [link, limit] of [
+    ['', 350],
+    ['c1.mute.2', 405],
+    ['c1.frozen.1', 390],
+    ['c1.enough.1', 350],
+    ['c1.k1555-1.1', 350],
+    ['c1.slow-batch.2', 350],
+  ] as const)
+    test(`the first screen of #${link} takes at most ${limit} kB of script, workers included`, async ({ page }) => {
+      // All workers load the same scripts, and the browser downloads them once.
+      const sizes = new Map<string, Promise<number>>()
+      page.on('response', (response) => {
+        if (response.url().endsWith('.js') && !sizes.has(response.url()))
+          sizes.set(
+            response.url(),
+            response.body().then((body) => gzipSync(body, { level: 9 }).length),
+          )
+      })
+      await openLab(page, link)
+      await page.waitForLoadState('networkidle')
+      const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
+      console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
+      expect(total).toBeLessThanOrEqual(1000 * limit)
     })
-    await openLab(page, link)
-    await page.waitForLoadState('networkidle')
-    const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
-    console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
-    expect(total).toBeLessThanOrEqual(1000 * limit)
-  })
+})
 
 for (const [link, ownPanel] of [
   ['c1.two-dead.1', '.fault-name'],
@@ -35,6 +40,7 @@ for (const [link, ownPanel] of [
   ['c1.kip101.1', '.schedule textarea'],
 ])
   test(`all panels of ${link} are filled in the first render`, async ({ page }) => {
+    await holdTrials({ page })
     await page.addInitScript(
       (panels) => {
         new MutationObserver((_, observer) => {

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import {
   chooseFromMenu,
   figure,
+  framesLater,
   headline,
   holdTrials,
   NEW,
@@ -17,6 +18,7 @@ import {
   settled,
   tested,
 } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -48,11 +50,11 @@ test('a changed setting updates the timeline and the result, and can be undone a
 
 test('an edit in the scenario panel changes the headline', async ({ page }) => {
   await openLab(page)
-  await expect(headline(page)).toHaveText('The client waits 262 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7')
+  await expect(headline(page)).toHaveText(/262\ss.* 20\ss/)
   const field = page.getByRole('textbox', { name: 'Setup timeout' })
   await field.selectText()
   await page.keyboard.type('15 s')
-  await expect(headline(page)).toHaveText('The client waits 262 s for metadata with Kafka 2.6, and 30 s with Kafka 2.7')
+  await expect(headline(page)).toHaveText(/262\ss.* 30\ss/)
   await expect(field).toHaveValue('15 s')
   await expect(field).toBeFocused()
 })
@@ -114,30 +116,6 @@ test('a drag of the slider changes the result and is undone in one step', async 
   await expect(form.getByRole('button', { name: 'Undo' })).toBeDisabled()
 })
 
-test('an invalid value stays in its field and keeps the last valid run', async ({ page }) => {
-  await openLab(page)
-  await openAllSettings(page)
-  const backoff = setting(page, 'reconnect.backoff.ms', NEW)
-  for (const text of ['', 'soon', '1.5', '-1', '99999999999999999999']) {
-    await backoff.fill(text)
-    await expect(backoff).toHaveAttribute('aria-invalid', 'true')
-    await expect(page.getByRole('alert')).toBeVisible()
-    await expect(figure(page, NEW)).toHaveText('20 s')
-    await expect(backoff).toHaveValue(text)
-  }
-  await page.getByRole('button', { name: 'Restore the last valid value' }).click()
-  await expect(page.getByRole('alert')).toHaveCount(0)
-})
-
-test('Why explains the selected event back to the fault', async ({ page }) => {
-  await openLab(page)
-  await expect(page.locator('.deciding.by-setting')).toContainText(`${SETUP}=10000`)
-  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Fault: broker 1 drops all packets.')
-  await openSection(page, 'Results in detail')
-  await page.getByRole('article', { name: OLD }).getByRole('button', { name: '2 attempts' }).click()
-  await expect(page.locator('.deciding.by-kernel')).toContainText('tcp_syn_retries=6')
-})
-
 test('playback stops at the end of the run', async ({ page }) => {
   await openLab(page)
   await (await openViewMenu(page)).getByLabel('Speed').selectOption('10')
@@ -147,22 +125,6 @@ test('playback stops at the end of the run', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
   await expect(playhead).toHaveAttribute('aria-valuenow', '300000')
-})
-
-test('disabling the faults removes the wait, and at most 4 variants can be added', async ({ page }) => {
-  await openLab(page)
-  await openAllSettings(page)
-  for (const name of ['Broker 1', 'Broker 2']) {
-    await page.getByRole('checkbox', { name: `Enabled: ${name} drops all packets` }).uncheck()
-  }
-  await pictured(page)
-  await expect(figure(page, OLD)).toHaveText(/^\d+\sms$/)
-  const add = page.getByRole('button', { name: 'Add a variant' })
-  await add.click()
-  await expect(page.locator('.band')).toHaveCount(3)
-  await add.click()
-  await expect(page.locator('.band')).toHaveCount(4)
-  await expect(add).toBeHidden()
 })
 
 test('a run that reaches the event limit stops with a notice', async ({ page }) => {
@@ -208,9 +170,9 @@ test.describe(() => {
   })
 })
 
-test('print shows the whole timeline in the light theme without controls', async ({ browser }) => {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 700 }, colorScheme: 'dark' })
-  const page = await context.newPage()
+test('print shows the whole timeline in the light theme without controls', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 700 })
+  await page.emulateMedia({ colorScheme: 'dark' })
   await openLab(page, 'c1.leader.1')
   await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')))
   await page.emulateMedia({ media: 'print' })
@@ -237,16 +199,17 @@ test('print shows the whole timeline in the light theme without controls', async
     return data.some((value) => value > 0)
   })
   expect(drawn).toBe(true)
-  await context.close()
 })
 
-for (const width of [1024, 1280, 1440])
-  test(`at ${width} px an edited scenario does not widen the page`, async ({ page }) => {
+test('an edited scenario does not widen the page', async ({ page }) => {
+  await openLab(page)
+  await page.getByRole('textbox', { name: 'Latency' }).fill('3')
+  await page.keyboard.press('Tab')
+  for (const width of [1440, 1280, 1024]) {
     await page.setViewportSize({ width, height: 720 })
-    await openLab(page)
     if (width === 1024) await page.getByRole('tab', { name: 'Scenario' }).click()
-    await page.getByRole('textbox', { name: 'Latency' }).fill('3')
-    await page.keyboard.press('Tab')
+    await framesLater(page)
     await expect(page.getByText('Preset was edited')).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
-  })
+  }
+})

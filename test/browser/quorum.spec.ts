@@ -1,5 +1,6 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { framesLater, holdTrials, openLab, openViewMenu, pictured, settled } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 

@@ -1,5 +1,8 @@
-import { expect, test } from '@playwright/test'
-import { expectAccessible, framesLater, openLab, settled } from './lab.ts'
+import { expect } from '@playwright/test'
+import { expectAccessible, framesLater, holdTrials, openLab, settled } from './lab.ts'
+import { test } from './sharedTab.ts'
+
+test.beforeEach(holdTrials)
 
 test('a real run is drawn on demand, has no events, and goes away with an edit', async ({ page }) => {
   const errors: Error[] = []

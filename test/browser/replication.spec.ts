@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
 import {
   expectAccessible,
@@ -10,6 +10,7 @@ import {
   pictured,
   tested,
 } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -17,7 +18,6 @@ test.beforeEach(holdTrials)
 const ELR = 'c1.elr.1'
 const PROMISES = 'What each release promises'
 
-const schedule = (page: Page) => page.getByRole('textbox', { name: 'Schedule' })
 const table = (page: Page) => page.getByRole('region', { name: PROMISES }).locator('.promises')
 const pictures = (page: Page) => page.getByRole('region', { name: /^Partition, / })
 
@@ -62,25 +62,6 @@ test.describe('with the partition open', () => {
     await open(page, ELR)
   })
 
-  test('a step added by keyboard replaces the steps after the cursor', async ({ page }) => {
-    // The initial step is the election from the eligible leader replicas.
-    await expect(page.locator('.where')).toContainText('After step 5 of 9')
-    await page.getByRole('button', { name: 'Previous step' }).focus()
-    for (let i = 0; i < 4; i++) await page.keyboard.press('Enter')
-    await expect(page.locator('.where')).toContainText('After step 1 of')
-    await page.getByRole('button', { name: 'B: fetch', exact: true }).focus()
-    await page.keyboard.press('ArrowUp')
-    await expect(page.getByRole('button', { name: 'A: fetch', exact: true })).toBeFocused()
-    await page.keyboard.press('ArrowDown')
-    await page.keyboard.press('ArrowDown')
-    await page.keyboard.press('Enter')
-    await expect(schedule(page)).toHaveValue('produce a record; let C fetch')
-    await pictured(page)
-    await expect(page.locator('.where')).toContainText('After step 2 of 2')
-    await page.keyboard.press('Control+z')
-    await expect(schedule(page)).not.toHaveValue('produce a record; let C fetch')
-  })
-
   test('the search pauses, resumes, keeps its results after a reload and opens a counterexample', async ({ page }) => {
     await openSection(page, PROMISES)
     const cell = table(page).locator('button[aria-label^="Case 2, acks=2, Kafka 0.8.1: R1 in H1 "]')
@@ -107,25 +88,6 @@ test.describe('with the partition open', () => {
     await page.getByRole('button', { name: 'Add a step' }).press('Enter')
     await expect(page.locator('#partition:focus-within')).toBeVisible()
     await expect(page.locator('.where')).toContainText('After step 9 of 9')
-  })
-
-  test('the schedule accepts words and the short form, and is shown in words', async ({ page }) => {
-    const original = await schedule(page).inputValue()
-    const words = 'produce a record; crash A; mark A as failed'
-    await schedule(page).fill('p; c A; d A')
-    await expect(page.locator('.where')).toContainText('of 3')
-    await expect(schedule(page)).toHaveValue('p; c A; d A')
-    await schedule(page).blur()
-    await expect(schedule(page)).toHaveValue(words)
-    await expect(page).toHaveURL(/schedule=/)
-    const link = page.url()
-    await page.keyboard.press('Control+z')
-    await expect(page).not.toHaveURL(link)
-    await schedule(page).fill(words)
-    await expect(page).toHaveURL(link)
-    // Undo also works while the field has the focus.
-    await page.keyboard.press('Control+z')
-    await expect(schedule(page)).toHaveValue(original)
   })
 })
 

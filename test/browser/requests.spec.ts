@@ -1,19 +1,18 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import {
   expectAccessible,
-  figure,
   holdTrials,
   inBothThemes,
   openAllSettings,
   openLab,
   openSection,
   pictured,
-  setting,
   tested,
 } from './lab.ts'
 import { linkTo } from './link.ts'
+import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
@@ -60,13 +59,16 @@ for (const [name, viewport] of sizes) {
   })
 }
 
-test('the table of time spent and the fields of a call are accessible', async ({ page }) => {
+test('the table of time spent, the fields of a call and the switches are accessible', async ({ page }) => {
   await openTimeSpent(page)
   await page.getByRole('button', { name: 'as a table' }).click()
   await expectAccessible(page, '.sections')
   const form = await openAllSettings(page)
   await form.getByRole('button', { name: /^at 0 s: send/ }).click()
   await expectAccessible(page, 'dialog')
+  await form.getByRole('button', { name: 'Behavior of variant 3' }).click()
+  await expect(page.getByRole('combobox', { name: 'Batch expiry, variant 3' })).toBeVisible()
+  await expectAccessible(page, 'dialog.rules')
 })
 
 test('the Back button and undo return to the previous lab', async ({ page }) => {
@@ -84,22 +86,6 @@ test('the Back button and undo return to the previous lab', async ({ page }) => 
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(title).toHaveText(first)
   await expect(time(page)).toBeHidden()
-})
-
-test('a link restores an added call', async ({ page }) => {
-  await openLab(page, NO_RESPONSE)
-  const form = await openAllSettings(page)
-  await form.getByRole('button', { name: 'Add a call' }).click()
-  await form.getByRole('textbox', { name: 'Records' }).fill('3')
-  await expect(form.locator('.form-body').getByText(/^4 records/)).toBeVisible()
-  await pictured(page)
-  await expect.poll(() => new URL(page.url()).hash).toContain('c2.count=3')
-  const { hash } = new URL(page.url())
-  await page.goto('about:blank')
-  await openLab(page, hash.slice(1))
-  await openAllSettings(page)
-  await expect(form.locator('.form-body').getByText(/^4 records/)).toBeVisible()
-  await expect(time(page)).toBeVisible()
 })
 
 test('a call is added, moved and removed by keyboard', async ({ page }) => {
@@ -121,56 +107,6 @@ test('a call is added, moved and removed by keyboard', async ({ page }) => {
   await pictured(page)
   await expect(time(page).getByRole('button', { name: 'Records 0 to 1' })).toHaveCount(0)
   await expect(time(page).getByRole('button', { name: 'Record 0' }).first()).toBeVisible()
-})
-
-test('an interval of a record is selected by keyboard and explained in Why', async ({ page }) => {
-  await openTimeSpent(page)
-  const bars = time(page).getByRole('group')
-  const intervals = bars.nth(1).getByRole('button')
-  await intervals.first().focus()
-  await page.keyboard.press('End')
-  await expect(intervals.last()).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(intervals.last()).toHaveAttribute('aria-current', 'true')
-  await expect(page.getByRole('tabpanel', { name: 'Why' })).toContainText('Kafka 0.9 · 30.002 s')
-})
-
-test('a combination of settings that Kafka rejects keeps the last valid run', async ({ page }) => {
-  await openLab(page, NO_RESPONSE)
-  const form = await openAllSettings(page)
-  const field = setting(page, 'delivery.timeout.ms', 'Kafka 3.9')
-  const result = figure(page, 'Kafka 3.9')
-  await field.fill('20000')
-  await expect(form.getByRole('alert').first()).toContainText('Kafka rejects')
-  await expect(result).toHaveText('failed after 120 s')
-  await field.fill('40000')
-  await pictured(page)
-  await expect(result).toHaveText('failed after 40 s')
-})
-
-test('a behavior switch changes the result and is stored in the link', async ({ page }) => {
-  await openLab(page, NO_RESPONSE)
-  const form = await openAllSettings(page)
-  const behavior = page.getByRole('dialog', { name: 'Behavior' })
-  const batches = behavior.getByRole('combobox', { name: 'Batch expiry, variant 3' })
-  const result = page.locator('.band-result > strong').nth(2)
-  await expect(result).toHaveText('failed after 120 s')
-  await form.getByRole('button', { name: 'Behavior of variant 3' }).click()
-  await expect(batches).toBeVisible()
-  await expectAccessible(page, 'dialog.rules')
-  await batches.selectOption('none')
-  await pictured(page)
-  await behavior.getByRole('button', { name: 'Done' }).click()
-  await expect(result).toHaveText(/^pending for at least/)
-  await expect.poll(() => new URL(page.url()).hash).toContain('v3.knob.producer.batchExpiry=none')
-  const { hash } = new URL(page.url())
-  await page.goto('about:blank')
-  await openLab(page, hash.slice(1))
-  await expect(result).toHaveText(/^pending for at least/)
-  await openAllSettings(page)
-  await form.getByRole('button', { name: /^Reset: Batch expiry/ }).click()
-  await pictured(page)
-  await expect(result).toHaveText('failed after 120 s')
 })
 
 /** 200 batches to one partition, one every 10 ms. The lane is expanded at the 51st. */

@@ -1,11 +1,14 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
-import { headline, openLab } from './lab.ts'
+import { expect } from '@playwright/test'
+import { headline, holdTrials, openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
 
 const checksByLink: Record<string, string[]> = JSON.parse(
   readFileSync(new URL('../compat/checkedLinks.json', import.meta.url), 'utf8'),
 )
 const [[link, checks]] = Object.entries(checksByLink)
+
+test.beforeEach(holdTrials)
 
 test('a checked link reports the same results, and nothing moves or is covered on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 })

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { parse } from 'csv-parse/sync'
 import { marked } from 'marked'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { chooseFromShare, copyFromShare, dropFile, expectAccessible, headline, NEW, openLab } from './lab.ts'
 import { linkTo } from './link.ts'
+import { test } from './sharedTab.ts'
 
 const TITLE = '=1+1|<b>x</b>'
 const NAME = '=2+2|"<b>y</b>;'
@@ -33,8 +34,6 @@ const textsIn = (page: Page, source: string, selector: string) =>
     },
     [source, selector],
   )
-
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 test('the Share menu exports the run in each format, and typed text stays text', async ({ page }) => {
   await openLab(page, linkWith(TITLE))

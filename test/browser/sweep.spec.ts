@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { copiedBy, copyFromShare, expectAccessible, headline, openLab, tested } from './lab.ts'
-
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+import { test } from './sharedTab.ts'
 
 const finished = (page) => page.locator('.sweep[aria-busy=false]').waitFor({ timeout: 90_000 })
 

@@ -4,7 +4,20 @@
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach } from 'vitest'
+import { cacheComputedStyles } from './computedStyle.ts'
+
+cacheComputedStyles()
+// React captures a stack for each element, and Vitest makes it 100 frames long.
+Error.stackTraceLimit = 15
 
 configure({ asyncUtilTimeout: 15_000 })
 
 afterEach(cleanup)
+
+// jsdom has the dialog element, but not the methods that open it.
+HTMLDialogElement.prototype.showModal = function () {
+  this.open = true
+}
+HTMLDialogElement.prototype.close = function () {
+  this.open = false
+}

@@ -1,0 +1,82 @@
+// Scenarios built from "New scenario", as a new user would. A step is a click, a choice or a typed value.
+
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, test } from 'vitest'
+import { variantNamesOf } from '../../src/results/variantNames.ts'
+import { currentScenario, shown } from '../support/page.ts'
+import { testedReason } from '../support/results.ts'
+import { click, field, headline, openPage, type } from '../support/wholePage.tsx'
+
+const note = () => document.querySelector('.run-note')
+
+async function startIn(lab: string): Promise<void> {
+  await openPage()
+  await click(lab)
+  await screen.findByRole('button', { name: lab, current: 'page' })
+  await click('New scenario')
+  await waitFor(() => expect(currentScenario().until).toBe('auto'))
+}
+
+test('a producer delivers its records after a broker outage of 25 s, in 4 steps', async () => {
+  await startIn('Requests')
+  await click('Add a fault')
+  await type('Until', '25 s')
+  expect(shown().readings[0].failed.value).toBe(0)
+  expect(headline()).toHaveTextContent('25 s')
+  expect(note()).toBeNull()
+})
+
+test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 5 steps', async () => {
+  await startIn('Consumer groups')
+  await type('Consumers', '12')
+  await type('Partitions', '48')
+  await type('Time per record', '800')
+  expect(headline()).toHaveTextContent(/27,9\d\d records/)
+  expect(shown().readings[0].removals.value).toBeGreaterThan(0)
+  expect(testedReason(shown())).toMatch(/\b480\b.*\b15\b/)
+  expect(note()).toHaveTextContent('does not settle')
+})
+
+test('a link that ends too early says what a longer run shows, and opens it', async () => {
+  await openPage(
+    'c1.e.dead.1&title=My+records&until=10000&partitions=3&topicKnown=no&c1.count=3&f1=black-hole,1,0-25000&variants=1&v1.kafka=4.4.2414f762',
+  )
+  expect(note()).toHaveTextContent(/10 s.*29 s/)
+  await click('Show the longer run')
+  expect(headline()).toHaveTextContent('29 s')
+})
+
+test('an edit of a preset that leaves the outcome open switches to an automatic length', async () => {
+  await openPage()
+  await type('SYN retries', '7')
+  await waitFor(() => expect(field('Run length')).toHaveValue(''))
+  expect(headline()).toHaveTextContent(/50\d s/)
+})
+
+test('neither a half-typed nor a rejected value is simulated', async () => {
+  await startIn('Consumer groups')
+  const before = currentScenario()
+  await userEvent.clear(field('Consumers'))
+  await userEvent.keyboard('5')
+  // After a pause the 5 counts, until the rest of the number is typed.
+  await waitFor(() => expect(currentScenario().world.nodes).toHaveLength(5))
+  await userEvent.keyboard('00')
+  expect(await screen.findByRole('alert')).toHaveTextContent('at most')
+  expect(shown().scenario).toEqual(before)
+})
+
+test('a bare number after seconds offers the unit', async () => {
+  await openPage()
+  await userEvent.click(field('Setup timeout'))
+  fireEvent.change(field('Setup timeout'), { target: { value: '5' } })
+  await click(/^Use 5\ss\?/)
+  await waitFor(() => expect(location.hash).toContain('setup.timeout.ms=5000'))
+})
+
+test('a second value is entered at its field, and the names state the difference', async () => {
+  await startIn('Requests')
+  await click('Compare another value: Delivery timeout')
+  await type('Delivery timeout, variant 2', '60 s')
+  expect(variantNamesOf(shown().scenario).join()).toMatch(/delivery timeout 120\ss.*delivery timeout 60\ss/)
+})

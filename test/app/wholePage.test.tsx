@@ -1,0 +1,202 @@
+// An edit in one panel shows in the others, and in the link.
+
+import { deflateRawSync } from 'node:zlib'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { enter, loadForms } from '../support/form.tsx'
+import { shown } from '../support/page.ts'
+import { click, field, figures, openAllSettings, openPage, reload, type } from '../support/wholePage.tsx'
+
+beforeAll(loadForms, 60_000)
+
+const part = (selector: string) => document.querySelector(selector)
+const linkHas = (text: string) => waitFor(() => expect(location.hash).toContain(text))
+const choose = async (name: string, value: string, scope = screen) =>
+  fireEvent.change(await scope.findByRole('combobox', { name }), { target: { value } })
+
+const bomb = `c1.z.${deflateRawSync(Buffer.alloc(20_000_000)).toString('base64url').slice(0, 15_000)}.00000000`
+
+test.each([
+  ['that was cut', 'c1.e.two-dead.1&v2.socket.connection.setup.timeout.ms=40'],
+  ['of a future version', 'c9.something'],
+  ['of an unknown preset', 'c1.nobody-knows.1'],
+  ['that is far too long', `c1.z.${'A'.repeat(50_000)}`],
+  ['that expands to 20 MB', bomb],
+  ['with a broken checksum', 'c1.e.two-dead.1&latency=7.00000000'],
+])('a link %s shows a message, and the page works', async (_, link) => {
+  await openPage(link)
+  expect(screen.getByRole('alert')).toHaveTextContent('was loaded')
+  await click('Close this notice')
+  expect(screen.queryByRole('alert')).toBeNull()
+  await type('Setup timeout', '5000')
+  expect(figures()[1]).toBe('10 s')
+})
+
+describe('Connections', () => {
+  test('an invalid value stays in its field and keeps the last valid run', async () => {
+    await openPage()
+    const form = await openAllSettings()
+    const backoff = field('reconnect.backoff.ms, Kafka 2.7')
+    for (const text of ['', 'soon', '1.5', '-1', '99999999999999999999']) {
+      enter(backoff, text)
+      expect(backoff).toHaveAttribute('aria-invalid', 'true')
+      expect(form.getByRole('alert')).toBeVisible()
+      expect(figures()[1]).toBe('20 s')
+      expect(backoff).toHaveValue(text)
+    }
+    await click('Restore the last valid value', form)
+    expect(form.queryByRole('alert')).toBeNull()
+  })
+
+  test('Why explains the selected event back to the fault', async () => {
+    await openPage()
+    expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
+    expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
+    await click('Results in detail')
+    await click(/^2\sattempts/, within(await screen.findByRole('article', { name: 'Kafka 2.6' })))
+    expect(part('.deciding.by-kernel')).toHaveTextContent('tcp_syn_retries=6')
+  })
+
+  test('disabling the faults removes the wait, and at most 4 variants can be added', async () => {
+    await openPage()
+    const form = await openAllSettings()
+    for (const box of form.getAllByRole('checkbox', { name: /^Enabled: / })) fireEvent.click(box)
+    expect(figures()[0]).toMatch(/^\d+ ms$/)
+    for (const count of [3, 4]) {
+      await click('Add a variant', form)
+      expect(figures()).toHaveLength(count)
+    }
+    expect(form.queryByRole('button', { name: 'Add a variant' })).toBeNull()
+  })
+})
+
+describe('Requests', () => {
+  const openForm = () => openPage('c1.mute.1').then(openAllSettings)
+
+  async function openTimeSpent() {
+    await openPage('c1.mute.1')
+    await click('Where the time went')
+    return within(screen.getByRole('region', { name: 'Where the time went' }))
+  }
+
+  test('a link restores an added call', async () => {
+    const form = await openForm()
+    await click('Add a call', form)
+    enter(form.getByRole('textbox', { name: 'Records' }), '3')
+    await linkHas('c2.count=3')
+    await reload()
+    await openAllSettings()
+    expect(within(part('.form-body')).getByText(/^4 records/)).toBeVisible()
+  })
+
+  test('an interval of a record is selected by keyboard and explained in Why', async () => {
+    const time = await openTimeSpent()
+    const intervals = within((await time.findAllByRole('group'))[1]).getAllByRole('button')
+    await userEvent.type(intervals[0], '{End}{Enter}')
+    expect(intervals.at(-1)).toHaveFocus()
+    expect(intervals.at(-1)).toHaveAttribute('aria-current', 'true')
+    expect(screen.getByRole('tabpanel', { name: 'Why' })).toHaveTextContent('Kafka 0.9 · 30.002 s')
+  })
+
+  test('a combination of settings that Kafka rejects keeps the last valid run', async () => {
+    const form = await openForm()
+    await type('delivery.timeout.ms, Kafka 3.9', '20000')
+    expect(form.getAllByRole('alert')[0]).toHaveTextContent('Kafka rejects')
+    expect(figures()[2]).toContain('120 s')
+    await type('delivery.timeout.ms, Kafka 3.9', '40000')
+    expect(figures()[2]).toContain('40 s')
+  })
+
+  test('a behavior switch changes the result and is stored in the link', async () => {
+    await click('Behavior of variant 3', await openForm())
+    await choose('Batch expiry, variant 3', 'none')
+    expect(figures()[2]).toContain('pending')
+    await linkHas('v3.knob.producer.batchExpiry=none')
+    await reload()
+    expect(figures()[2]).toContain('pending')
+    await click(/^Reset: Batch expiry/, await openAllSettings())
+    expect(figures()[2]).toContain('120 s')
+  })
+})
+
+describe('KRaft quorum', () => {
+  test('edits of nodes, latencies and the initial state are stored in the link and can be undone', async () => {
+    let form = await openPage('c1.answer.1').then(openAllSettings)
+    for (const summary of [/^Per node/, /^Latency per link/]) await userEvent.click(form.getByText(summary))
+    fireEvent.click(await form.findByRole('checkbox', { name: 'Same in both directions' }))
+    await click('Add an observer', form)
+    await type('Latency from n2 to n1', '300')
+    await choose('Initial state', 'elected', form)
+    await linkHas('#c1.e.answer.1&nodes=4&n4.observer=yes&start=elected&links=2-1-300')
+    form = await reload().then(openAllSettings)
+    expect(form.getByRole('combobox', { name: 'Initial state' })).toHaveValue('elected')
+    await userEvent.click(form.getByText(/^Per node/))
+    await click('Remove n4', form)
+    expect(form.getByText('3 voters')).toBeVisible()
+    await click('Undo', form)
+    expect(form.getByText('3 voters, 1 observer')).toBeVisible()
+  })
+
+  test('a request timeout of 1479 ms prevents the election, and 1480 ms does not', async () => {
+    await openPage('c1.answer.1').then(openAllSettings)
+    const name = 'Kafka 3.9.0, 2 s request timeout'
+    const variant = shown().scenario.variants.findIndex((each) => each.name === name)
+    const timeout = field(`controller.quorum.request.timeout.ms, ${name}`)
+    const elections = ['1479', '1480'].map((value) => {
+      enter(timeout, value)
+      return shown().readings[variant].elections.value
+    })
+    expect(elections).toEqual([0, 1])
+  })
+
+  test('the marks of the proposed minimum can be turned off', async () => {
+    const form = await openPage('c1.below.1').then(openAllSettings)
+    expect(form.getByText(/KIP-1236 rejects/)).toBeVisible()
+    fireEvent.click(form.getByRole('checkbox', { name: /proposed minimum/ }))
+    expect(form.queryByText(/KIP-1236 rejects/)).toBeNull()
+  })
+})
+
+describe('Replication', () => {
+  async function openPartition(): Promise<void> {
+    await openPage('c1.elr.1')
+    if (!part('#partition .section-body:not(:empty)')) await click('Partition')
+    await waitFor(() => expect(part('.where')).toHaveTextContent('step 5 of 9'))
+  }
+
+  test('a step added by keyboard replaces the steps after the cursor', async () => {
+    await openPartition()
+    for (let i = 0; i < 4; i++) await click('Previous step')
+    screen.getByRole('button', { name: 'B: fetch' }).focus()
+    await userEvent.keyboard('{ArrowUp}')
+    expect(screen.getByRole('button', { name: 'A: fetch' })).toHaveFocus()
+    await userEvent.keyboard('{ArrowDown}{ArrowDown}{Enter}')
+    expect(field('Schedule')).toHaveValue('produce a record; let C fetch')
+    expect(part('.where')).toHaveTextContent('step 2 of 2')
+    await userEvent.keyboard('{Control>}z{/Control}')
+    expect(part('.where')).toHaveTextContent('of 9')
+  })
+
+  test('the schedule accepts words and the short form, and is shown in words', async () => {
+    await openPartition()
+    const schedule = field('Schedule')
+    const [original, words] = [schedule.value, 'produce a record; crash A; mark A as failed']
+    const fill = async (value: string) => {
+      await userEvent.click(schedule)
+      fireEvent.change(schedule, { target: { value } })
+      await waitFor(() => expect(part('.where')).toHaveTextContent('of 3'))
+      expect(schedule).toHaveValue(value)
+      return shown().scenario
+    }
+    const fromShortForm = await fill('p; c A; d A')
+    await userEvent.tab()
+    expect(schedule).toHaveValue(words)
+    await userEvent.keyboard('{Control>}z{/Control}')
+    expect(schedule).toHaveValue(original)
+    expect(await fill(words)).toEqual(fromShortForm)
+    // Undo also works while the field has the focus.
+    await userEvent.keyboard('{Control>}z{/Control}')
+    expect(schedule).toHaveValue(original)
+  })
+})

@@ -1,0 +1,74 @@
+// The parts of test/compat that need the built page: some commands, the page's addresses, and what it has stored.
+
+import { spawn, spawnSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect } from '@playwright/test'
+import { assertIncludes, assertOutput, needsBuiltPage } from '../compat/surface.ts'
+import { packagedReleases } from '../support/corpus.ts'
+import { chooseFromMenu, copyFromShare, figure, holdTrials, OLD, openLab } from './lab.ts'
+import { test } from './sharedTab.ts'
+
+const cli = join(import.meta.dirname, '../../scripts/cli.mjs')
+
+async function expectServes({ args, matches }, cwd: string): Promise<void> {
+  const server = spawn(process.execPath, [cli, ...args], { cwd })
+  try {
+    let printed = ''
+    server.stdout.on('data', (text) => (printed += text))
+    await expect.poll(() => printed, { intervals: [50] }).toMatch(new RegExp(matches))
+  } finally {
+    server.kill()
+  }
+}
+
+for (const { name, folder, surface } of packagedReleases) {
+  for (const call of surface.calls.filter(needsBuiltPage))
+    test(`${name}: ${call.args.join(' ')}`, async () => {
+      if (call.serves) return expectServes(call, folder)
+      const newFolder = test.info().outputPath('site')
+      const args = call.args.map((each) => (each === 'NEW_FOLDER' ? newFolder : each))
+      const options = { cwd: folder, encoding: 'utf8', maxBuffer: 3_000_000, timeout: 60_000 }
+      const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args], options)
+      assertOutput(surface, call, { code: status, stdout, stderr })
+      if (call.writes) assertIncludes(readdirSync(newFolder), call.writes)
+    })
+
+  if (!surface.page) continue
+  const { links, localStorage: stored } = surface.page
+
+  test(`${name}: each address opens the overview, its step of a lesson, or the embed`, async ({ page }) => {
+    await holdTrials({ page })
+    const titles = new Map()
+    for (const link of links) {
+      const [, lesson, step = '1'] = link.split('/')
+      await page.goto(`/${link}`)
+      if (lesson) {
+        await expect(page.getByText(titles.get(lesson)).first()).toBeVisible()
+        await expect(page.getByRole('progressbar')).toHaveAttribute('value', step)
+      } else if (link === '#learn')
+        for (const id of Object.keys(surface.page.lessonSteps))
+          titles.set(
+            id,
+            (await page.locator(`.card[href="#learn/${id}/1"] strong`).textContent()).replace(/^\d+\. /, ''),
+          )
+      else {
+        await expect(figure(page, OLD)).toHaveText('262 s')
+        await expect(page.locator('.scenario')).toHaveCount(0)
+      }
+    }
+  })
+
+  test(`${name}: the stored theme, address, shortcuts and progress apply`, async ({ page }) => {
+    await holdTrials({ page })
+    await page.addInitScript((entries) => location.host && Object.assign(localStorage, entries), stored)
+    await openLab(page)
+    await expect(page.locator('html')).toHaveAttribute('data-theme', stored['timeout-lab.theme'])
+    expect(await copyFromShare(page, 'Copy link')).toContain(`${stored['timeout-lab.address']}#c1.`)
+    await chooseFromMenu(page, 'Help and keys')
+    await expect(page.getByLabel('Use single-letter shortcuts')).not.toBeChecked()
+    await openLab(page, 'learn')
+    await page.locator('.card[href^="#learn/record/"]').click()
+    await expect(page.getByRole('progressbar')).toHaveAttribute('value', stored['timeout-lab.learn.record'])
+  })
+}

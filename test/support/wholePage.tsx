@@ -1,0 +1,64 @@
+// The whole page without a browser, for tests that need neither layout nor real workers.
+
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react'
+import { onTestFinished, vi } from 'vitest'
+import { App } from '../../src/app/App.tsx'
+import { openInitialUrl, startUrlSync } from '../../src/app/state/addressBar.ts'
+import { runCurrentScenario } from '../../src/app/state/run.ts'
+import { setAppState } from '../../src/app/state/state.ts'
+import { stubCanvas } from './canvas.ts'
+import { enter } from './form.tsx'
+import { openLab } from './page.ts'
+
+let stopUrlSync = (): void => undefined
+
+function closePage(): void {
+  stopUrlSync()
+  cleanup()
+  history.replaceState(null, '', location.pathname)
+  sessionStorage.clear()
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+}
+
+/** Opens a link as a new tab does. */
+export async function openPage(link = ''): Promise<void> {
+  closePage()
+  onTestFinished(closePage)
+  stubCanvas()
+  vi.stubGlobal('matchMedia', (query) => Object.assign(new EventTarget(), { matches: query.includes('min-width') }))
+  vi.stubGlobal('scrollTo', () => undefined)
+  document.documentElement.scrollBy = () => undefined
+  history.replaceState(null, '', `#${link}`)
+  openLab()
+  setAppState({ run: undefined })
+  await openInitialUrl()
+  runCurrentScenario()
+  stopUrlSync = startUrlSync()
+  await act(async () => render(<App />))
+}
+
+export const reload = () => openPage(location.hash.slice(1))
+
+export async function click(name: string | RegExp, part = screen): Promise<void> {
+  const button = await part.findByRole('button', { name })
+  await act(async () => fireEvent.click(button))
+}
+
+export const field = (name: string) => screen.getByRole('textbox', { name })
+
+export const type = async (name: string, text: string) => enter(await screen.findByRole('textbox', { name }), text)
+
+export const headline = () => document.querySelector('h1')
+
+/** The result in each variant's band. */
+export const figures = () =>
+  [...document.querySelectorAll('.band-result > strong')].map(({ textContent }) => textContent.replace(/\s/g, ' '))
+
+/** Returns the queries of the dialog. */
+export async function openAllSettings() {
+  await click('All settings')
+  const form = within(await screen.findByRole('dialog', { name: 'All settings' }))
+  await form.findByText('Title')
+  return form
+}
