@@ -1,15 +1,20 @@
 // npm test: runs the checks of the source, the unit tests and the browser tests side by side. The last line is
 // "N passed, N failed". A check that is not a test runner counts as 1 test. A skipped test counts as failed.
+// With --quick, it runs only the types, the linter and QUICK_TESTS.
 
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, relative } from 'node:path'
 import { root } from './sources.mjs'
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const results = 'test-results/json'
 const MAX_WORKERS = 4
+const SLOWEST_FILES = 10
+const isQuick = process.argv.includes('--quick')
+/** Parts of paths: the digests of the released links, and the tests that need no analysis, sweep, recording or DOM. */
+const QUICK_TESTS = ['compat/links', 'test/core/', 'test/kafka/', '/simulation', 'test/export/', 'test/timeline/']
 /**
  * The unit tests allocate much, and run the same code with many kinds of scenario. By default, V8 spends a fifth of
  * the time on optimizing it again. A flag that this version of Node.js does not have is left out.
@@ -22,13 +27,16 @@ const V8_FLAGS = [
   '--retain-maps-for-n-gc=1000',
   '--no-flush-bytecode',
 ]
-const seconds = (from) => `${((performance.now() - from) / 1000).toFixed(1)} s`
+const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`
 
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
 // React tests need the development build, regardless of the shell's NODE_ENV.
 delete env.NODE_ENV
 
 const summary = []
+/** The time of each test file's tests, in ms. */
+const fileTimes = new Map()
+const addTime = (file, ms) => fileTimes.set(file, (fileTimes.get(file) ?? 0) + ms)
 let passed = 0
 let failed = 0
 let tested = 0
@@ -54,7 +62,7 @@ async function check(name, command, { count, also = {}, printsLater = false } = 
   })
   if (printsLater) console.log(`\n== ${name}\n${Buffer.concat(output)}`)
   if (problem) console.log(`${name}: ${problem}`)
-  note(name, !problem, count === undefined ? undefined : counted(name, count), seconds(began))
+  note(name, !problem, count === undefined ? undefined : counted(name, count), seconds(performance.now() - began))
   return !problem
 }
 
@@ -85,6 +93,7 @@ const report = (file) => JSON.parse(readFileSync(join(root, results, file), 'utf
 
 function vitestCounts() {
   const { testResults } = report('vitest.json')
+  for (const { name, startTime, endTime } of testResults) addTime(relative(root, name), endTime - startTime)
   const tests = testResults.flatMap((file) => file.assertionResults)
   // A file that cannot be loaded has no tests, but counts as a failure.
   const broken = testResults.filter((file) => file.status === 'failed' && file.assertionResults.length === 0)
@@ -92,8 +101,12 @@ function vitestCounts() {
   return { pass, fail: tests.length - pass + broken.length }
 }
 
+const specsOf = ({ specs, suites = [] }) => [...specs, ...suites.flatMap(specsOf)]
+
 function playwrightCounts() {
-  const { stats, errors } = report('playwright.json')
+  const { stats, errors, suites } = report('playwright.json')
+  for (const { file, tests } of suites.flatMap(specsOf))
+    for (const { duration } of tests.flatMap((test) => test.results)) addTime(join('test', 'browser', file), duration)
   return { pass: stats.expected, fail: stats.unexpected + stats.flaky + stats.skipped + errors.length }
 }
 
@@ -110,7 +123,8 @@ function checkUnits() {
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`
-  return check('unit tests and recordings', `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${options}`, {
+  const files = isQuick ? `--project=core ${QUICK_TESTS.join(' ')}` : ''
+  return check('unit tests', `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${files} ${options}`, {
     count: vitestCounts,
     also: { VITEST_MAX_WORKERS: String(workers) },
     printsLater: true,
@@ -122,7 +136,7 @@ async function checkSource() {
     ['types', 'tsc --noEmit'],
     ['types of the core', 'tsc -p tsconfig.core.json'],
     ['format and lint', scripts.lint + colors],
-    ['dead code', scripts.unused],
+    ...(isQuick ? [] : [['dead code', scripts.unused]]),
   ])
     await check(name, command, { printsLater: true })
 }
@@ -137,7 +151,11 @@ async function checkPage() {
   })
 }
 
-await Promise.all([checkSource(), checkUnits(), checkPage()])
+await Promise.all([checkSource(), checkUnits(), isQuick || checkPage()])
+
+console.log(`\nThe ${SLOWEST_FILES} slowest files:`)
+for (const [file, ms] of [...fileTimes].sort(([, a], [, b]) => b - a).slice(0, SLOWEST_FILES))
+  console.log(`${seconds(ms).padStart(15)}  ${file}`)
 
 console.log(`\n${summary.join('\n')}`)
 if (failed > 0 || tested === 0) process.exitCode = 1
