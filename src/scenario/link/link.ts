@@ -59,24 +59,15 @@ const paramsOfPreset = memoize(({ scenario }: Preset): LinkParams => linkParamsO
 /** Writes the differences from the preset that gives the shortest link. An earlier revision wins a tie, so links stay. */
 function encodeReadable(scenario: Scenario): string {
   const params = linkParamsOf(scenario)
-  const escapedLengths = new Map([...params].map(([key, value]) => [key, escapeValue(value).length]))
-  const { preset, change } = relatedPresets(scenario)
+  const { preset, change, link } = relatedPresets(scenario)
     .filter((preset) => scenario.vary || !preset.scenario.vary)
     .map((preset) => {
       const change = diffParams(params, paramsOfPreset(preset))
-      // Writing each link only to measure it would take most of the time.
-      let length = nameOf(preset).length + (change.size > 0 ? withChecksum('e.').length : 0)
-      for (const key of change.keys()) length += `&${key}=`.length + (escapedLengths.get(key) ?? 0)
-      return { preset, change, length }
+      return { preset, change, link: encodeEdits(preset, [...change]) }
     })
-    .reduce((a, b) => ((b.length - a.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
-  return encodeEdits(
-    preset,
-    rewordEdits(scenario, preset, change) === scenario ? [...change] : [...change, KEEP_WORDING],
-  )
+    .reduce((a, b) => ((b.link.length - a.link.length || b.preset.revision - a.preset.revision) < 0 ? b : a))
+  return rewordEdits(scenario, preset, change) === scenario ? link : encodeEdits(preset, [...change, KEEP_WORDING])
 }
-
-const nameOf = ({ link, revision }: Preset): string => `${link}.${revision}`
 
 const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Scenario =>
   withCurrentWording(scenario, { preset, inherits: (variant) => !change.has(`v${variant + 1}.name`) })
@@ -85,7 +76,7 @@ const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Sc
 export const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
 function encodeEdits(preset: Preset, pieces: readonly (readonly [key: string, value: string])[]): string {
-  const name = nameOf(preset)
+  const name = `${preset.link}.${preset.revision}`
   if (pieces.length === 0) return CODEC + name
   // The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
   const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
