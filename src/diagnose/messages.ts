@@ -656,7 +656,8 @@ const consumerMessages: readonly Message[] = [
     source: 'OffsetFetcher',
     settings: [API, REQUEST],
     values: (ms) => ({ [API]: elapsed(ms, 60_000) }),
-    meaning: 'A leader did not return its offsets. Before Kafka 3.0, endOffsets() has request.timeout.ms as its limit.',
+    meaning:
+      'A leader did not return its offsets. Before Kafka 3.0.1, and in 3.1.0, endOffsets() has request.timeout.ms as its limit.',
     causes: ['no-leader', 'advertised', 'broker-down'],
     run: { situation: 'endOffsets', endsIn: callTimesOut },
   },

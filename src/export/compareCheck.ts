@@ -4,15 +4,19 @@ import { formatCount, formatList } from '../core/text/grammar.ts'
 import type { Run } from '../results/run.ts'
 import { variantName } from '../results/variantNames.ts'
 import { parseCheck } from '../scenario/link/check.ts'
-import type { Scenario } from '../scenario/scenario.ts'
 import { corrections, correctionsSince } from './corrections.ts'
 import { haveSameFigure, TOO_LONG, variantDigestsOf } from './resultCheck.ts'
 
 /** Where a check came from. */
 export type CheckSource = 'link' | 'file'
 
-/** Unless the results differ, `text` fits on one line of a phone. */
-type Comparison = { readonly kind: 'same' | 'different' | 'unchecked'; readonly text: string }
+type Comparison = {
+  readonly kind: 'same' | 'different' | 'unchecked'
+  /** 1 sentence. Unless the results differ, it fits on one line of a phone. */
+  readonly text: string
+  /** If the results differ: in which variants, and the corrected rules that apply to those. */
+  readonly details?: readonly string[]
+}
 
 /** `check` may be any text: a damaged check gives `unchecked`. */
 export function compareCheck(check: string, run: Run, source: CheckSource = 'link'): Comparison {
@@ -21,19 +25,27 @@ export function compareCheck(check: string, run: Run, source: CheckSource = 'lin
   if (sent?.variants.length !== traces.length)
     return { kind: 'unchecked', text: `Results not checked: the ${source} was cut or edited.` }
   const comparable = variantDigestsOf(run)
-    .map((now, index) => ({ now, before: sent.variants[index], name: `“${variantName(scenario, index)}”` }))
+    .map((now, index) => ({ index, now, before: sent.variants[index], name: `“${variantName(scenario, index)}”` }))
     .filter(({ now, before }) => now !== TOO_LONG && before !== TOO_LONG)
   const changed = comparable.filter(({ now, before }) => now !== before)
   if (changed.length === 0) return withoutDifference(comparable.length, traces.length, source)
   const inEvents = changed.filter(({ now, before }) => haveSameFigure(now, before))
   const inFigure = changed.filter((variant) => !inEvents.includes(variant))
-  const sentences = [
-    `The results have changed since the ${source} was made.`,
-    ...describeChange('The main figure differs', inFigure),
-    ...describeChange('Some events differ', inEvents),
-    describeCause(sent.revision, scenario, source),
-  ]
-  return { kind: 'different', text: sentences.join(' ') }
+  const rules = correctionsSince(
+    sent.revision,
+    scenario,
+    changed.map(({ index }) => index),
+  ).map(({ text }) => text)
+  const { cause, details } = causeOf(rules, sent.revision, source)
+  return {
+    kind: 'different',
+    text: `${inFigure.length > 0 ? 'The results have' : 'Some events have'} changed since the ${source} was made, ${cause}.`,
+    details: [
+      ...describeChange('The main figure differs', inFigure),
+      ...describeChange('Some events differ', inEvents),
+      ...details,
+    ],
+  }
 }
 
 function withoutDifference(checked: number, total: number, source: CheckSource): Comparison {
@@ -45,13 +57,22 @@ function withoutDifference(checked: number, total: number, source: CheckSource):
 const describeChange = (what: string, variants: readonly { readonly name: string }[]): readonly string[] =>
   variants.length === 0 ? [] : [`${what} for ${formatList(variants.map(({ name }) => name))}.`]
 
-function describeCause(revision: number, scenario: Scenario, source: CheckSource): string {
+function causeOf(
+  rules: readonly string[],
+  revision: number,
+  source: CheckSource,
+): { cause: string; details: readonly string[] } {
   if (revision > corrections.length) {
     const more = formatCount(revision - corrections.length, 'more corrected rule')
-    return `The ${source} is from a newer version with ${more}. Update Timeout Lab, then open it again.`
+    return {
+      cause: 'because it is from a newer version',
+      details: [`That version has ${more}. Update Timeout Lab, then open the ${source} again.`],
+    }
   }
-  const since = correctionsSince(revision, scenario)
-  return since.length > 0
-    ? `Rules corrected since then: ${since.map(({ text }) => text).join(' ')}`
-    : `No corrected rule explains this. Unless the ${source} was edited, please include it in a bug report.`
+  return rules.length > 0
+    ? { cause: 'because the simulation was corrected', details: rules }
+    : {
+        cause: 'and no corrected rule explains it',
+        details: [`Unless the ${source} was edited, please include it in a bug report.`],
+      }
 }

@@ -45,7 +45,7 @@ const expectedLines = {
     '[coordinator]-->>[consumer 1]: 9283 ms: Heartbeat response, REBALANCE_IN_PROGRESS',
     '[consumer 1]->>[coordinator]: 9283 ms: JoinGroup',
     '[consumer 1]->>[coordinator]: 9355 ms: SyncGroup',
-    '[consumer 2]->>[coordinator]: 9000 ms: ConsumerGroupHeartbeat to leave',
+    '[consumer 2]->>[coordinator]: 9308 ms: ConsumerGroupHeartbeat to leave',
   ],
 }
 

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../src/core/trace/trace.ts'
 import { compareCheck } from '../../src/export/compareCheck.ts'
-import { corrections } from '../../src/export/corrections.ts'
+import { corrections, correctionsSince } from '../../src/export/corrections.ts'
 import { checkedLink, checkOf, variantDigestsOf } from '../../src/export/resultCheck.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { labs } from '../../src/labs/index.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
+import { fromValue } from '../../src/scenario/file.ts'
 import { checkIn, formatCheck } from '../../src/scenario/link/check.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import { limits } from '../../src/scenario/scenario.ts'
@@ -81,19 +82,26 @@ describe('the comparison', () => {
   })
 
   test('says what differs in each variant', () => {
-    const { kind, text } = compare(corrections.length, changed)
+    const { kind, text, details } = compare(corrections.length, changed)
     expect(kind).toBe('different')
-    expect(text).toContain('figure differs for “Kafka 2.7”. Some events differ for “Kafka 2.6”. No corrected rule')
+    expect(text).toBe('The results have changed since the link was made, and no corrected rule explains it.')
+    expect(details.slice(0, 2)).toEqual([
+      'The main figure differs for “Kafka 2.7”.',
+      'Some events differ for “Kafka 2.6”.',
+    ])
   })
 
   test('names only later corrections that can affect the scenario', () => {
-    const { text } = compare(1, changed)
-    const named = corrections.slice(0, 4).filter((correction) => text.includes(correction.text))
+    const { text, details } = compare(1, changed)
+    expect(text).toBe('The results have changed since the link was made, because the simulation was corrected.')
+    const named = corrections.slice(0, 4).filter((correction) => details.includes(correction.text))
     expect(named.map(({ id }) => id)).toEqual(['first-update-and-address'])
   })
 
   test('asks for an update if the sender had more corrections', () => {
-    expect(compare(corrections.length + 2, changed).text).toContain('2 more corrected rules. Update Timeout Lab')
+    expect(compare(corrections.length + 2, changed).details.at(-1)).toContain(
+      '2 more corrected rules. Update Timeout Lab',
+    )
   })
 
   test('skips runs beyond the event limit of the page', () => {
@@ -107,4 +115,17 @@ describe('the comparison', () => {
   test('does not use a check of another number of variants', () => {
     expect(compare(0, traces.slice(0, 1)).kind).toBe('unchecked')
   })
+})
+
+test.each([
+  ['4.4', 'classic', 'crash', []],
+  ['4.4', 'classic', 'pause', ['backlog-after-expired-session']],
+  ['0.11', undefined, 'pause', ['reading-without-the-group']],
+  ['4.1', 'consumer', 'pause', ['sticky-assignors', 'late-poll-timer']],
+  ['4.4', 'consumer', 'pause', ['skipped-poll-event', 'sticky-assignors', 'late-poll-timer']],
+])('a group of %s with the protocol %s and a %s has the special corrections %j', (kafka, protocol, kind, ids) => {
+  const variants = [{ kafka, config: protocol ? { 'group.protocol': protocol } : {} }]
+  const group = fromValue({ lab: 'groups', world: { faults: [{ kind, node: 0, at: 1000 }] }, variants }).scenario
+  const general = ['steps-of-a-rebalance', 'group-timers', 'lag-after-backlog']
+  expect(correctionsSince(0, group).flatMap(({ id }) => (general.includes(id) ? [] : id))).toEqual(ids)
 })

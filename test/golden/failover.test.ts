@@ -46,6 +46,11 @@ describe('the comparison fails', () => {
     expect(result).toMatchObject({ passed: false, line: expect.stringContaining('gaps: expected') })
   })
 
+  test('if the real producer loses 1 record and the simulated one none', () => {
+    const result = withFirstCases('4.4.0/default/crash/1', ({ cases }) => Object.assign(cases[0].seen, { lost: 1 }))
+    expect(result).toMatchObject({ passed: false, line: expect.stringContaining('lost: expected 1, got 0') })
+  })
+
   test('if a recording is malformed, with the place', () => {
     const result = withFirstCases('4.4.0/default/silent/1', ({ cases }) => Object.assign(cases[1], { replicas: 'AX' }))
     expect(result).toMatchObject({ aside: 'unreadable', line: expect.stringContaining('replicas') })

@@ -8,8 +8,11 @@ import { replayRecording } from '../../src/cli/replay/layers.ts'
 import { readRecordings } from '../../src/cli/replay/read.ts'
 import type { Event } from '../../src/cli/replay/recording.ts'
 
-const recordings = readRecordings(fileURLToPath(new URL('groups.real.jsonl.gz', import.meta.url)))
-if (typeof recordings === 'string') throw new Error(recordings)
+const recordings = ['real', 'found'].flatMap((name) => {
+  const read = readRecordings(fileURLToPath(new URL(`groups.${name}.jsonl.gz`, import.meta.url)))
+  if (typeof read === 'string') throw new Error(read)
+  return read
+})
 
 /** A case that fails uses all of its seeds. The unchanged cases below pass with this many for each member. */
 const FEW_SEEDS = 100

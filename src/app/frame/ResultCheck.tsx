@@ -8,7 +8,7 @@ const dismiss = (): void => setAppState({ received: undefined })
 
 /** Says whether a run has the results that its sender saw. Only a difference takes room on the page. */
 export default function ResultCheck({ received, run }: { readonly received: ReceivedCheck; readonly run: Run }) {
-  const { kind, text } = useMemo(() => {
+  const { kind, text, details } = useMemo(() => {
     return compareCheck(received.check, run, received.source)
   }, [received, run])
   if (kind !== 'different')
@@ -20,7 +20,14 @@ export default function ResultCheck({ received, run }: { readonly received: Rece
   return (
     <div className="notices">
       <div className="notice warn" role="alert">
-        <p>{text}</p>
+        <details className="result-changes">
+          <summary>{text}</summary>
+          <ul>
+            {details?.map((detail) => (
+              <li key={detail}>{detail}</li>
+            ))}
+          </ul>
+        </details>
         <button type="button" className="icon bare" aria-label="Close this notice" onClick={dismiss}>
           <Icon name="remove" />
         </button>

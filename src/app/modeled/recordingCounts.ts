@@ -77,12 +77,12 @@ export const groupCases: { readonly [release: string]: number } = {
   '0.9.0.1': 6,
   '0.10.0.1': 7,
   '0.10.1.1': 7,
-  '2.3.1': 8,
+  '2.3.1': 9,
   '2.4.1': 2,
   '3.1.2': 1,
-  '3.9.1': 17,
+  '3.9.1': 18,
   '4.1.2': 7,
-  '4.4.0': 40,
+  '4.4.0': 41,
 }
 
 /** Runs of real clusters in which a broker fails, by the brokers' release. */

@@ -27,7 +27,10 @@ export const run: Command = {
     const result = simulate(scenario, format.rowLimit, terminal)
     const analysis = values.quick ? undefined : await analyze(result, terminal)
     await writeParts(await format.write({ ...result, analysis }, settings), terminal)
-    if (check !== undefined) terminal.warn(compareCheck(check, result, source).text)
+    if (check !== undefined) {
+      const { text, details = [] } = compareCheck(check, result, source)
+      for (const line of [text, ...details.map((detail) => `  ${detail}`)]) terminal.warn(line)
+    }
     return EXIT.fine
   },
 }

@@ -227,6 +227,7 @@ const list = [
   'COORDINATOR_NOT_AVAILABLE',
   'UNKNOWN_TOPIC_OR_PARTITION',
   'UnknownTopicOrPartitionException',
+  'follower backs off',
 ] as const
 
 /** A string that a trace can contain. */

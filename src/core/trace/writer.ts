@@ -71,7 +71,7 @@ export class TraceWriter {
   constructor(
     private readonly lab: string,
     readonly subjects: readonly Subject[],
-    private readonly limit = Number.POSITIVE_INFINITY,
+    public limit = Number.POSITIVE_INFINITY,
     private readonly full: () => void = () => undefined,
   ) {
     sparePage = undefined
@@ -110,6 +110,11 @@ export class TraceWriter {
     const row = this.row(at, subject, kind, rule, cause, armedBy)
     this.threeFields(a, b, c)
     return row
+  }
+
+  /** Lowers the limit, so that the next row exceeds it. */
+  reachLimit(): void {
+    this.limit = this.rows
   }
 
   private startNewPage(): void {

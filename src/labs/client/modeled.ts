@@ -165,7 +165,7 @@ export const modeledCalls: readonly ModeledFact[] = [
   {
     title: 'List of consumer calls',
     models:
-      'One thread calls poll(), position(), committed(), commitSync(), endOffsets() and partitionsFor() on a consumer with a group.id. Its only partition always has records. The first broker leads it, and the last is the coordinator. A call finds the coordinator or the leader, sends its request and retries until its timeout. poll() then returns no records, and the others throw. Before 2.0, only endOffsets() and partitionsFor() have a limit for this. The recordings cover 2.8, 3.9 and 4.4.',
+      'One thread calls poll(), position(), committed(), commitSync(), endOffsets() and partitionsFor() on a consumer with a group.id. Its only partition always has records. The first broker leads it, and the last is the coordinator. A call finds the coordinator or the leader, sends its request and retries until its timeout. poll() then returns no records, and the others throw. Before 2.0, only endOffsets() and partitionsFor() have a limit for this. Before 3.0.1, and in 3.1.0, the limit of endOffsets() is request.timeout.ms. The recordings cover 2.8, 3.9 and 4.4.',
     leavesOut:
       'Heartbeats, rebalances and automatic commits. Joining the group takes 1 request. Prefetching, long polls and the validation of positions. The separate connection to the coordinator. The background thread of group.protocol=consumer. All releases use the retry loops of 4.3.',
     held: 'real incidents',
@@ -175,7 +175,7 @@ export const modeledCalls: readonly ModeledFact[] = [
     models:
       'listTopics() first waits for metadata. Each attempt then lasts up to request.timeout.ms, and retries limits their number. KafkaAdminClient has its own loop, which differs from the producer’s. If no node is available, it rebootstraps (KIP-899, the default since 4.0) and starts an additional metadata request. It disconnects from a node that is not ready within request.timeout.ms (KAFKA-12432). That rule is recorded for 3.9 and 4.4. Its start in 3.0, and all attempts after the client has metadata, are taken from Kafka’s source code only.',
     leavesOut:
-      'metadata.recovery.rebootstrap.trigger.ms (KIP-1102). Calls to the controller or to a specific broker. Shutdown.',
+      'metadata.recovery.rebootstrap.trigger.ms (KIP-1102). Calls to the controller or to a specific broker. Shutdown. A race in the first metadata request: its deadline falls on the same ms as that of its node. If select() returns late, the client stays with a bootstrap server that does not respond. Here that happens always or never. A real client does both.',
     held: 'real calls',
   },
 ]

@@ -34,12 +34,17 @@ export const model: LabModel = {
     return [...[...new Set(adjusted)].map((text) => [text]), ...coverageRemarks(scenario, indexes)]
   },
   verification(scenario) {
-    const { config, faults } = compile(scenario, 0)
+    const { config, faults, workload } = compile(scenario, 0)
     const { heartbeatInterval, sessionCheckInterval, lagTime } = config
     const kill = { kind: 'kill', node: 0, at: 2 * heartbeatInterval, on: true }
     const hasLag = faults.some(({ kind }) => kind === 'cut replication') || lagTime < config.sessionTimeout
     return {
-      period: hasLag ? Math.floor(lagTime / 2) : Math.max(heartbeatInterval, sessionCheckInterval),
+      period: Math.max(
+        hasLag ? Math.floor(lagTime / 2) : 0,
+        heartbeatInterval,
+        sessionCheckInterval,
+        workload.recordEvery,
+      ),
       usualFaults: [
         { label: 'if the leader is killed', fault: kill, measures: ['outage', 'lost', 'failed'] },
         {

@@ -13,7 +13,7 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Elections',
     models:
-      'The candidates are the ISR, then the ELR, then the last leader, and with an unclean election any replica. Brokers apply each change after the metadata delay. Until then, a replaced leader accepts writes.',
+      'The candidates are the ISR, then the ELR, then the last leader, and with an unclean election any replica. Each broker applies a change after its own delay. Until then, a replaced leader accepts writes. A follower that is ahead of the new leader backs off for replica.fetch.backoff.ms.',
     leavesOut: 'Preferred leader elections, which by default move a leader back within 5 min, and reassignments.',
     held: 'real failovers',
   },
@@ -34,7 +34,7 @@ export const modeledFailover: readonly ModeledFact[] = [
 ]
 
 export const failoverLimitations: readonly string[] = [
-  'In a real cluster, acks=all can stop for 1 s more after an election, if a follower learns of it before the new leader. Here all brokers learn of it at the same time.',
+  'The metadata delay and its spread depend on the machines, and so does the number of records that a controlled shutdown loses with acks=1. Each broker keeps its delay for the whole run.',
   'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
   'A topic has 1 producer, which has the same release as the brokers. Other producers would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
 ]

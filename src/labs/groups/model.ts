@@ -17,6 +17,10 @@ import { variantRun } from './results/variantRun.ts'
 import { groupWorldOf } from './scenario/compile.ts'
 import type { GroupWorld } from './scenario/world.ts'
 
+/** With a backlog, all consumers start a full batch at time 0, whatever the seed. In ms. */
+const batchPeriodOf = ({ backlog, timePerRecord, config }: GroupWorld): number =>
+  Math.min(backlog, config.maxPollRecords) * timePerRecord
+
 export const model: LabModel = {
   compile: groupWorldOf,
   describe,
@@ -32,7 +36,7 @@ export const model: LabModel = {
     const { heartbeatInterval } = world.config
     const crash = { kind: 'crash', node: 0, at: 2 * heartbeatInterval, on: true }
     return {
-      period: heartbeatInterval,
+      period: Math.max(heartbeatInterval, world.recordEvery, batchPeriodOf(world)),
       cautionFor: (key) => describeMissingMargin(world, key),
       usualFaults: [
         { label: 'if a consumer crashes', fault: crash, measures: ['unread'] },

@@ -36,6 +36,7 @@ export const modeledGroup: readonly ModeledFact[] = [
 
 export const groupLimitations: readonly string[] = [
   'Consumer groups have no FindCoordinator requests, request timeouts or TCP backoff. A real consumer can take longer to recover from a cut link or a coordinator move. No recording covers these faults or slow links.',
+  'Before 1.0 and with the consumer protocol, a consumer that wakes from a long pause reads only 1 more record per partition. A real one reads more if its next fetch returns before its heartbeat.',
   'A moving coordinator does not respond, so a consumer notices it after its session timeout. If the broker refuses connections, a real consumer before 2.5 stops reading sooner.',
   'A cooperative consumer of 3.2.0 with auto-commit may never finish its commit before a join (KAFKA-14024). Here it behaves as in 3.2.1.',
   'A group reads 1 topic, and its consumers and its broker have the same release. The old consumers were recorded with a 3.9.1 broker.',

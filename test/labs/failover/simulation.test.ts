@@ -62,8 +62,8 @@ describe('the outage', () => {
     ['so does one with ZooKeeper', { ...zookeeper, faults: [fault('shut down', 0, 10_000)] }, 0, 500],
     ['a restart is a controlled shutdown', { faults: [fault('restart', 0, 10_000)] }, 0, 500],
     [
-      'a rolling restart of 3 replicas causes almost none',
-      { config: MIN_ISR, faults: [fault('rolling restart', 0, 5000)] },
+      'a rolling restart of 3 replicas causes almost none if all brokers learn of it together',
+      { config: MIN_ISR, workload: { metadataSpread: 0 }, faults: [fault('rolling restart', 0, 5000)] },
       0,
       500,
     ],

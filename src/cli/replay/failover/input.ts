@@ -83,6 +83,7 @@ export function failoverInputOf(recording: RecordedFailover, setup: CaseSetup, s
       phasesOf(recording, input, seededPhases(input, broker), BROKERS[broker], zero),
     ),
     timing: timingOf(recording, setup, seed),
+    metadataAge: 0,
   }
 }
 
@@ -143,12 +144,28 @@ function faultsOf(world: RecordedFailover['input']['world'], zero: number): Faul
       ? {
           kind,
           node: BROKERS.indexOf(broker),
-          at: zero + at,
+          at: Math.max(zero + at, 0),
           ...(until !== undefined && { until: zero + until }),
           on: true,
         }
       : []
   })
+}
+
+/** On a busy machine, the followers may not have fetched the last record when a broker is killed or paused. */
+export function withLateFetches({ input, ...recording }: RecordedFailover): RecordedFailover {
+  const cuts = input.world
+    .filter(([, action]) => action === 'kill' || action === 'stop')
+    .flatMap(([at, , failed]) =>
+      [...BROKERS.replace(failed, '')].flatMap(
+        (broker) =>
+          [
+            [at - input.recordsEveryMs, 'cut', broker],
+            [at + 1, 'heal', broker],
+          ] as const,
+      ),
+    )
+  return { ...recording, input: { ...input, world: [...cuts, ...input.world] } }
 }
 
 /** A request that was open at the fault is delayed until about then. The seed decides how far it gets. */

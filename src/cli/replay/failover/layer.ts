@@ -22,7 +22,15 @@ import {
   tuple,
   value,
 } from '../shape.ts'
-import { actions, BROKERS, type CaseSetup, failoverInputOf, faultTimeOf, type RecordedFailover } from './input.ts'
+import {
+  actions,
+  BROKERS,
+  type CaseSetup,
+  failoverInputOf,
+  faultTimeOf,
+  type RecordedFailover,
+  withLateFetches,
+} from './input.ts'
 
 type SessionEvent = readonly [at: number, what: string, broker: string]
 type State = readonly [at: number, leader: string | null, isr: string, ...elr: string[]]
@@ -130,13 +138,16 @@ function replayCase(
   recording: FailoverRecording,
   setup: FailoverRecording['cases'][number],
 ): { seed?: number; problem: string | undefined } {
-  let problem: string | undefined
-  for (let seed = 0; seed < SEEDS; seed++) {
-    const input = failoverInputOf(recording, setup, seed)
+  const problemWith = (input: FailoverInput): string | undefined => {
     const { trace } = runToEnd(simulateFailover(input, input.world.until))
     const simulated = observe(trace, input, faultTimeOf(setup))
-    const found =
-      sessionProblem(recording.seen, simulated.sessions) ?? problemOf(setup, simulated, recording.input.until)
+    return sessionProblem(recording.seen, simulated.sessions) ?? problemOf(setup, simulated, recording.input.until)
+  }
+  let problem: string | undefined
+  for (let seed = 0; seed < SEEDS; seed++) {
+    let found = problemWith(failoverInputOf(recording, setup, seed))
+    if (found && setup.seen.lost && seed > 0)
+      found = problemWith(failoverInputOf(withLateFetches(recording), setup, seed))
     problem ??= found
     if (found === undefined) return { seed, problem }
   }
@@ -242,7 +253,9 @@ function countProblem(seen: Seen, simulated: Seen): string | undefined {
   }
   for (const name of ['lost', 'duplicates', 'failedButWritten'] as const) {
     const [real, own] = [seen[name] ?? 0, simulated[name] ?? 0]
-    if (real === 0 && name !== 'failedButWritten' ? own > 0 : !isClose(real, own)) return mismatch(name, real, own)
+    const isInvented = name !== 'failedButWritten' && real === 0 && own > 0
+    const isMissed = name === 'lost' && real > 0 && own === 0
+    if (isInvented || isMissed || !isClose(real, own)) return mismatch(name, real, own)
   }
   return undefined
 }

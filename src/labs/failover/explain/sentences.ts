@@ -113,9 +113,10 @@ function describeWrites({ trace, row, field, broker }: Event): string {
     writable: 'can acknowledge writes',
     'leader failed': `is still assigned to ${broker('broker')}, which does not work`,
     'follower failed': `waits for ${broker('broker')}, which is still in the ISR`,
-    election: 'waits until its leader has applied the controller’s change',
+    election: 'waits until its replicas have applied the controller’s change',
     'no leader': 'has no leader',
     'too few replicas': 'has fewer in-sync replicas than min.insync.replicas',
+    'follower backs off': `waits for ${broker('broker')}, which backs off after a failed fetch`,
     'high watermark stuck': 'acknowledges nothing until its next append',
   }
   return `Partition ${field('partition')} ${texts[wordAt(trace, row, 'state') as kind.WriteState]}.`

@@ -16,6 +16,7 @@ const partNames: { readonly [kind in Part['kind']]: string } = {
   'no leader': 'no leader',
   'too few replicas': 'too few in-sync replicas',
   'high watermark stuck': 'high watermark is stuck',
+  'follower backs off': 'follower backs off',
   'producer waits': 'producer waits',
   backoff: 'backoff',
   request: 'request',

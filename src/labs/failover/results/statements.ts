@@ -87,7 +87,15 @@ function partStatement(run: Described, part: Part): Statement | undefined {
         'shrinkReleasesWrites',
       )
     case 'election':
-      return statement(['the brokers take ', timeOf(part), ' to apply the change'], 'metadataDelay')
+      return statement(['the brokers take ', timeOf(part), ' to apply the change'], 'metadataDelay', 'metadataSpread')
+    case 'follower backs off':
+      return statement(
+        [
+          'a follower learns of the change before the leader, so its fetch fails and it waits for ',
+          setting(keys.fetchBackoff),
+        ],
+        'metadataSpread',
+      )
     case 'backoff':
       return statement(
         ['the producer backs off for ', timeOf(part), ' before it finds the leader'],
@@ -131,7 +139,10 @@ function waitStatement(
 ): Statement {
   const { key } = timerOf(trace, wait)
   const { partition = 0, from = 0 } = longest ?? {}
-  const period = periods[partition].findLast((each) => each.from <= part.from)
+  // A new leader can still wait for its followers, so it can have several periods.
+  const period = periods[partition].findLast(
+    (each, n, all) => each.from <= part.from && each.leader !== all[n - 1]?.leader,
+  )
   const isReplaced = period !== undefined && period.leader !== part.broker && period.from > from
   const start: RichTextParts = isReplaced
     ? ['the leader moves after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
@@ -141,7 +152,7 @@ function waitStatement(
   return statement([...waits, ' to respond, because ', setting(key), ' has not passed'], 'faults')
 }
 
-function lossStatements({ trace, lossRow, setting, input }: Described): Statement[] {
+function lossStatements({ trace, lost, lossRow, setting, input }: Described): Statement[] {
   if (lossRow < 0) return []
   const acks = [' (', setting('acks'), ')']
   if (hasKind(trace, lossRow, TRUNCATED))
@@ -149,11 +160,19 @@ function lossStatements({ trace, lossRow, setting, input }: Described): Statemen
       statement(
         ['a leader that was already replaced accepts the records on its own', ...acks, ', and then truncates its log'],
         'metadataDelay',
+        'metadataSpread',
       ),
     ]
   if (!hasKind(trace, lossRow, PARTITION))
     return [statement(['the producer does not notice that the records reach no leader', ...acks])]
   const leader = brokerName(trace, fieldOf(trace, lossRow, 'leader'))
+  if (lossRow < lost[0] && !input.config.waitsForIsr)
+    return [
+      statement(
+        [`the old leader still acknowledges records after ${leader} has replaced it`, ...acks],
+        'metadataSpread',
+      ),
+    ]
   const { setting: allowedBy } = ruleOf(trace, lossRow)
   const early = statement(
     [`the records count as written before ${leader} has them`, ...acks, ', and it becomes the leader'],

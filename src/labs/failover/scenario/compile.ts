@@ -7,7 +7,7 @@ import { withRandomness } from '../../../models/client/compile/compile.ts'
 import { compileProducer } from '../../../models/client/compile/producer.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
-import { endOf, type Scenario, withWorld } from '../../../scenario/scenario.ts'
+import { endOf, limits, type Scenario, withWorld } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
@@ -16,8 +16,11 @@ import { failoverOf } from './format.ts'
 import { keys } from './settingKeys.ts'
 import type { ClusterConfig, FailoverInput } from './world.ts'
 
+/** Of all variants together. With their records and logs, this many rows fit into 1 GB. */
+const MAX_ROWS = 6_000_000
+
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
-export function compile(scenario: Scenario, variant: number, rowLimit?: number): FailoverInput {
+export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): FailoverInput {
   const workload = failoverOf(scenario)
   const { partitions, recordSize, replicas, tickTime } = workload
   const spec = variantOf(scenario, variant)
@@ -32,7 +35,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit?: number):
   const ofClient = withWorld(scenario, { workload: produce, service: Math.max(scenario.world.service, 1) })
   const world = worldOf(ofClient, variant)
   const { length: brokers } = world.nodes
-  const client = { ...compileClient(ofClient, variant, setting, rowLimit), cluster: { lab: scenario.lab } }
+  const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
+  const client = { ...compileClient(ofClient, variant, setting, ownRows), cluster: { lab: scenario.lab } }
   const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
   const config = configOf(setting, behavior, tickTime)
   return {

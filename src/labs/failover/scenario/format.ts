@@ -10,12 +10,21 @@ import { childPath } from '../../../scenario/parse/reader.ts'
 import { defaultBrokerNode, type Scenario } from '../../../scenario/scenario.ts'
 import type { LabFormat } from '../../lab.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
-import { defaultFailover, type Failover, failoverBounds, failoverFields, MAX_BROKERS } from './types.ts'
+import {
+  DEFAULT_METADATA_SPREAD,
+  defaultFailover,
+  type Failover,
+  failoverBounds,
+  failoverFields,
+  MAX_BROKERS,
+} from './types.ts'
 
-/** Throws if the scenario belongs to another lab. */
-export function failoverOf({ world: { workload } }: Scenario): Failover {
+const defaults: Required<Failover> = { ...defaultFailover, metadataSpread: DEFAULT_METADATA_SPREAD }
+
+/** The workload with all defaults. Throws if the scenario belongs to another lab. */
+export function failoverOf({ world: { workload } }: Scenario): Required<Failover> {
   assert(workload.kind === 'failover', 'the scenario is not about a failover')
-  return workload
+  return { ...defaults, ...workload }
 }
 
 export const format: LabFormat = {
@@ -24,10 +33,9 @@ export const format: LabFormat = {
   readWorkload(input, path, nodes, reader) {
     const fields = reader.fields(input, path, ['kind', ...failoverFields])
     if (!fields) return undefined
-    const numbers = failoverFields.map((key) => [
-      key,
-      reader.integer(fields.get(key), childPath(path, key), failoverBounds[key], defaultFailover[key]),
-    ])
+    const numbers = failoverFields
+      .filter((key) => fields.get(key) !== undefined)
+      .map((key) => [key, reader.integer(fields.get(key), childPath(path, key), failoverBounds[key], defaults[key])])
     const workload: Failover = { ...defaultFailover, ...Object.fromEntries(numbers) }
     // A file without a workload gets the default object itself.
     return input !== defaultFailover && fields.has('replicas')

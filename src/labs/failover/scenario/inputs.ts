@@ -42,7 +42,13 @@ export const fieldTexts: {
   },
   metadataDelay: {
     label: 'Metadata delay',
-    help: 'How long brokers take to apply a change of the controller. After a pause, a replaced leader goes on for this long.',
+    help: 'The least time that a broker takes to apply a change of the controller. After a pause, a replaced leader continues for this long.',
+    range: [0, 2000],
+    isFactor: true,
+  },
+  metadataSpread: {
+    label: 'Metadata spread',
+    help: 'Each broker takes up to this much longer than the metadata delay. The random seed decides how much. An old leader that is slower than the new one loses records with acks=1.',
     range: [0, 2000],
     isFactor: true,
   },
@@ -61,7 +67,7 @@ const fieldInput = (name: FailoverField): Input =>
     path: `world.workload.${name}`,
     bounds: failoverBounds[name],
     get: (scenario) => failoverOf(scenario)[name],
-    set: (scenario, value) => withWorld(scenario, { workload: { ...failoverOf(scenario), [name]: value } }),
+    set: (scenario, value) => withWorld(scenario, { workload: { ...scenario.world.workload, [name]: value } }),
   })
 
 /** The release's own mode needs no switch. */

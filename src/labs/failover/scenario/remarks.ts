@@ -13,14 +13,19 @@ import { keys, unusedKeys } from './settingKeys.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world
-  const { partitions, replicas, recordEvery, startupTime, catchUpTime, metadataDelay } = failoverOf(scenario)
-  const [every, startup, catchUp, delay] = [recordEvery, startupTime, catchUpTime, metadataDelay].map(
-    formatPreciseDuration,
-  )
+  const { partitions, replicas, recordEvery, startupTime, catchUpTime, metadataDelay, metadataSpread } =
+    failoverOf(scenario)
+  const [every, startup, catchUp, delay, longestDelay] = [
+    recordEvery,
+    startupTime,
+    catchUpTime,
+    metadataDelay,
+    metadataDelay + metadataSpread,
+  ].map(formatPreciseDuration)
   return [
     `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
     `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each gets a record every ${every}.`,
-    `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${delay}.`,
+    `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${metadataSpread > 0 ? `${delay} to ${longestDelay}` : delay}.`,
   ]
 }
 

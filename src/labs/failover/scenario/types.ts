@@ -23,6 +23,7 @@ export const failoverBounds = {
   startupTime: { name: 'The startup time', min: 1, max: HOUR, unit: 'ms' },
   catchUpTime: { name: 'The catch-up time', min: 0, max: HOUR, unit: 'ms' },
   metadataDelay: { name: 'The metadata delay', min: 0, max: 60_000, unit: 'ms' },
+  metadataSpread: { name: 'The metadata spread', min: 0, max: 60_000, unit: 'ms' },
   tickTime: { name: 'The tick time', min: 1, max: 60_000, unit: 'ms' },
 } as const satisfies { readonly [field: string]: Bounds }
 
@@ -31,7 +32,12 @@ export type FailoverField = keyof typeof failoverBounds
 export const failoverFields = Object.keys(failoverBounds) as FailoverField[]
 
 /** A running producer that writes to all partitions of a replicated topic. inputs.ts describes the fields. */
-export type Failover = { readonly kind: 'failover' } & { readonly [field in FailoverField]: number }
+export type Failover = { readonly kind: 'failover'; readonly metadataSpread?: number } & {
+  readonly [field in Exclude<FailoverField, 'metadataSpread'>]: number
+}
+
+/** In ms. A scenario has the field only if it was set, so that the links and files of 1.0.0 read as they were written. */
+export const DEFAULT_METADATA_SPREAD = 300
 
 export const defaultFailover: Failover = {
   kind: 'failover',

@@ -56,7 +56,7 @@ export type Timing = {
 export type FailoverInput = ClientInput & {
   /** Its calls are added when the length of the run is known. */
   readonly producer: ProducerWorld
-  readonly workload: Failover
+  readonly workload: Required<Failover>
   readonly firstRecordAt: number
   /** One way, between brokers. */
   readonly latency: number
@@ -70,4 +70,5 @@ export type FailoverInput = ClientInput & {
   /** Only a replay has these. Otherwise the seed and the workload decide. `phases` is by broker. */
   readonly phases?: readonly Phases[]
   readonly timing?: Timing
+  readonly metadataAge?: number
 }

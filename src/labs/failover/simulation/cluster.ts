@@ -69,7 +69,7 @@ export class Cluster implements Brokers {
       this.replicas.flat().some(lags) ||
       fetchers.isCatchingUp ||
       faults.isRolling ||
-      writes.some((each) => each?.state === 'election') ||
+      writes.some((each) => each?.state === 'election' || each?.state === 'follower backs off') ||
       context.input.config.heartbeatInterval > context.input.config.sessionTimeout
     )
   }

@@ -59,14 +59,17 @@ export class Context {
   }
 }
 
-function timingOf({ workload: { startupTime, catchUpTime, metadataDelay } }: FailoverInput): Timing {
+/** Each broker fetches and applies the metadata on its own (MetadataLoader), so a leader can learn last of its successor. */
+function timingOf({ seed, brokers, workload }: FailoverInput): Timing {
+  const { startupTime, catchUpTime, metadataDelay, metadataSpread } = workload
+  const spreads = brokers.map((broker) => scaleToInt(uniform(seed, String(broker), 'spread', 0), metadataSpread + 1))
   return {
     startup: (_, now) => ({
       asksAt: now + startupTime,
       readyAt: now + startupTime + metadataDelay,
       unfenceDelay: metadataDelay,
     }),
-    metadataDelay: () => metadataDelay,
+    metadataDelay: (broker, isResuming) => metadataDelay + (isResuming ? 0 : spreads[broker]),
     caughtUpAt: (_, now, isBehind) => (isBehind ? now + catchUpTime : now),
   }
 }
@@ -85,3 +88,9 @@ export function seededPhases({ seed, config }: FailoverInput, broker: number): P
     lagCheck: within(config.lagTime / 2, String(broker), 'lag check'),
   }
 }
+
+/** The age of the producer's metadata at the start, in ms. A running producer can be anywhere between 2 updates. */
+export const seededMetadataAge = ({ seed, world: { config } }: FailoverInput): number =>
+  Number.isFinite(config.metadataMaxAge)
+    ? Math.floor(uniform(seed, 'producer', 'metadata age', 0) * config.metadataMaxAge)
+    : 0

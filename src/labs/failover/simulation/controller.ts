@@ -116,8 +116,9 @@ export class Controller {
 
   /** KRaft: whether all active brokers have reported that they know of a controlled shutdown. */
   isShutdownKnown(broker: number): boolean {
-    const appliedAt = this.sessions[broker].stoppingSince + this.context.input.workload.metadataDelay
-    return this.sessions.every(({ state, contactAt }) => state !== 'unfenced' || contactAt > appliedAt)
+    const appliedAt = (by: number): number =>
+      this.sessions[broker].stoppingSince + this.context.timing.metadataDelay(by, false)
+    return this.sessions.every(({ state, contactAt }, each) => state !== 'unfenced' || contactAt > appliedAt(each))
   }
 
   /** ZooKeeper: whether a controlled shutdown has left the broker as the leader of a replicated partition. */

@@ -103,6 +103,7 @@ export class Fetchers {
   private restart(fetcher: Fetcher, cause: number): void {
     if ((fetcher.caughtUpAt ?? 0) <= this.context.now) fetcher.caughtUpAt = undefined
     fetcher.row = cause
+    fetcher.replica.isBackingOff = false
     this.next(fetcher, this.onFetch, this.context.input.latency)
   }
 
@@ -130,8 +131,14 @@ export class Fetchers {
     const { now, input, timing } = this.context
     const { log, process, state } = fetcher.replica
     if (leader.process.faults.silent > 0) return this.hold(fetcher, leader)
-    if (!leader.state || !leader.process.isListening || leader.state.leaderEpoch !== state?.leaderEpoch)
+    if (!leader.state || !leader.process.isListening || leader.state.leaderEpoch !== state?.leaderEpoch) {
+      fetcher.replica.isBackingOff = true
       return this.next(fetcher, this.onFetch, Math.max(input.config.fetchBackoff + 2 * input.latency, 1))
+    }
+    if (fetcher.replica.isBackingOff) {
+      fetcher.replica.isBackingOff = false
+      this.context.afterTimer()
+    }
     const offset = commonLength(log, leader.log)
     const isInIsr = leader.state.isr.includes(process.id)
     fetcher.caughtUpAt = isInIsr

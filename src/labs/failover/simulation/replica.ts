@@ -32,6 +32,8 @@ export class Replica {
   state: PartitionState | undefined
   /** The ISR has shrunk, and the high watermark has not followed. */
   isStuck = false
+  /** As a follower, it waits after a failed fetch. */
+  isBackingOff = false
   /** Called when the log of the leader has grown. */
   onAppend: () => void = () => {}
   readonly subject: number

@@ -29,9 +29,13 @@ function writesAt(leader: Replica, { isr: newest }: PartitionState, replicas: re
   const writes = (state: WriteState, broker = NO_LEADER): Writes => ({ state, leader: id, broker })
   if (!context.input.config.waitsForIsr) return writes('writable')
   if (isr.length < leader.minIsr) return writes('too few replicas')
-  const failed = replicas.find(
-    ({ process }) => process.id !== id && isr.includes(process.id) && (!process.isWorking || process.faults.cut > 0),
-  )?.process.id
+  const followerThat = (blocks: (replica: Replica) => boolean): number | undefined =>
+    replicas.find((each) => each !== leader && isr.includes(each.process.id) && blocks(each))?.process.id
+  const failed = followerThat(({ process }) => !process.isWorking || process.faults.cut > 0)
   if (failed !== undefined) return writes(newest.includes(failed) ? 'follower failed' : 'election', failed)
+  const inOtherEpoch = followerThat(({ state }) => state?.leaderEpoch !== leader.state?.leaderEpoch)
+  if (inOtherEpoch !== undefined) return writes('election', inOtherEpoch)
+  const backingOff = followerThat(({ isBackingOff }) => isBackingOff)
+  if (backingOff !== undefined) return writes('follower backs off', backingOff)
   return writes(leader.isStuck ? 'high watermark stuck' : 'writable')
 }

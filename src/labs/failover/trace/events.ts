@@ -55,6 +55,7 @@ export type WriteState =
   | 'no leader'
   | 'too few replicas'
   | 'high watermark stuck'
+  | 'follower backs off'
 
 /** Whether the cluster can acknowledge a write. `leader` is the working leader, and `broker` the one that blocks. */
 export const WRITES = kind(

@@ -7,6 +7,8 @@ export type GroupBehavior = {
   readonly lateHeartbeats: boolean
   /** A heartbeat that coincides with an auto-commit can miss a rebalance. Recorded in 0.9. */
   readonly missedRebalance: boolean
+  /** After its session has expired, a classic consumer closes the connection to the coordinator. Since 1.0. */
+  readonly reconnectsToCoordinator: boolean
   /** A new dynamic member gets its ID first and joins again with it. Since 2.2 (KIP-394). */
   readonly memberIdRequired: boolean
   /** onPartitionsLost exists, close() revokes, and empty sets are not revoked. Since 2.4 (KIP-429). */

@@ -16,6 +16,10 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     help: 'A heartbeat that coincides with an auto-commit is sometimes lost. The consumer then detects a rebalance 1 heartbeat later.',
     source: 'ConsumerNetworkClient.poll; observed in recordings of 0.9',
   },
+  reconnectsToCoordinator: {
+    help: 'After its session has expired, a classic consumer connects to the coordinator again. It keeps fetching meanwhile, so it reads the backlog before it learns that it was removed.',
+    source: 'AbstractCoordinator.markCoordinatorUnknown',
+  },
   memberIdRequired: {
     help: 'A new dynamic member first gets its ID with MEMBER_ID_REQUIRED and joins again. That takes 1 more round trip.',
     source: 'KIP-394',

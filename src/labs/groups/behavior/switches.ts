@@ -10,6 +10,7 @@ export const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<
   heartbeatThread: { label: 'Heartbeat thread', values },
   lateHeartbeats: { label: 'All heartbeats can be late', values },
   missedRebalance: { label: 'A heartbeat can miss a rebalance', values },
+  reconnectsToCoordinator: { label: 'An expired session closes the connection', values },
   memberIdRequired: { label: 'A new member gets its ID first', values },
   lostCallback: { label: 'onPartitionsLost callback', values },
   batchedAssignment: { label: 'At most 1 target assignment per second', values },

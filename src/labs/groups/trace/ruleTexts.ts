@@ -68,9 +68,9 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
       'The coordinator cannot contact a member. The member learns of a change from the response to its next heartbeat.',
   },
   'max-poll-interval': {
-    source: 'AbstractCoordinator.HeartbeatThread; KIP-62',
+    source: 'AbstractCoordinator.HeartbeatThread; AbstractHeartbeatRequestManager.poll; KIP-62',
     description:
-      'A background thread checks the time since the last poll(). When the poll timer expires, it stops the heartbeats. A dynamic member leaves the group. A static member stays until its session times out.',
+      'A background thread checks the time since the last poll(). With the consumer protocol, the check can wait for the next heartbeat. When the poll timer expires, it stops the heartbeats. A dynamic member leaves the group. A static member stays until its session times out.',
   },
   'max-poll-records': {
     source: 'KafkaConsumer.poll',
@@ -163,8 +163,9 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
       'From 4.2, with the consumer protocol, a poll() that finds buffered records can leave the poll timer running. 2 batches must then fit into max.poll.interval.ms. This may be a bug in Kafka.',
   },
   prefetched: {
-    source: 'recordings of real consumers',
-    description: 'A removed consumer can still get records from poll() until it learns of its removal.',
+    source: 'KafkaConsumer.poll; AbstractCoordinator.markCoordinatorUnknown',
+    description:
+      'A removed consumer can still get records from poll() until it learns of its removal. From 1.0, a classic consumer first reconnects to the coordinator, and reads its backlog meanwhile.',
   },
 }
 

@@ -23,12 +23,14 @@ type CallBehavior = {
    * Admin client: calls are unassigned from a node that does not become ready within request.timeout.ms (KAFKA-12432).
    */
   readonly readyTimeout: boolean
+  /** Consumer: endOffsets() has default.api.timeout.ms as its limit, not request.timeout.ms (KafkaConsumer.endOffsets). */
+  readonly endOffsetsApiTimeout: boolean
 }
 
-const legacyCall: CallBehavior = { poll: 'as asked', readyTimeout: false }
-const call111: CallBehavior = { poll: 'at most 5 s', readyTimeout: false }
-const call201: CallBehavior = { poll: 'at most a heartbeat', readyTimeout: false }
-const call312: CallBehavior = { ...call201, readyTimeout: true }
+const legacyCall: CallBehavior = { poll: 'as asked', readyTimeout: false, endOffsetsApiTimeout: false }
+const call111: CallBehavior = { ...legacyCall, poll: 'at most 5 s' }
+const call201: CallBehavior = { ...legacyCall, poll: 'at most a heartbeat' }
+const call312: CallBehavior = { ...call201, readyTimeout: true, endOffsetsApiTimeout: true }
 
 /** The call behavior for each network behavior. */
 const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
@@ -61,6 +63,12 @@ const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
   'current-4': call312,
 }
 
+/** By exact version. */
+const callPatches: { readonly [version: string]: Partial<CallBehavior> } = {
+  '3.0.0': { endOffsetsApiTimeout: false },
+  '3.1.0': { endOffsetsApiTimeout: false },
+}
+
 /** The maximum duration of a consumer's poll, in ms. */
 const MAX_POLL_MS = 5_000
 
@@ -74,7 +82,7 @@ export function compileApiCall(
   const { kind, timeout, calls = [{ at: 0, what: 'partitionsFor' }] } = workload
   const value = effectiveSettings(variant, kind)
   const row = behaviorIdOf(variant.kafka)
-  const { poll, readyTimeout } = callBehaviors[row]
+  const { poll, readyTimeout, endOffsetsApiTimeout } = { ...callBehaviors[row], ...callPatches[variant.kafka] }
   const requestTimeout = settingDuration(value('request.timeout.ms'))
   const setting = value('default.api.timeout.ms')
   const limitOf = (
@@ -85,7 +93,8 @@ export function compileApiCall(
     // Before KIP-266, a consumer call has no timeout parameter, and most block without a limit.
     if (own !== undefined && (kind === 'admin' || setting !== undefined))
       return { budget: ms(own), boundBy: 'the call' }
-    if (setting !== undefined) return { budget: settingDuration(setting), boundBy: 'default.api.timeout.ms' }
+    if (setting !== undefined && (what !== 'endOffsets' || endOffsetsApiTimeout))
+      return { budget: settingDuration(setting), boundBy: 'default.api.timeout.ms' }
     return what === 'position' || what === 'committed' || what === 'commitSync'
       ? { budget: FOREVER, boundBy: 'nothing' }
       : { budget: requestTimeout, boundBy: 'request.timeout.ms' }
@@ -113,6 +122,7 @@ export function compileApiCall(
         leaders: leadersOf(world, 1, until),
         coordinator: world.nodes.findLastIndex(({ membership }) => membership !== 'left') + 1 || 1,
         isPollBounded: setting !== undefined,
+        notAssigned: setting === undefined ? 'IllegalArgumentException' : 'IllegalStateException',
       },
     }),
   }

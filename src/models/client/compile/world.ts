@@ -248,6 +248,8 @@ export type ConsumerWorld = Pick<ProducerWorld, 'behavior' | 'leaders'> & {
   readonly coordinator: number
   /** The timeout of poll() also limits its wait for the group and the position (2.0, KIP-266). */
   readonly isPollBounded: boolean
+  /** What position() throws for a partition that is not assigned. It changed in 2.0 (KafkaConsumer.position). */
+  readonly notAssigned: 'IllegalArgumentException' | 'IllegalStateException'
 }
 
 /** The timeouts of a consumer's calls, or of an admin client's call (listTopics) at time 0. */
@@ -301,6 +303,8 @@ export type ClientWorld = {
     readonly knownBrokers: readonly number[] | undefined
     /** `due`: as the release starts. `new topic`: send() has just added its topic. `fresh`: no update is needed. */
     readonly start: 'due' | 'fresh' | 'new topic'
+    /** The age of `fresh` metadata at the start, in ms. Defaults to 0. */
+    readonly age?: number
     /** The client's initial node list. If undefined, the client shuffles the nodes. */
     readonly order: readonly number[] | undefined
     /** The node that the random scan finds before the first connection attempt. If absent, the seed decides. */

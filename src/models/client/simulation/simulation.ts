@@ -64,7 +64,7 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
     now: () => engine.now,
     finish() {
       const how = ended ?? 'rows'
-      if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, world, how)
+      if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, how)
       const trace = tracing.writer.finish(how === 'until' ? world.until : engine.now, how)
       return { end: finalStateOf(client, producer), trace }
     },
@@ -99,15 +99,10 @@ function start(engine: Engine, tracing: TraceContext, client: PollingClient, app
   engine.schedule(START, RANK_PROCESS, first, 0, 0, row)
 }
 
-function recordLimit(
-  engine: Engine,
-  tracing: TraceContext,
-  world: ClientWorld,
-  what: 'rows' | 'events an instant',
-): void {
+function recordLimit(engine: Engine, tracing: TraceContext, what: 'rows' | 'events an instant'): void {
   tracing.writer.row(engine.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
   tracing.writer.field(word(what))
-  tracing.writer.field(what === 'rows' ? world.rowLimit : MAX_EVENTS_PER_INSTANT)
+  tracing.writer.field(what === 'rows' ? tracing.writer.limit : MAX_EVENTS_PER_INSTANT)
 }
 
 function finalStateOf(client: PollingClient, producer: Producer | undefined): FinalClientState {

@@ -19,14 +19,21 @@ const muteAtAll: Fault = { at: 0, kind: 'mute', node: 0, on: true }
 const darkBroker: Fault = { at: 0, kind: 'black hole', node: 0, on: true }
 const refusing: Fault = { at: 0, kind: 'refuse', node: 0, on: true }
 
-function run(kafka: string, workload: ApiWorkload, faults: readonly Fault[], settings: Settings, nodes = 1): Trace {
+function run(
+  kafka: string,
+  workload: ApiWorkload,
+  faults: readonly Fault[],
+  settings: Settings,
+  nodes = 1,
+  selectOvershootMs: 0 | 1 = 1,
+): Trace {
   const scenario: Scenario = {
     v: 1,
     lab: 'requests',
     title: '',
     seed: 1,
     until: 400_000,
-    world: world(nodes, 0, { faults, workload }),
+    world: world(nodes, 0, { faults, workload, selectOvershootMs }),
     variants: [{ ...variant(kafka, kafka), config: { [workload.kind]: settings } }],
   }
   return traceOf(scenario)
@@ -104,6 +111,22 @@ describe('listTopics() of an admin client', () => {
     const trace = run(kafka, { ...admin, known: false }, [mute], settings)
     const times = rowsOf(trace, ATTEMPT).map((row) => timeOfRow(trace, row))
     expect(new Set(times).size < times.length).toBe(overlaps)
+  })
+
+  // Call.fail clears the deadline of the node, which is that of the metadata call.
+  test.each([
+    [0, 2],
+    [1, 1],
+  ])('if select() is %i ms late, it tries %i of 2 bootstrap servers that do not respond', (late, tried) => {
+    const trace = run(
+      '3.9',
+      { ...admin, known: false },
+      [muteAtAll, { ...muteAtAll, node: 1 }],
+      { 'request.timeout.ms': 2000 },
+      2,
+      late,
+    )
+    expect(new Set(rowsOf(trace, ATTEMPT).map((row) => fieldOf(trace, row, 'node'))).size).toBe(tried)
   })
 
   test('it times out with the defaults of 4.4, although metadata calls pile up at a broker that refuses', () => {

@@ -1,9 +1,18 @@
 // The rules of single releases that no recording covers.
 
-import { expect, test } from 'vitest'
-import { ruleOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { describe, expect, test } from 'vitest'
+import { fieldOf, ruleOf, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
 import { analyzeRun } from '../../../../src/labs/groups/results/analysis.ts'
-import { ASSIGNED, COMMIT_FAILED, REMOVED, REVOKED, SESSION } from '../../../../src/labs/groups/trace/events.ts'
+import {
+  ADDED,
+  ASSIGNED,
+  COMMIT_FAILED,
+  POLL_TIMEOUT,
+  REMOVED,
+  RESPONSE,
+  REVOKED,
+  SESSION,
+} from '../../../../src/labs/groups/trace/events.ts'
 import { groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const timesOf = (setup: Setup, kind: number) => {
@@ -84,4 +93,71 @@ test('commitSync() without a coordinator throws after each timeout, and the appl
 test('a group that reads without a coordinator gains no lag in skipped time', () => {
   const { totals } = traceOf({ until: 7_200_000, faults: [['move coordinator', 0, 10_000]] })
   expect(totals.lag).toBeLessThanOrEqual(12)
+})
+
+test.each([
+  ['0.11', 'eager', false, false],
+  ['1.0', 'eager', false, true],
+  ['4.4', 'cooperative', false, true],
+  ['4.4', 'cooperative', true, false],
+  ['4.4', 'consumer', false, false],
+])(
+  'in %s, %s, with commitSync() %s, a consumer reads the backlog of a long pause: %s',
+  (kafka, protocol, commitsSync, reads) => {
+    const config = { protocol, sessionTimeout: 10_000, autoCommitInterval: 500 }
+    const { processedTwice } = metricsOf({
+      kafka,
+      commitsSync,
+      timePerRecord: 0,
+      faults: [['pause', 0, 10_000, 40_000]],
+      config,
+    })
+    // 2 partitions get 300 records each during the pause.
+    expect(Math.round(processedTwice / 100) * 100).toBe(reads ? 600 : 0)
+  },
+)
+
+describe('with the consumer protocol and a poll interval of 10 s', () => {
+  /** How long each seed takes to detect a slow batch, if it does. */
+  const detectionsOf = (takes, heartbeatInterval, commitsSync = false) =>
+    Array.from({ length: 30 }).flatMap((_, seed) => {
+      const config = { protocol: 'consumer', maxPollInterval: 10_000, heartbeatInterval }
+      const trace = traceOf({
+        seed,
+        until: 40_000,
+        commitsSync,
+        faults: [['slow batch', 0, 5000, 5000 + takes]],
+        config,
+      })
+      return rowsOf(trace, POLL_TIMEOUT).map((row) => fieldOf(trace, row, 'since'))
+    })
+
+  test.each([
+    [2000, 12],
+    [15_000, 15],
+  ])('a consumer with a heartbeat every %i ms leaves after 10 s to %i s', (interval, latest) => {
+    const times = detectionsOf(25_000, interval)
+    expect([times.length, Math.floor(Math.min(...times) / 1000), Math.ceil(Math.max(...times) / 1000)]).toEqual([
+      30,
+      10,
+      latest,
+    ])
+  })
+
+  test('a poll before the next heartbeat keeps the membership, but commitSync() ends it', () => {
+    expect(detectionsOf(11_000, 5000).length).toBeLessThan(15)
+    expect(detectionsOf(11_000, 5000, true)).toHaveLength(30)
+  })
+})
+
+test('a static member that has missed a rebalance joins again with its member ID', () => {
+  const faults = [
+    ['cut link', 0, 9000, 25_000],
+    ['start', 2, 10_000],
+  ] as const
+  const trace = traceOf({ isStatic: true, faults, config: { maxPollInterval: 10_000 } })
+  expect(rowsOf(trace, RESPONSE, COMMIT_FAILED).map((row) => wordAt(trace, row, 'error'))).toContain(
+    'ILLEGAL_GENERATION',
+  )
+  expect(rowsOf(trace, ADDED).filter((row) => timeOfRow(trace, row) >= 25_000)).toEqual([])
 })

@@ -3,7 +3,7 @@
 import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
 import { AT_START, JOIN } from '../../trace/rules.ts'
 import type { Consumer, GroupContext, Membership } from '../context.ts'
-import { becomeStable, checkPollTimer, checkSession } from './heartbeats.ts'
+import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay } from './heartbeats.ts'
 import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
@@ -133,7 +133,7 @@ const isInLongBatch = (self: Process): boolean =>
 function isSteady(self: Process): boolean {
   const { context, host, owned } = self
   const { config, recordEvery, timePerRecord } = context.world
-  const longestTimer = Math.max(config.sessionTimeout, config.maxPollInterval + config.retryBackoff)
+  const longestTimer = Math.max(config.sessionTimeout, config.maxPollInterval + longestPollCheckDelay(config))
   const hangs = isInLongBatch(self)
   if (hangs || host.paused)
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer

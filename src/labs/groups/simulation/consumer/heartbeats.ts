@@ -3,12 +3,16 @@
 // Leaves out  FindCoordinator requests; request timeouts.
 
 import { LATENCY } from '../../../../core/trace/rules.ts'
+import type { GroupWorld } from '../../scenario/world.ts'
 import { POLL_TIMEOUT } from '../../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL, NO_COORDINATOR, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
 import { dropMembership, endsMembership, leave } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse } from './output.ts'
 import { drawUpTo, isBusy, isClassic, type Process } from './process.ts'
+
+/** ConsumerNetworkThread.MAX_POLL_TIMEOUT_MS. */
+const MAX_NETWORK_WAIT_MS = 5000
 
 export function restartHeartbeatInterval(self: Process): void {
   const { now, world } = self.context
@@ -53,12 +57,28 @@ export function collideWithCommit(self: Process): void {
   if (drawUpTo(self, 'lost heartbeat', 1) === 1) restartHeartbeatInterval(self)
 }
 
-/** When the heartbeat thread detects that the poll timer has expired, or Infinity. */
+/** When a background thread detects that the poll timer has expired, or Infinity. A poll before then restarts it. */
 export function pollDeadline(self: Process): number {
   const { config, behavior } = self.context.world
   if (!behavior.heartbeatThread || self.state !== 'STABLE') return Infinity
-  return Math.max(self.polledAt - self.pollTimerLead + config.maxPollInterval + self.pollCheckDelay, self.lookupEndsAt)
+  const expiresAt = self.polledAt - self.pollTimerLead + config.maxPollInterval
+  return isClassic(self) ? Math.max(expiresAt + self.pollCheckDelay, self.lookupEndsAt) : networkWakeAt(self, expiresAt)
 }
+
+/**
+ * When the network thread of the consumer protocol first runs at or after `from`, as far as that is known now. The poll
+ * timer does not wake it (ConsumerNetworkThread.runOnce).
+ */
+function networkWakeAt({ context, polledAt, responseAt, heartbeatAt }: Process, from: number): number {
+  const ranAt = Math.max(polledAt, responseAt, heartbeatAt - context.world.config.heartbeatInterval)
+  const idleUntil = ranAt + Math.ceil(Math.max(0, from - ranAt) / MAX_NETWORK_WAIT_MS) * MAX_NETWORK_WAIT_MS
+  const sendsAt = Math.max(heartbeatAt, context.now)
+  return sendsAt >= from ? Math.min(sendsAt, idleUntil) : idleUntil
+}
+
+/** The longest time in ms from the expiry of the poll timer to its detection. */
+export const longestPollCheckDelay = ({ protocol, heartbeatInterval, retryBackoff }: GroupWorld['config']): number =>
+  protocol === 'consumer' ? Math.min(heartbeatInterval, MAX_NETWORK_WAIT_MS) : retryBackoff
 
 export function checkPollTimer(self: Process): void {
   const { now, troubleRows, world } = self.context
@@ -76,7 +96,10 @@ export function checkPollTimer(self: Process): void {
 export function checkSession(self: Process, row: number, { prefetched }: { readonly prefetched: boolean }): void {
   const { now, world } = self.context
   if (self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
-  self.doubt = { row, prefetched }
+  // A fetch takes 1 round trip, like a heartbeat. A new connection to the coordinator takes several.
+  const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator
+  const backlogAt = reconnects ? now + Math.max(1, self.context.roundTrip(self.host.index)) : Infinity
+  self.doubt = { row, prefetched: prefetched || reconnects, backlogAt }
   self.heartbeatAt = now
   self.heartbeatDelay = 0
   // The heartbeat thread marks the coordinator unknown, and sleeps during the lookup unless a poll wakes it.

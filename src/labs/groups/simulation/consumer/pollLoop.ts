@@ -36,13 +36,15 @@ import {
 } from './heartbeats.ts'
 import { leave, releaseAll } from './membership.ts'
 import { reportActivity, write, writeStep } from './output.ts'
-import { type Closing, isBusy, isClassic, NOTABLE_MS, type Process } from './process.ts'
+import { type Closing, isBusy, isClassic, isInCommitSync, NOTABLE_MS, type Process } from './process.ts'
 import { hasRecords, markProcessed, nextRecordAt, takeRecords } from './records.ts'
 
 /** Does all that is due in a running process that is not paused. Returns the next instant with work, or Infinity. */
 export function runProcess(self: Process): number {
   const { now, world } = self.context
   const { heartbeatThread } = world.behavior
+  // commitSync() wakes the network thread, which sends the commit before it checks the poll timer.
+  const wokeNetworkThread = !isClassic(self) && isInCommitSync(self)
   if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
   // The heartbeat thread is disabled while a JoinGroup is pending (AbstractCoordinator.MemberState.hasNotJoinedGroup).
   if (self.batchSize === 0 || !isClassic(self) || (heartbeatThread && self.state !== 'PREPARING_REBALANCE')) {
@@ -54,7 +56,7 @@ export function runProcess(self: Process): number {
   checkCoordinator(self)
   checkCommitTimeout(self)
   reportStall(self)
-  if (isBusy(self)) checkPollTimer(self)
+  if (isBusy(self) || wokeNetworkThread) checkPollTimer(self)
   if (!isBusy(self)) {
     if (self.close) {
       close(self, self.close)
@@ -82,6 +84,7 @@ function handleResponses(self: Process): void {
   for (let response = self.inbox.shift(); response; response = self.inbox.shift()) {
     const { api, incarnation } = response.request
     if (incarnation !== self.host.incarnation) continue
+    self.responseAt = self.context.now
     if (api === 'OffsetCommit') handleCommitResponse(self, response)
     else if (api === 'Heartbeat') handleHeartbeatResponse(self, response)
     else if (api === 'ConsumerGroupHeartbeat') handleGroupHeartbeatResponse(self, response)

@@ -39,6 +39,16 @@ export type Reconciliation = Task & {
   readonly former: readonly number[]
 }
 
+/** A session has expired by the consumer's own clock. The response to `probe` tells whether it is still a member. */
+type Doubt = {
+  readonly row: number
+  /** The response to its last fetch is waiting. It has 1 record per partition. */
+  prefetched: boolean
+  /** When a new fetch returns the backlog. Infinity if the response to `probe` comes first. */
+  readonly backlogAt: number
+  probe?: GroupRequest
+}
+
 export type Process = {
   readonly context: GroupContext
   readonly host: Host
@@ -81,8 +91,9 @@ export type Process = {
   heartbeatsInFlight: number
   /** The latest sign that the coordinator knows this member. */
   confirmedAt: number
-  /** Its session has expired by its own clock. The response to `probe` tells whether it is still a member. */
-  doubt: { readonly row: number; prefetched: boolean; probe?: GroupRequest } | undefined
+  /** When it last handled a response. */
+  responseAt: number
+  doubt: Doubt | undefined
   /** It looks up the coordinator until then. */
   lookupEndsAt: number
   /** poll() returns nothing, because the coordinator has not responded for a session timeout. */
@@ -161,6 +172,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     heartbeatDelay: 0,
     heartbeatsInFlight: 0,
     confirmedAt: now,
+    responseAt: now,
     doubt: undefined,
     lookupEndsAt: now,
     lacksCoordinator: false,

@@ -18,20 +18,21 @@ export const arrivalOf = ({ backlog, recordEvery }: GroupWorld, offset: number):
 
 export const logEndOffset = ({ context }: Process): number => logEndAt(context.world, context.now)
 
-const canFetch = (self: Process): boolean => readable(self).length > 0 && (!self.doubt || self.doubt.prefetched)
+const canFetch = (self: Process): boolean =>
+  readable(self).length > 0 && (!self.doubt || self.doubt.prefetched || self.context.now >= self.doubt.backlogAt)
 
 /** Whether a poll would return records at once. */
 export const hasRecords = (self: Process): boolean =>
   canFetch(self) && readable(self).some((partition) => self.position[partition] < logEndOffset(self))
 
 /** When a consumer that has read everything gets its next record, or Infinity. */
-export const nextRecordAt = (self: Process): number =>
-  canFetch(self) ? arrivalOf(self.context.world, Math.max(logEndOffset(self), self.readTo) + 1) : Infinity
+export function nextRecordAt(self: Process): number {
+  const { doubt, context } = self
+  if (doubt && doubt.backlogAt > context.now) return doubt.backlogAt
+  return canFetch(self) ? arrivalOf(context.world, Math.max(logEndOffset(self), self.readTo) + 1) : Infinity
+}
 
-/**
- * Takes up to `limit` records, one partition after another, and returns their number. A consumer whose session has run
- * out gets only the response to its last fetch: 1 record per partition.
- */
+/** Takes up to `limit` records, one partition after another, and returns their number. */
 export function takeRecords(self: Process, limit: number): number {
   if (!canFetch(self)) return 0
   const { position, doubt, rotation } = self
@@ -44,7 +45,7 @@ export function takeRecords(self: Process, limit: number): number {
     const index = (rotation + n) % owned.length
     const partition = owned[index] as number
     const from = position[partition] as number
-    const count = Math.min(end - from, limit - taken, doubt ? 1 : Infinity)
+    const count = Math.min(end - from, limit - taken, doubt?.prefetched ? 1 : Infinity)
     self.batchStart[partition] = from
     self.batchEnd[partition] = from + count
     position[partition] = from + count

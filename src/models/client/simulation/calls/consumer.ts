@@ -115,7 +115,7 @@ export class Consumer implements Caller {
   private *makeBlockingCall({ what }: PlannedCall, caller: ApiCaller): Blocking {
     const { network } = this
     if (what === 'position' && this.mustJoin)
-      return caller.end('IllegalStateException', callRule.NOT_ASSIGNED, caller.row)
+      return caller.end(this.world.notAssigned, callRule.NOT_ASSIGNED, caller.row)
     let isDone = yield* this.tryCall(what)
     while (!isDone && !network.isLate) isDone = yield* this.tryCall(what)
     const isEmpty = what === 'partitionsFor' && !this.topic.current && this.leaders.isMissing

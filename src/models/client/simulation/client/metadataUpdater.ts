@@ -78,12 +78,13 @@ export class MetadataUpdater {
     // Metadata.requestUpdateForNewTopics requests an update and skips the retry backoff.
     const firstUpdate = metadata.start === 'new topic' ? 'at once' : behavior.firstUpdate
     const waits = fresh || firstUpdate !== 'at once'
+    const updatedAt = waits ? ((client.engine.now - (metadata.age ?? 0)) as Instant) : LONG_AGO
     this.metadata = {
       order: metadata.order ?? [],
       requested: !fresh && firstUpdate !== 'when asked for',
       partial: false,
-      lastRefreshAt: waits ? client.engine.now : LONG_AGO,
-      lastSuccessAt: waits ? client.engine.now : LONG_AGO,
+      lastRefreshAt: updatedAt,
+      lastSuccessAt: updatedAt,
       attempts: 0,
       // The response that listed the brokers counts as the first equivalent response.
       equivalent: metadata.known === 'brokers' ? 1 : 0,

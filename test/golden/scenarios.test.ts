@@ -1,0 +1,28 @@
+// Scenario files that were also run on Kafka 4.4.0 with KRaft, with the fault at a random moment. expected.json has the
+// value of each real run. The machine was busy, so real times can be up to 1 s late.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { fromValue } from '../../src/scenario/file.ts'
+import { runOf } from '../support/run.ts'
+
+const read = (name) => JSON.parse(readFileSync(new URL(`scenarios/${name}`, import.meta.url), 'utf8'))
+
+/** The request timeout and the delivery timeout are due within a few ms. Real Kafka takes either first. */
+const knownMisses = { 'silent-leader-shortest-deadline.json outage': [12_359, 12_296] }
+
+test.each(read('expected.json'))(
+  '$file: the range of $measure over 50 seeds has the real values',
+  ({ file, measure, real, tolerance }) => {
+    const { scenario } = fromValue(read(file))
+    const values = []
+    let outside = real
+    for (let seed = 1; seed <= 50 && outside.length > 0; seed++) {
+      values.push(runOf({ ...scenario, seed }).readings[0][measure].value)
+      outside = real.filter(
+        (value) => value < Math.min(...values) - tolerance || value > Math.max(...values) + tolerance,
+      )
+    }
+    expect(outside).toEqual(knownMisses[`${file} ${measure}`] ?? [])
+  },
+)
