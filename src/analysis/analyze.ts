@@ -7,12 +7,12 @@ import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
+import { Tester } from '../trials/tester.ts'
 import { preferring } from './cause.ts'
 import { chanceOf } from './chance.ts'
 import type { Gap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
 import { describeReason } from './reason.ts'
-import { Tester } from './tester.ts'
 import { VariantTest } from './variantTest.ts'
 
 /** The events for the search of the difference that explains a gap. */

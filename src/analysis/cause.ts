@@ -7,6 +7,7 @@ import { differenceOf, isBad } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
 import type { Input } from '../scenario/inputs/input.ts'
+import type { Tester } from '../trials/tester.ts'
 import type { Candidates } from './candidates.ts'
 import { candidatesOf } from './candidates.ts'
 import type { Change } from './changes.ts'
@@ -15,7 +16,6 @@ import { gainOf } from './gain.ts'
 import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, Search, SMALL_GAIN } from './search.ts'
 import type { Subject } from './subject.ts'
-import type { Tester } from './tester.ts'
 
 export type Finding = {
   readonly cause: Cause

@@ -13,8 +13,8 @@ import type { Run } from '../results/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { readingGain } from './gain.ts'
 import type { Gap } from './gap.ts'
-import type { Sample } from './seeds.ts'
-import { badRunsOf, isWide, spreadOf, worstOf } from './seeds.ts'
+import type { Sample } from './samples.ts'
+import { badRunsOf, isWide, spreadOf, worstOf } from './samples.ts'
 import type { Subject } from './subject.ts'
 
 type Sampled = { readonly subject: Subject; readonly samples: readonly Sample[] }

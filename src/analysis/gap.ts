@@ -12,11 +12,11 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../scenario/switches.ts'
 import { formatSwitchValue } from '../scenario/switchLabels.ts'
+import type { Case, Tester } from '../trials/tester.ts'
 import { defaultValues, factorsOf, faultsOf } from './changes.ts'
 import { median, readingGain } from './gain.ts'
-import type { Sample, Tally } from './seeds.ts'
-import { isWide, pairsOf, spreadOf, tallyOf } from './seeds.ts'
-import type { Case, Tester } from './tester.ts'
+import type { Sample, Tally } from './samples.ts'
+import { isWide, pairsOf, spreadOf, tallyOf } from './samples.ts'
 
 /** A setting, a switch or a part of the world in which 2 variants differ. */
 export type Difference = {

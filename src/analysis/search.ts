@@ -4,12 +4,12 @@ import { labOf } from '../labs/index.ts'
 import { isBad, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Tester } from '../trials/tester.ts'
 import type { Change } from './changes.ts'
 import { faultsOf, withoutFaults } from './changes.ts'
 import { withFaultsLater } from './conditions.ts'
 import { gainOf } from './gain.ts'
 import type { Subject } from './subject.ts'
-import type { Tester } from './tester.ts'
 
 /** A change of 1 input, or of 2 together, and its result. */
 export type Effect = {

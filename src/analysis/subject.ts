@@ -8,8 +8,8 @@ import { isStopped } from '../results/run.ts'
 import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
-import type { Length } from './tester.ts'
-import { trialOf, variantAlone } from './tester.ts'
+import type { Length } from '../trials/tester.ts'
+import { trialOf, variantAlone } from '../trials/tester.ts'
 
 export type Subject = {
   readonly index: number

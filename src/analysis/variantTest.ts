@@ -6,15 +6,15 @@ import { measureOf, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
+import { Tester } from '../trials/tester.ts'
 import type { Finding } from './cause.ts'
 import { CauseFinder } from './cause.ts'
 import { variationOf } from './chance.ts'
 import { findRemedy, listChanges } from './remedy.ts'
-import type { Sample } from './seeds.ts'
-import { isWide, sampleSeeds, spreadOf } from './seeds.ts'
+import type { Sample } from './samples.ts'
+import { isWide, sampleSeeds, spreadOf } from './samples.ts'
 import type { Subject } from './subject.ts'
 import { subjectOf } from './subject.ts'
-import { Tester } from './tester.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 800_000, remedy: 400_000 }

@@ -9,11 +9,11 @@ import type { Run } from '../results/run.ts'
 import type { Experiment, Measurement } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
+import { Tester, variantAlone } from '../trials/tester.ts'
 import type { SeededCondition } from './conditions.ts'
 import { conditionsOf, otherSeedsOf } from './conditions.ts'
 import { readingGain } from './gain.ts'
 import { subjectOf } from './subject.ts'
-import { Tester, variantAlone } from './tester.ts'
 
 export type Verdict = {
   /** The number of cases that were run with and without the change. */

@@ -7,10 +7,10 @@ import { ownPositionOf } from '../sweep/axis.ts'
 import type { Finding, Verdict } from '../sweep/points.ts'
 import { verdictOf } from '../sweep/points.ts'
 import type { Question } from '../sweep/question.ts'
-import { formatRequirement } from '../sweep/requirement.ts'
 import { describePositions, scenarioOfRun, worstRequirementOf } from '../sweep/runs.ts'
 import type { SweptMap, VariantSweep } from '../sweep/sweep.ts'
 import { formatCell, verdictTexts } from '../sweep/table.ts'
+import { formatRequirement } from '../trials/requirement.ts'
 import type { Chart, ChartPoint, LegendEntry, Look } from './frame.ts'
 import {
   BELOW,

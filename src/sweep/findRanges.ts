@@ -3,13 +3,13 @@
 
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Job, Setup } from '../trials/check.ts'
+import { runJobs } from '../trials/check.ts'
 import type { Axis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
 import { gridOf } from './grid.ts'
 import type { Point, Points } from './points.ts'
 import { holdsAt, sampleAll, setupsOf, witnessesOf } from './points.ts'
-import type { Job, Setup } from './setup.ts'
-import { runJobs } from './setup.ts'
 
 /** About the most values that a line starts with. */
 export const LINE_VALUES = 33

@@ -2,10 +2,10 @@
 
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { runJobs } from '../trials/check.ts'
 import { gridOf } from './grid.ts'
 import type { Point, Points } from './points.ts'
 import { holdsAt, setupsOf, witnessesOf } from './points.ts'
-import { runJobs } from './setup.ts'
 
 const MOST_COLUMNS = 31
 const MOST_ROWS = 21

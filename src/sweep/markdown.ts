@@ -2,6 +2,7 @@
 
 import { markdownCodeBlock, markdownLink, markdownTable } from '../core/text/markdown.ts'
 import { cardFooter, line } from '../export/markdown.ts'
+import { formatRequirement } from '../trials/requirement.ts'
 import type { Remark } from './answer.ts'
 import { formatPosition, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
@@ -12,7 +13,6 @@ import type { Verdict } from './points.ts'
 import { verdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
-import { formatRequirement } from './requirement.ts'
 import type { Sweep, SweptMap, VariantSweep } from './sweep.ts'
 import { verdictTexts } from './table.ts'
 

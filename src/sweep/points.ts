@@ -6,12 +6,12 @@ import type { Parsed } from '../scenario/parse/fields.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
+import { runJobs, Setup } from '../trials/check.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import type { Case, Tally } from '../trials/tally.ts'
+import { merged } from '../trials/tally.ts'
 import { withPosition } from './axis.ts'
 import type { Question } from './question.ts'
-import type { Requirement } from './requirement.ts'
-import { runJobs, Setup } from './setup.ts'
-import type { Case, Tally } from './tally.ts'
-import { merged } from './tally.ts'
 
 export type Point = {
   /** Why the values cannot be run. The point then has no setups. */

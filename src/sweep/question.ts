@@ -1,6 +1,5 @@
 // The question of a sweep: what varies, what must hold, and in which variants.
 
-import { variantAlone } from '../analysis/tester.ts'
 import type { Problem } from '../core/problem.ts'
 import { releaseName } from '../kafka/releases.ts'
 import type { LabModel } from '../labs/model.ts'
@@ -9,10 +8,11 @@ import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
 import { Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { parseRequirement } from '../trials/requirement.ts'
+import { variantAlone } from '../trials/tester.ts'
 import type { Axis } from './axis.ts'
 import { hasInput, parseAxis, valueAt } from './axis.ts'
-import type { Requirement } from './requirement.ts'
-import { parseRequirement } from './requirement.ts'
 
 export type Question = {
   readonly model: LabModel

@@ -8,12 +8,12 @@ import { releaseName } from '../kafka/releases.ts'
 import { labOf } from '../labs/index.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
+import { MAX_RUN_EVENTS } from '../trials/check.ts'
+import { formatRequirement } from '../trials/requirement.ts'
+import type { Tally, TestedRun } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
 import type { Finding } from './points.ts'
 import type { Question } from './question.ts'
-import { formatRequirement } from './requirement.ts'
-import { MAX_RUN_EVENTS } from './setup.ts'
-import type { Tally, TestedRun } from './tally.ts'
 
 /** `the quorum has no leader for 3208 ms`. */
 export function describeReading({ scenario }: Question, id: string, reading: Reading): string {

@@ -8,13 +8,13 @@ import { setQuestion } from '../scenario/edit/edit.ts'
 import { basePresetOf } from '../scenario/findPreset.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { formatRequirement } from '../trials/requirement.ts'
 import { formatAxis, hasInput, usualAxisOf, variableInputsOf } from './axis.ts'
 import { gridOf, roundUp } from './grid.ts'
 import { type Point, Points, sampleAll, setupsOf } from './points.ts'
 import type { Question } from './question.ts'
 import { readQuestion, sweptVariantsOf } from './question.ts'
-import type { Requirement } from './requirement.ts'
-import { formatRequirement } from './requirement.ts'
 
 const PROBED_INPUTS = 5
 const PROBED_VALUES = 6

@@ -2,6 +2,7 @@
 
 import type { Readings } from '../core/measure.ts'
 import type { Experiment } from '../results/trial.ts'
+import type { Setup } from '../trials/check.ts'
 import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
@@ -11,7 +12,6 @@ import type { Finding } from './points.ts'
 import { Points, setupsOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
-import type { Setup } from './setup.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
 export type TestedValue = Finding & {

@@ -1,13 +1,13 @@
 // The points of a sweep as rows: the data of the charts.
 
 import { median } from '../analysis/gain.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { formatAmount } from '../trials/requirement.ts'
+import type { Tally } from '../trials/tally.ts'
 import { ownPositionOf } from './axis.ts'
 import type { Finding, Verdict } from './points.ts'
 import type { Question } from './question.ts'
-import type { Requirement } from './requirement.ts'
-import { formatAmount } from './requirement.ts'
 import type { VariantSweep } from './sweep.ts'
-import type { Tally } from './tally.ts'
 
 export type Row = Finding & {
   /** One per axis. Undefined for a variant's own value that is not on the axis. */

@@ -1,11 +1,11 @@
 // The results of recent trials are kept.
 
 import { expect, test, vi } from 'vitest'
-import { trialOf, variantAlone } from '../../src/analysis/tester.ts'
 import { finish } from '../../src/runs/outcome.ts'
 import { runTrials } from '../../src/runs/trials.ts'
 import { planOf } from '../../src/scenario/compile.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { trialOf, variantAlone } from '../../src/trials/tester.ts'
 import { corpus } from '../support/corpus.ts'
 import { engineFor, modelOf, presetScenario } from '../support/run.ts'
 

@@ -2,7 +2,6 @@
 
 import { expect } from 'vitest'
 import { analysisOf } from '../../src/analysis/analyze.ts'
-import { variantAlone } from '../../src/analysis/tester.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
@@ -20,6 +19,7 @@ import type { Compared } from '../../src/results/result.ts'
 import type { Run } from '../../src/results/run.ts'
 import { perform, runScenario, runTrialsHere } from '../../src/runs/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { variantAlone } from '../../src/trials/tester.ts'
 import { engineFor, modelOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>

@@ -2,11 +2,11 @@
 
 import { expect, test, vi } from 'vitest'
 import { analysisOf } from '../../src/analysis/analyze.ts'
-import { trialOf, variantAlone } from '../../src/analysis/tester.ts'
 import { reportOf } from '../../src/export/report.ts'
 import { comparedOf } from '../../src/results/measures.ts'
 import { performWith } from '../../src/results/trial.ts'
 import { runScenario, runTrialsHere } from '../../src/runs/runScenario.ts'
+import { trialOf, variantAlone } from '../../src/trials/tester.ts'
 import { createJobHost } from '../../src/worker/jobHost.ts'
 import { Pool } from '../../src/worker/pool.ts'
 import { analyzed } from '../support/results.ts'

@@ -1,5 +1,5 @@
 import { formatCount } from '../../core/text/grammar.ts'
-import { WhatChanges } from './WhatChanges.tsx'
+import { WhatChanges } from './WhatToSet.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'

@@ -2,11 +2,11 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import { formatPosition } from '../../sweep/axis.ts'
 import { verdictOf } from '../../sweep/points.ts'
 import type { Question } from '../../sweep/question.ts'
-import { formatRequirement } from '../../sweep/requirement.ts'
 import { scenarioOfRun } from '../../sweep/runs.ts'
 import type { Sweep } from '../../sweep/sweep.ts'
 import type { Row } from '../../sweep/table.ts'
 import { formatCell, lineRowsOf, mapRowsOf, verdictTexts } from '../../sweep/table.ts'
+import { formatRequirement } from '../../trials/requirement.ts'
 
 type Opener = { readonly onOpen: ((scenario: Scenario) => void) | undefined }
 

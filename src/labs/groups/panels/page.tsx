@@ -25,7 +25,7 @@ export const page: LabPage = {
     {
       ...ADVICE_SECTION,
       keywords: 'max.poll.records max.poll.interval.ms enough fix calculator consumer poll timeout has expired',
-      Contents: lazy(() => import('./Advice.tsx')),
+      Contents: lazy(() => import('./Checks.tsx')),
     },
   ],
   help: {

@@ -5,8 +5,8 @@ import type { Spread } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Tester } from '../trials/tester.ts'
 import { median, readingGain } from './gain.ts'
-import type { Tester } from './tester.ts'
 
 /** A run of a variant. The first sample of a list is the run that is shown. */
 export type Sample = { readonly seed: number; readonly readings: Readings }

@@ -3,7 +3,6 @@
 
 import { faultsOf, withoutFaults } from '../analysis/changes.ts'
 import { movableFaults, withFaultsLater } from '../analysis/conditions.ts'
-import { trialOf } from '../analysis/tester.ts'
 import type { Readings } from '../core/measure.ts'
 import { ceilToSeconds } from '../core/time.ts'
 import { type Trace, timeOfRow } from '../core/trace/trace.ts'
@@ -13,10 +12,11 @@ import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
 import { faultsEndOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
-import type { Question } from './question.ts'
+import type { Question } from '../sweep/question.ts'
 import { holds } from './requirement.ts'
 import type { Case, Tally, TestedRun } from './tally.ts'
 import { merged, tallyOf } from './tally.ts'
+import { trialOf } from './tester.ts'
 
 /** A run that takes more events is stopped, and shows nothing. */
 export const MAX_RUN_EVENTS = 300_000
