@@ -110,7 +110,14 @@ export default defineConfig({
 
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
-          groups: [{ name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' }],
+          groups: [
+            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' },
+            // Each of these would be a script of a few hundred bytes.
+            {
+              name: 'shared',
+              test: (id) => /^core\/.*(fnv|memoize|grammar|randomSource|laneBuilder|measure)\.ts$/.test(inSource(id)),
+            },
+          ],
         },
       },
     },
@@ -118,11 +125,14 @@ export default defineConfig({
   build: {
     target: 'es2022',
     license: { fileName: 'licenses.txt' },
-    modulePreload: { polyfill: false },
+    // Only a lab's scripts are preloaded. The lists for all dialogs would add to the first screen.
+    modulePreload: { polyfill: false, resolveDependencies: (file, all) => (file.includes('page-') ? all : []) },
     // The size has its own check: test/browser/loading.spec.ts.
     chunkSizeWarningLimit: 800,
     rolldownOptions: {
       // This warning appears on a busy machine and looks like a build error.
+      // D3 calls these when it loads, which would keep code that the page does not use.
+      treeshake: { manualPureFunctions: ['bisector', 'shuffler', 'Blur2'] },
       checks: { pluginTimings: false },
       output: {
         entryFileNames: 'assets/index-[hash].js',

@@ -77,11 +77,13 @@ export function* analysisOf(
     return yield* test.finish()
   }
 
-  const analyses: VariantAnalysis[] = []
-  for (const index of run.scenario.variants.keys()) analyses.push(yield* finishVariant(index))
+  yield* together(sides.map((side) => side.trySeeds()))
   const { chance, ...rest } = chanceOf(run, variants, sides, gap)
   const scope = describeScope([gapTester, ...sides.flatMap(({ testers }) => Object.values(testers))])
-  return { reason, details: { ...rest, chance: `${chance} ${scope}`.trim(), variants: analyses } }
+  const details = { ...rest, chance: `${chance} ${scope}`.trim() }
+  onReason?.({ reason, details: { ...details, variants: [] } }, true)
+  const analyses = yield* together(run.scenario.variants.map((_, index) => finishVariant(index)))
+  return { reason, details: { ...details, variants: analyses } }
 }
 
 /** Empty if the budget allowed nearly all runs. */

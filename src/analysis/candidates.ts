@@ -42,29 +42,20 @@ export function candidatesOf(model: LabModel, { scenario, measure, base, trace }
   const placeOf = (input: Input): number => keys.indexOf(input.keyIn?.(scenario, 0) ?? input.id)
   const factors = factorsOf(scenario)
   const proposed = factors.filter((input) => placeOf(input) >= 0).sort((a, b) => placeOf(a) - placeOf(b))
-  const others = factors.filter((input) => placeOf(input) < 0)
+  // A short idle timeout closes any connection that waits. That is a side effect, unless it expires in the run.
+  const others = factors.filter((input) => placeOf(input) < 0 && input.id !== 'connections.max.idle.ms')
   // With acks=0, for example, every record succeeds at once. That explains nothing, unless the lab can say how.
   const isFair = (change: Change): boolean =>
     (stated.includes(change.id) || !weakensGuarantee(scenario, change)) && !removesFault(scenario, change)
   const changesOf = (inputs: readonly Input[], valuesOf: (input: Input) => Value[]): Change[] =>
-    inputs.flatMap((input) => changesTo(model, scenario, input, valuesOf(input))).filter(isFair)
+    inputs.flatMap((input) => changesTo(scenario, input, valuesOf(input))).filter(isFair)
   return {
     keys,
     described: proposed.filter((input) => input.keyIn && placeOf(input) < stated.length),
     proposed,
     settings: others.filter(({ isFactor }) => !isFactor),
     inputs: others.filter(({ isFactor }) => isFactor),
-    scaled: (inputs, by) =>
-      inputs.flatMap((input) =>
-        by.flatMap((factor, n) => {
-          const scaledBy = (each: number): Change[] => changesOf([input], () => scaledValues(scenario, input, [each]))
-          const changes = n > 0 && !input.bounds ? [] : scaledBy(factor)
-          // A broker accepts no session timeout of 5 s, but one of 6 s.
-          return changes.every(({ isUnusable }) => isUnusable) && factor === 0.5
-            ? [...changes, ...scaledBy(0.6)]
-            : changes
-        }),
-      ),
+    scaled: (inputs, by) => changesOf(inputs, (input) => scaledValues(scenario, input, by)),
     shortened: (inputs, ms) => changesOf(inputs, (input) => (Number(input.get(scenario, 0)) > 2 * ms ? [ms] : [])),
     reset: (inputs) => changesOf(inputs, (input) => defaultValues(scenario, input)),
   }

@@ -7,12 +7,14 @@ import { differenceOf, isBad } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
 import type { Input } from '../scenario/inputs/input.ts'
+import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import type { Candidates } from './candidates.ts'
 import { candidatesOf } from './candidates.ts'
 import type { Change } from './changes.ts'
-import { faultId, faultsOf, scaledFaults, withoutFaults } from './changes.ts'
+import { faultId, scaledFaults } from './changes.ts'
 import { gainOf } from './gain.ts'
+import type { Sample } from './samples.ts'
 import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, Search, SMALL_GAIN } from './search.ts'
 import type { Subject } from './subject.ts'
@@ -33,8 +35,6 @@ export type Finding = {
   readonly effects: readonly Effect[]
 }
 
-/** Doubling the period of a problem that repeats without end halves its count, and explains nothing. */
-const ENDLESS_GAIN = 0.7
 const NEAR = [0.5, 2]
 const FAR = [4, 0.1, 10]
 const MAX_LEADING = 2
@@ -48,8 +48,6 @@ export class CauseFinder {
   private readonly search: Search
   private readonly candidates: Candidates
   private readonly reading: Reading | undefined
-  /** The gain from which an input explains the result. */
-  private readonly enough: number
   private faults: readonly number[] = []
   private leading: Effect | undefined
 
@@ -60,7 +58,6 @@ export class CauseFinder {
     this.search = new Search(subject, tester)
     this.candidates = candidatesOf(tester.model, subject)
     this.reading = subject.base.readings[subject.measure]
-    this.enough = subject.repeats ? ENDLESS_GAIN : LARGE_GAIN
   }
 
   /** Tests what the trace proposes first, which takes few runs. Undefined if that is not the cause. */
@@ -84,12 +81,13 @@ export class CauseFinder {
     return this.leading && this.conclude()
   }
 
-  /** Tests the other inputs too. A cause that `begin` has found stays. `seeds` are those of `Search`. */
-  *finish(seeds: readonly number[]): Experiment<Finding> {
-    const { search, enough, reading } = this
+  /** Tests the other inputs too. A cause that `begin` has found stays. `samples` are those of `Search`. */
+  *finish(samples: readonly Sample[]): Experiment<Finding> {
+    const { search, reading } = this
     const { described, proposed, settings, inputs, scaled, reset, shortened } = this.candidates
-    const isFound = (): boolean => this.leading !== undefined || this.isFine() || search.bestLimit(enough) !== undefined
-    search.seeds = seeds
+    const isFound = (): boolean =>
+      this.leading !== undefined || this.isFine() || search.bestLimit(LARGE_GAIN) !== undefined
+    search.samples = samples
     yield* search.confirmTried()
     yield* search.tryEach([...this.shorterFaults(0.5), ...scaled(proposed, NEAR)])
     const choices = isBad(reading) ? settings.filter(({ bounds }) => !bounds) : []
@@ -107,7 +105,7 @@ export class CauseFinder {
     // Of 2 timeouts that follow each other, a shorter one alone may only give the other more time.
     const series = third >= 1 && !isFound() ? shortened(described.filter(isDuration), third).slice(0, 2) : []
     if (series.length === 2 && this.faults.length > 0) yield* search.try([series], { isFar: true })
-    if (isFound() || search.best('fault', enough)) return this.conclude()
+    if (isFound() || search.best('fault', LARGE_GAIN)) return this.conclude()
 
     yield* search.tryEach(scaled([...settings, ...inputs], NEAR))
     if (isFound() || !isBad(reading)) return this.conclude()
@@ -120,7 +118,7 @@ export class CauseFinder {
       longer.flatMap((a, n) => longer.slice(n + 1).map((b) => [a, b])),
       { isFar: true },
     )
-    if (!search.best('input', enough)) yield* search.tryEach(scaled(inputs, FAR), { isFar: true })
+    if (!search.best('input', LARGE_GAIN)) yield* search.tryEach(scaled(inputs, FAR), { isFar: true })
     return this.conclude()
   }
 
@@ -140,8 +138,7 @@ export class CauseFinder {
       if (this.leading || this.isFine()) return
       yield* this.search.tryEach(changesOf(input), options)
       this.leading = this.search.effects.find(
-        ({ gain, changes, isFar }) =>
-          changes.length === 1 && gain >= (isFar ? FULL_GAIN : Math.max(CLEAR_GAIN, this.enough)),
+        ({ gain, changes, isFar }) => changes.length === 1 && gain >= (isFar ? FULL_GAIN : CLEAR_GAIN),
       )
     }
   }
@@ -154,7 +151,7 @@ export class CauseFinder {
   }
 
   private mainEffect(): Effect | undefined {
-    const { search, enough, subject, reading } = this
+    const { search, subject, reading } = this
     // A latency of 1 ms cannot be halved, and half of a timeout may not be enough for the next step. Doubling shows both.
     // For a problem, this counts only for the timeout that the trace names first.
     const slowsDown = ({ changes: [{ kind, input, value }], gain }: Effect): boolean =>
@@ -167,11 +164,10 @@ export class CauseFinder {
       (reading?.noun !== undefined || reading?.severity === 'failure')
     return (
       this.leading ??
-      search.bestLimit(enough) ??
-      search.best('fault', enough) ??
+      search.bestLimit(LARGE_GAIN) ??
+      search.best('fault', LARGE_GAIN) ??
       search.best('pair', FULL_GAIN) ??
-      search.best('input', enough) ??
-      search.best('fault', SMALL_GAIN) ??
+      search.best('input', LARGE_GAIN) ??
       search.effects.find((effect) => !effect.isFar && (delaysFailure(subject, effect) || slowsDown(effect))) ??
       (isDueToFault ? undefined : search.ranked(SMALL_GAIN).find(({ changes }) => changes.length === 1))
     )
@@ -197,8 +193,7 @@ export class CauseFinder {
 /** Whether a change of a setting only makes the same failure happen later. */
 export function delaysFailure({ base, measure }: Subject, { changes, gain, after }: Effect): boolean {
   const [was, is] = [base.readings[measure], after.readings[measure]]
-  const isSameEnd =
-    was?.severity === 'failure' && was.noun === undefined && was.predicate === is?.predicate && !is.atLeast
+  const isSameEnd = Boolean(was?.fails && is?.fails)
   return changes[0].kind === 'setting' && gain <= -SMALL_GAIN && isSameEnd
 }
 

@@ -1,4 +1,4 @@
-// Says how much a result depends on the seed.
+// Says how much a result depends on the seed and on the start of the faults.
 
 import type { Reading, Readings } from '../core/measure.ts'
 import { capitalize } from '../core/text/grammar.ts'
@@ -84,13 +84,17 @@ export function chanceOf(
       const { min = 0, max = 0 } = spreadOf(samples, main) ?? {}
       return badRunsOf(samples, main) !== undefined || (!gap && max > DECIDING_RATIO * min)
     })
+  const isMoved = sides.some(({ samples }) => samples.some(({ delay }) => delay > 0))
+  const varied = `${runs} ${isMoved ? 'seeds and fault times' : 'random seeds'}`
   if (varying.length === 0) {
     const isSame = sides.every(({ samples }) =>
       samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
     )
     // The seeds may agree on this measure, and still decide the difference in another.
     const chance =
-      sides.length > 0 && runs > 1 && !chanceDecides ? `${runs} seeds agree${isSame ? '' : ' within 10%'}.` : ''
+      sides.length > 0 && runs > 1 && !chanceDecides
+        ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'}.`
+        : ''
     return { chance, chanceDecides, worst: undefined }
   }
   const nameOf = ({ index }: Subject): string =>
@@ -99,7 +103,7 @@ export function chanceOf(
   const ranges = isShared
     ? [`${varying[0].range} in both variants`]
     : varying.map(({ range, subject }) => range + nameOf(subject))
-  const [{ subject, worst }] = varying.toSorted((a, b) =>
+  const [{ worst }] = varying.toSorted((a, b) =>
     readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
   )
   const limits = new Set(
@@ -110,8 +114,8 @@ export function chanceOf(
     ),
   )
   return {
-    chance: `Over ${runs} random seeds: ${ranges.join(', and ')}.${limits.size === 1 ? [...limits][0] : ''}`,
+    chance: `Over ${varied}: ${ranges.join(', and ')}.${limits.size === 1 ? [...limits][0] : ''}`,
     chanceDecides,
-    worst: worst.seed === subject.scenario.seed ? undefined : { variant: subject.index, seed: worst.seed },
+    worst: worst.index === 0 ? undefined : worst,
   }
 }

@@ -9,10 +9,11 @@ import { isBad } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import { formatRunLength } from '../results/runLength.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
+import { faultsOf } from '../trials/faults.ts'
 import type { Finding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
-import { faultsOf, idInForce } from './changes.ts'
+import { idInForce } from './changes.ts'
 import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
 import type { Subject } from './subject.ts'
@@ -119,10 +120,10 @@ function limitClause(side: Explained, { changes: [change], gain }: Effect): Clau
     effects.some(({ changes, gain }) => changes[0].kind === 'fault' && gain >= LARGE_GAIN)
   if (isUnreached) {
     const wait = statementAbout(side, 'faults')
-    const tooLong = [nameOf(side.subject, change), ' is too long to end it']
+    const unreached = [nameOf(side.subject, change), ' does not expire']
     return wait
-      ? { ...wait, text: joinClauses([wait.text, tooLong]) }
-      : { text: ['the wait lasts as long as the fault, because ', ...tooLong] }
+      ? { ...wait, text: joinClauses([wait.text, unreached]) }
+      : { text: ['the wait lasts as long as the fault, and ', ...unreached] }
   }
   const isAboutTime = labOf(scenario).measures[measure].unit === 'ms' && !avoids
   const verb =

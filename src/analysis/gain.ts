@@ -10,18 +10,15 @@ function relativeGain({ better }: Measure, before: number, after: number): numbe
   return larger === 0 ? 0 : ((better === 'less' ? 1 : -1) * (before - after)) / larger
 }
 
-/** A gain of minus this is a wait that is 2.5 times as long. */
-const MUCH_LONGER = 0.6
-
 const isFailure = (reading: Reading | undefined): boolean => reading?.severity === 'failure'
 
 /** From -1 to 1. It is 1 if the problem is gone, or if a failure becomes a success however long that takes. */
 export function readingGain(measure: Measure, before: Reading | undefined, after: Reading | undefined): number {
   if (!before || !after) return Number(isBad(before)) - Number(isBad(after))
-  const isSame = before.value === after.value && before.predicate === after.predicate
+  const isSame = before.value === after.value && before.fails === after.fails
   if (isSame || (isFailure(before) && before.atLeast && after.atLeast)) return 0
   // A wait also counts as a failure if something else times out meanwhile. Then only its length matters.
-  const isOtherEnd = before.predicate !== after.predicate || Boolean(before.atLeast) !== Boolean(after.atLeast)
+  const isOtherEnd = before.fails !== after.fails || Boolean(before.atLeast) !== Boolean(after.atLeast)
   if (isFailure(before) !== isFailure(after) && isOtherEnd) return isFailure(before) ? 1 : -1
   return relativeGain(measure, before.value, after.value)
 }
@@ -34,14 +31,7 @@ export function gainOf(measures: Measures, id: string, before: Measurement, afte
   if (gain <= 0) return gain
   // The problem may only have moved beyond the end of the run.
   if (appears((reading) => reading?.atLeast === true && isBad(reading)) && measures[id].unit === 'count') return 0
-  // Fewer events are no improvement if they make a bad wait much longer.
-  const isSlower = Object.entries(measures).some(
-    ([other, measure]) =>
-      measure.unit === 'ms' &&
-      isBad(before.readings[other]) &&
-      readingGain(measure, before.readings[other], after.readings[other]) <= -MUCH_LONGER,
-  )
-  if (!appears(isFailure)) return isSlower && isBad(after.readings[id]) ? 0 : gain
+  if (!appears(isFailure)) return gain
   return measures[id].unit === 'count' && (after.isSettled || !before.isSettled) ? gain / 2 : 0
 }
 

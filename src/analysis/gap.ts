@@ -12,11 +12,12 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../scenario/switches.ts'
 import { formatSwitchValue } from '../scenario/switchLabels.ts'
-import type { Case, Tester } from '../trials/tester.ts'
-import { defaultValues, factorsOf, faultsOf } from './changes.ts'
+import { faultsOf } from '../trials/faults.ts'
+import type { Tester } from '../trials/tester.ts'
+import { defaultValues, factorsOf } from './changes.ts'
 import { median, readingGain } from './gain.ts'
 import type { Sample, Tally } from './samples.ts'
-import { isWide, pairsOf, spreadOf, tallyOf } from './samples.ts'
+import { isWide, pairsOf, spreadOf, tallyOf, variationIn } from './samples.ts'
 
 /** A setting, a switch or a part of the world in which 2 variants differ. */
 export type Difference = {
@@ -87,7 +88,7 @@ export function* explainGap(
     const used = pairs.slice(0, count)
     const cases = sets.flatMap((set) => {
       const scenario = set.reduce((before, { carry }) => carry(before, 1 - to), sides[to].scenario)
-      return used.map((pair, n): Case => ({ scenario, ...(n > 0 && { seed: pair[to].seed }) }))
+      return used.map((pair, n) => (n > 0 ? variationIn(pair[to], scenario) : { scenario }))
     })
     const results = yield* tester.measure(cases)
     const scores = results.map((result, n) => {

@@ -9,8 +9,8 @@ import { describeFaults } from '../results/reason.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
+import { faultsOf } from '../trials/faults.ts'
 import type { Finding } from './cause.ts'
-import { faultsOf } from './changes.ts'
 import type { Clause, Explained } from './clause.ts'
 import { clauseOf, joinClauses, statementAbout } from './clause.ts'
 import type { Difference, Gap } from './gap.ts'
@@ -55,9 +55,17 @@ export function describeReason(run: Run, variants: readonly Named[], gap: Gap | 
   const conclusions = clauses.flatMap((clause) => (clause ? [clause.conclusion] : []))
   // A difference that avoids the result contradicts "nothing helps".
   const isAvoided = gap?.differences.length && clauses[1 - gap.worse] === undefined
-  // Of conclusions about the same kind of cause, the longest has the most reservations.
   const kinds = new Set(sides.flatMap(({ finding }, n) => (clauses[n] ? finding.cause.kind : [])))
-  const [weakest] = conclusions.toSorted((a = '', b = '') => b.length - a.length)
+  // The conclusion that holds for both is that of the variant in which a setting helps most.
+  const gains = sides.map(({ subject, finding: { effects, isComplete } }, n) =>
+    clauses[n]
+      ? Math.max(
+          isComplete && !subject.isCutOff ? 0 : Number.MIN_VALUE,
+          ...effects.map(({ changes, gain }) => (changes[0].input?.keyIn ? gain : 0)),
+        )
+      : -1,
+  )
+  const weakest = clauses[gains.indexOf(Math.max(...gains))]?.conclusion
   const isContradicted = gap?.differences.some(({ kind }) => kind === 'setting') && kinds.has('fault')
   const isShared =
     kinds.size === 1 && conclusions.every(Boolean) && !isContradicted && !(isAvoided && kinds.has('none'))

@@ -1,33 +1,44 @@
-// Repeats a variant with other seeds, to show what is chance.
+// Repeats a variant in other cases, to show what is chance.
 
 import type { Measure, Measures, Reading, Readings } from '../core/measure.ts'
 import type { Spread } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Tester } from '../trials/tester.ts'
+import type { Case, Cases } from '../trials/cases.ts'
+import type { Tester, TrialRequest } from '../trials/tester.ts'
 import { median, readingGain } from './gain.ts'
 
 /** A run of a variant. The first sample of a list is the run that is shown. */
-export type Sample = { readonly seed: number; readonly readings: Readings }
+export type Sample = Case & {
+  readonly index: number
+  readonly readings: Readings
+  arrange(scenario: Scenario): Scenario
+}
 
 /** The seed matters if it changes a measure by more than this fraction. */
 const NOTABLE_SPREAD = 0.1
 
-/** Adds samples with the seeds from 1 on, until there are `count`. The scenario's own is left out. */
-export function* sampleSeeds(
-  scenario: Scenario,
+/** A scenario in the case of a sample. */
+export const variationIn = ({ arrange, seed, delay }: Omit<Sample, 'readings'>, scenario: Scenario): TrialRequest => ({
+  scenario: arrange(scenario),
+  seed,
+  delay,
+})
+
+/** Adds the next cases, until `count` are tried. */
+export function* addSamples(
+  cases: Cases,
   tester: Tester,
   known: readonly Sample[],
   count: number,
 ): Experiment<readonly Sample[]> {
-  const last = known.length > 1 ? known[known.length - 1].seed : 0
-  const seeds = Array.from({ length: count }, (_, n) => n + 1)
-    .filter((seed) => seed !== scenario.seed)
-    .slice(0, count - 1)
-    .filter((seed) => seed > last)
-  const results = yield* tester.measure(seeds.map((seed) => ({ scenario, seed })))
-  return [...known, ...results.flatMap((result, n) => (result ? { seed: seeds[n], readings: result.readings } : []))]
+  const added = cases
+    .first(count)
+    .map((each, index) => ({ ...each, index, arrange: (scenario: Scenario) => cases.arranged(each, scenario) }))
+    .slice(known[known.length - 1].index + 1, count)
+  const results = yield* tester.measure(added.map((each) => variationIn(each, cases.scenario)))
+  return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
 }
 
 export function spreadOf(samples: readonly Sample[], id: string): Spread | undefined {
@@ -58,7 +69,11 @@ export function badRunsOf(
     const runs = samples.filter((_, n) => outcomes[n] === worst)
     if (runs.length > 0 && runs.length < samples.length) return { id, runs }
   }
-  return undefined
+  // Next to a problem that all runs have, another one may occur only in some.
+  const runsWith = (id: string): Sample[] => samples.filter(({ readings }) => outcomeOf(readings[id]) > 0)
+  const [{ readings }] = samples
+  const id = Object.keys(readings).find((each) => readings[each]?.value === 0 && runsWith(each).length > 0)
+  return id === undefined ? undefined : { id, runs: runsWith(id) }
 }
 
 /** Of equally bad runs, the first. */
@@ -80,11 +95,6 @@ export function tallyOf(a: readonly Sample[], b: readonly Sample[], measure: Mea
   }
 }
 
-/** The shown runs, and then the runs that have the same seed. */
-export const pairsOf = (
-  [shownA, ...a]: readonly Sample[],
-  [shownB, ...b]: readonly Sample[],
-): (readonly [Sample, Sample])[] => [
-  [shownA, shownB],
-  ...a.flatMap((x) => b.filter(({ seed }) => seed === x.seed).map((y) => [x, y] as const)),
-]
+/** The runs of the same cases. */
+export const pairsOf = (a: readonly Sample[], b: readonly Sample[]): (readonly [Sample, Sample])[] =>
+  a.flatMap((x) => b.filter(({ index }) => index === x.index).map((y) => [x, y] as const))

@@ -4,11 +4,11 @@ import { labOf } from '../labs/index.ts'
 import { isBad, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import type { Change } from './changes.ts'
-import { faultsOf, withoutFaults } from './changes.ts'
-import { withFaultsLater } from './conditions.ts'
 import { gainOf } from './gain.ts'
+import { type Sample, variationIn } from './samples.ts'
 import type { Subject } from './subject.ts'
 
 /** A change of 1 input, or of 2 together, and its result. */
@@ -39,10 +39,10 @@ type Kind = Change['kind'] | 'pair'
 
 export class Search {
   readonly effects: Effect[] = []
-  /** Other seeds with which the result is as serious. They confirm large gains. Empty if the seed does not matter. */
-  seeds: readonly number[] = []
+  /** Other cases in which the result is as serious. They confirm large gains. Empty if chance does not matter. */
+  samples: readonly Sample[] = []
 
-  private otherSeeds: readonly (Measurement | undefined)[] | undefined
+  private unchanged: readonly (Measurement | undefined)[] | undefined
 
   constructor(
     private readonly subject: Subject,
@@ -50,8 +50,8 @@ export class Search {
   ) {}
 
   tryEach(changes: readonly Change[], options?: { readonly isFar: boolean }): Experiment<void> {
-    const isNew = ({ label }: Change): boolean =>
-      !this.effects.some(({ changes: [first, second] }) => !second && first.label === label)
+    const isNew = ({ id, value }: Change): boolean =>
+      !this.effects.some(({ changes: [first, second] }) => !second && first.id === id && first.value === value)
     return this.try(
       changes.filter(isNew).map((change) => [change]),
       options,
@@ -60,22 +60,13 @@ export class Search {
 
   *try(all: readonly (readonly Change[])[], { isFar = false } = {}): Experiment<void> {
     const results = yield* this.tester.measure(all.map((changes) => ({ scenario: this.changed(changes) })))
+    const { base, measure } = this.subject
     const tried = results.flatMap((after, n): Effect[] => {
       if (!after) return []
-      const { base, measure, repeats } = this.subject
-      // A much longer timeout makes a repeating problem much rarer, which does not make it the cause.
-      const remains =
-        isFar && isBad(after.readings[measure]) && rankOf(after.readings[measure]) >= rankOf(base.readings[measure])
-      const most = remains ? (repeats && !after.isSettled ? CLEAR_GAIN : MOST_WHILE_REMAINING) : 1
-      return [
-        {
-          changes: all[n],
-          after,
-          gain: Math.min(most, this.gain(base, after)),
-          isConfirmed: this.seeds.length === 0,
-          isFar,
-        },
-      ]
+      const [was, is] = [base.readings[measure], after.readings[measure]]
+      const most = isFar && isBad(is) && rankOf(is) >= rankOf(was) ? MOST_WHILE_REMAINING : 1
+      const gain = Math.min(most, this.gain(base, after))
+      return [{ changes: all[n], after, gain, isConfirmed: this.samples.length === 0, isFar }]
     })
     const found = yield* this.withoutEscapes(yield* this.withoutHarmful(tried))
     this.effects.push(...found)
@@ -84,7 +75,7 @@ export class Search {
 
   /** Confirms the effects that were tried before there were seeds. */
   *confirmTried(): Experiment<void> {
-    if (this.seeds.length === 0) return
+    if (this.samples.length === 0) return
     this.effects.splice(0, Infinity, ...this.effects.map((effect) => ({ ...effect, isConfirmed: false })))
     // The gains of large changes would crowd out those that say more.
     for (const isFar of [false, true]) yield* this.confirmLargest(this.effects.filter((each) => each.isFar === isFar))
@@ -162,11 +153,11 @@ export class Search {
 
   /** A change also shifts the random timing, so a gain with one seed can be luck. */
   private *confirm(effect: Effect): Experiment<Effect> {
-    const { seeds, tester } = this
-    this.otherSeeds ??= yield* tester.measure(seeds.map((seed) => ({ scenario: this.subject.scenario, seed })))
+    const { samples, tester } = this
+    this.unchanged ??= yield* tester.measure(samples.map((each) => variationIn(each, this.subject.scenario)))
     const scenario = this.changed(effect.changes)
-    const gains = (yield* tester.measure(seeds.map((seed) => ({ scenario, seed })))).flatMap((after, n) => {
-      const before = this.otherSeeds?.[n]
+    const gains = (yield* tester.measure(samples.map((each) => variationIn(each, scenario)))).flatMap((after, n) => {
+      const before = this.unchanged?.[n]
       return before && after ? this.gain(before, after) : []
     })
     if (gains.length === 0) return effect
@@ -176,7 +167,7 @@ export class Search {
   }
 
   private changed(changes: readonly Change[]): Scenario {
-    return changes.reduce((before, { apply }) => apply(before, 0), this.subject.scenario)
+    return changes.reduce((before, { apply }) => apply(before), this.subject.scenario)
   }
 
   private gain(before: Measurement, after: Measurement): number {

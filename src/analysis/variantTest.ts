@@ -1,23 +1,23 @@
 // The runs that test one variant, in the order in which their results are needed.
 
-import { labOf } from '../labs/index.ts'
 import type { VariantAnalysis } from '../results/analysis.ts'
 import { measureOf, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
+import { Cases } from '../trials/cases.ts'
 import { Tester } from '../trials/tester.ts'
+import { adviceFor } from './advice.ts'
 import type { Finding } from './cause.ts'
 import { CauseFinder } from './cause.ts'
 import { variationOf } from './chance.ts'
-import { findRemedy, listChanges } from './remedy.ts'
 import type { Sample } from './samples.ts'
-import { isWide, sampleSeeds, spreadOf } from './samples.ts'
+import { addSamples, isWide, spreadOf } from './samples.ts'
 import type { Subject } from './subject.ts'
 import { subjectOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
-const BUDGET = { seeds: 600_000, cause: 800_000, remedy: 400_000 }
+const BUDGET = { seeds: 600_000, cause: 800_000 }
 const SEEDS = 50
 /** The first reason rests on this many seeds, if a run has at most `SMALL_RUN` events. */
 const FIRST_SEEDS = 5
@@ -30,6 +30,7 @@ export class VariantTest {
   samples: readonly Sample[]
   finding!: Finding
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
+  private readonly cases: Cases
   private readonly finder: CauseFinder
   private isSearched = false
   private hasTriedSeeds = false
@@ -37,7 +38,7 @@ export class VariantTest {
   private constructor(
     private readonly run: Run,
     readonly subject: Subject,
-    private readonly share: number,
+    share: number,
   ) {
     const { scenario, length, cost, base, index } = subject
     // Other seeds get the length that the user would see with them.
@@ -46,8 +47,10 @@ export class VariantTest {
       seeds: new Tester(run.model, asShown, cost, share * BUDGET.seeds),
       cause: new Tester(run.model, length, cost, share * BUDGET.cause),
     }
+    // A variant with a seed of its own gets the same other cases as the rest.
+    this.cases = new Cases(run.model, { ...scenario, seed: run.scenario.seed })
     this.finder = new CauseFinder(subject, this.testers.cause)
-    this.samples = [{ seed: scenario.seed, readings: run.readings[index] }]
+    this.samples = [{ ...this.cases.first(1)[0], index: 0, arrange: (same) => same, readings: run.readings[index] }]
   }
 
   /** Finds the cause, with this share of the budget. Undefined if the variant's run is too large or has no result. */
@@ -71,20 +74,15 @@ export class VariantTest {
     this.hasTriedSeeds = true
   }
 
-  /** Looks for a remedy, and sums up. */
+  /** Looks for what to set, and sums up. */
   *finish(): Experiment<VariantAnalysis> {
     const { run, subject, finding, samples } = this
-    const remedy = yield* findRemedy(
-      subject,
-      finding,
-      new Tester(run.model, subject.length, subject.cost, this.share * BUDGET.remedy),
-    )
     const main = measureOf(run)
     return {
       cause: finding.cause,
       spread: spreadOf(samples, main),
       range: variationOf(run.scenario, samples, main)?.range,
-      changes: listChanges(subject, finding, remedy, spreadOf(samples, subject.measure)),
+      changes: yield* adviceFor(run.model, { ...subject.scenario, until: run.scenario.until }),
     }
   }
 
@@ -94,12 +92,10 @@ export class VariantTest {
     const { measure } = this.subject
     const [own, ...others] = this.samples
     const alike = others.filter(({ readings }) => rankOf(readings[measure]) >= rankOf(own.readings[measure]))
-    const seeds = isWide(this.samples, measure) ? alike.slice(0, CONFIRMING_SEEDS).map(({ seed }) => seed) : []
-    return yield* this.finder.finish(seeds)
+    return yield* this.finder.finish(isWide(this.samples, measure) ? alike.slice(0, CONFIRMING_SEEDS) : [])
   }
 
   private *addSeeds(count: number): Experiment<void> {
-    const { scenario } = this.subject
-    if (!labOf(scenario).steps) this.samples = yield* sampleSeeds(scenario, this.testers.seeds, this.samples, count)
+    this.samples = yield* addSamples(this.cases, this.testers.seeds, this.samples, count)
   }
 }

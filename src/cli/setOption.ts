@@ -6,7 +6,7 @@ import { keyUnderProtocol, PROTOCOL_KEY } from '../kafka/settings/groupProtocol.
 import { componentOf } from '../labs/index.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import { parseInput } from '../scenario/inputs/input.ts'
-import { inputsOf } from '../scenario/inputs/inputs.ts'
+import { variableInputsOf } from '../scenario/inputs/inputs.ts'
 import { settingInput } from '../scenario/inputs/settings.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import { notInRelease } from '../scenario/parse/settingValues.ts'
@@ -18,7 +18,7 @@ const OPTION = '--set'
 type Assignment = readonly [id: string, text: string]
 
 /** These decide which other inputs exist, so they come first. */
-const FIRST = [PROTOCOL_KEY, 'nodes', 'kernel']
+const FIRST = ['kafka', PROTOCOL_KEY, 'nodes', 'kernel']
 
 /** Applies each `id=value`. */
 export function withInputs(
@@ -68,7 +68,7 @@ function findInput(scenario: Scenario, written: string, reader: Reader, warn: Te
   const keys = settingKeys.filter((key) => settingInAnyRelease(key, component))
   const key = matchWord(written, keys)
   if (key !== undefined) return findSetting(scenario, key, reader, warn)
-  const inputs = inputsOf(scenario)
+  const inputs = variableInputsOf(scenario)
   const ids = inputs.map(({ id }) => id)
   const found = inputs.find(({ id }) => id === matchWord(written, ids))
   const similar = found ? undefined : similarWord(written, [...ids, ...keys])

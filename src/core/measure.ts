@@ -21,6 +21,8 @@ export type Reading = {
   readonly value: number
   /** The run ended first, so the value is a lower bound. */
   readonly atLeast?: boolean
+  /** The wait ends in an error. */
+  readonly fails?: boolean
   /** The event that shows it, or -1. */
   readonly row: number
   readonly severity: Severity

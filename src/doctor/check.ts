@@ -1,5 +1,6 @@
 // The interface of a check, and of a lab's part in the configuration check. Times are in ms.
 
+import type { Reading } from '../core/measure.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../kafka/verdicts/types.ts'
@@ -111,11 +112,14 @@ export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'>
   adapt?(config: Configuration): Partial<Pick<Variant, 'world' | 'knobs' | 'name' | 'kafka'>>
 }
 
+/** The readings of a run. A check uses only those that apply to its scenario. */
+export type Measured = { readonly [id: string]: Reading }
+
 /** `says` is a sentence about the run. */
 export type SmokeResult = { readonly works: boolean; readonly says: string }
 
 /** A run that every usable configuration passes. */
-export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario): SmokeResult }
+export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario, measured: Measured): SmokeResult }
 
 /** The name of the only variant in a smoke test of a fix. */
 export const CORRECTED = 'your corrected configuration'

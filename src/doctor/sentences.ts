@@ -1,6 +1,6 @@
 // The parts that the outcomes of many checks have in common.
 
-import { describeTradeOffs } from '../analysis/verify.ts'
+import { lowerFirst } from '../core/text/grammar.ts'
 import { code, type RichTextPart } from '../core/text/richText.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { valueIn } from '../kafka/verdicts/verdict.ts'
@@ -28,5 +28,9 @@ export function withTradeOffs(outcome: Outcome): Outcome {
   if (!outcome.fix?.tradeOffs) return outcome
   const { tradeOffs, ...fix } = outcome.fix
   const { withFix = [] } = outcome
-  return { ...outcome, fix, withFix: [...withFix, `${withFix.length > 0 ? ' ' : ''}${describeTradeOffs(tradeOffs)}`] }
+  return {
+    ...outcome,
+    fix,
+    withFix: [...withFix, `${withFix.length > 0 ? ' ' : ''}Trade-off: ${lowerFirst(tradeOffs.join(' '))}`],
+  }
 }

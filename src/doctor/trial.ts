@@ -1,26 +1,33 @@
 // Runs a configuration under a fault, and finds the first change that helps and makes no other case worse.
 
-import { verifyAdvice } from '../analysis/verify.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { settingKeysIn } from '../kafka/settings/form.ts'
 import { settingOf } from '../kafka/settings/settings.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import { componentOf } from '../labs/index.ts'
+import type { Run } from '../results/run.ts'
 import { performWith } from '../results/trial.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
+import { passes } from '../trials/check.ts'
+import { Baseline } from '../trials/compare.ts'
+import { firstFix } from '../trials/fix.ts'
+import { absenceOf, holds } from '../trials/requirement.ts'
+import { variantAlone } from '../trials/tester.ts'
 import type { Change, Configuration, Fix, Outcome, Runner, Setup, SmokeResult, SmokeTest } from './check.ts'
-import { CORRECTED } from './check.ts'
+import { CORRECTED, type Measured } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { harmOf } from './harm.ts'
 
-export type Trial<Measure> = Setup & {
-  /** `scenario` has one variant. */
-  measure(trace: Trace, scenario: Scenario): Measure
-  /** `config` is the one that was measured. */
-  isGood(measure: Measure, config: Configuration): boolean
+export type Trial<Measure = Measured> = Setup & {
+  /** What the check's sentences need, if not the lab's readings. `scenario` has one variant. */
+  measure?(trace: Trace, scenario: Scenario, measured: Measured): Measure
+  /** The ids of the measures whose problem must not occur. A fix is held to them in other cases too. */
+  readonly avoids?: readonly string[]
+  /** What no measure expresses. `config` is the one that was measured. */
+  isGood?(measure: Measure, config: Configuration): boolean
   /** The smallest first. */
   readonly candidates: readonly (readonly Change[])[]
   /** If no candidate helps, the other settings of the file may return to their defaults. */
@@ -30,7 +37,7 @@ export type Trial<Measure> = Setup & {
 }
 
 /** `after` and `fix` are absent if `before` is good or no candidate helps. */
-export type FixResult<Measure> = {
+export type FixResult<Measure = Measured> = {
   readonly scenario: Scenario
   readonly before: Measure
   readonly after?: Measure
@@ -38,6 +45,9 @@ export type FixResult<Measure> = {
   /** Why the first candidate must not be offered, if there is no fix. */
   readonly noFix?: string
 }
+
+/** A check places its fault at the worst time, so few other cases are needed. */
+const CASES = 4
 
 /** The names of the variants. They are lowercase, because headlines use them inside a sentence. */
 export const GIVEN = 'your configuration'
@@ -104,11 +114,13 @@ export async function runSmokeTest(
   run: Runner,
 ): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
   const scenario = scenarioOf(test, { [CORRECTED]: config })
-  return scenario && { ...test.measure((await run(scenario)).traces[0], scenario), scenario }
+  if (!scenario) return undefined
+  const { traces, readings } = await run(scenario)
+  return { ...test.measure(traces[0], scenario, readings[0] as Measured), scenario }
 }
 
 /** Resolves to undefined if the lab cannot simulate the configuration. */
-export async function runTrial<Measure>(
+export async function runTrial<Measure = Measured>(
   config: Configuration,
   run: Runner,
   trial: Trial<Measure>,
@@ -116,22 +128,35 @@ export async function runTrial<Measure>(
   const alone = scenarioOf(trial, { [GIVEN]: config })
   if (!alone) return undefined
   const given = await run(alone)
-  const before = trial.measure(given.traces[0], alone)
+  const measureOf = ({ traces, scenario, readings }: Run): Measure =>
+    trial.measure ? trial.measure(traces[0], scenario, readings[0] as Measured) : (readings[0] as Measure)
+  const before = measureOf(given)
+  const requirements = trial.avoids?.map((id) => absenceOf(alone, id)) ?? []
+  const confirms = ({ scenario }: { readonly scenario: Scenario }) => passes(given.model, scenario, requirements, CASES)
+  // The check has judged its own fault, so what gets worse under that is a cost.
+  const goal = { mayFail: true, confirms } as const
+  const isGood = ({ readings: [readings] }: Run, measure: Measure, of: Configuration): boolean =>
+    requirements.every((each) => holds(each, readings[each.id])) && (trial.isGood?.(measure, of) ?? true)
+  let baseline: Baseline | undefined
   const attempt = async (changes: readonly Change[], kafka?: string): Promise<FixResult<Measure> | undefined> => {
     if (objectionTo(config, changes)) return undefined
     const fixed = { ...withChanges(config, changes), ...(kafka && { kafka }) }
     const scenario = scenarioOf(trial, { [GIVEN]: config, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: fixed })
     if (!scenario || verdictOf(fixed).verdict === 'rejected') return undefined
     const changed = { ...scenario, variants: scenario.variants.slice(1) }
-    const after = trial.measure((await run(changed)).traces[0], changed)
-    if (!trial.isGood(after, fixed)) return undefined
-    const [verdict] = await performWith(verifyAdvice(given, 0, [changed], { isIntended: true }), run.trials)
-    if (verdict?.worse) return undefined
+    const result = await run(changed)
+    const after = measureOf(result)
+    if (!isGood(result, after, fixed)) return undefined
+    const [own, candidate] = [alone, changed].map((each) => ({ ...variantAlone(each, 0), until: each.until }))
+    baseline ??= await performWith(Baseline.of(given.model, own, CASES), run.trials)
+    const found = await performWith(firstFix(baseline, [{ scenario: candidate }], goal), run.trials)
+    if (!found) return undefined
+    const tradeOffs = found.costs.map(({ text }) => text)
     const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-    return { scenario, before, after, fix: verdict?.tradeOffs.length ? { ...fix, tradeOffs: verdict.tradeOffs } : fix }
+    return { scenario, before, after, fix: tradeOffs.length > 0 ? { ...fix, tradeOffs } : fix }
   }
   const unfixed = { scenario: alone, before }
-  if (trial.isGood(before, config)) return unfixed
+  if (isGood(given, before, config)) return unfixed
   const { candidates, mayReset, upgrades = [] } = trial
   const resets = Object.keys(config.given)
     .map((key) => ({ key }))

@@ -73,10 +73,12 @@ const analysisReportOf = ({
 }: VariantAnalysis): Pick<VariantReport, 'cause' | 'spread' | 'changes'> => ({
   cause,
   ...(spread && { spread }),
-  changes: changes.map(({ label, figure, advice }) => ({
+  changes: changes.map(({ label, result, verified, settings, costs }) => ({
     change: normalizeSpaces(label),
-    result: normalizeSpaces(figure),
-    ...(advice !== undefined && { advice: normalizeSpaces(advice) }),
+    result: normalizeSpaces(result),
+    ...(verified && { advice: normalizeSpaces(verified) }),
+    set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
+    ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
   })),
 })
 

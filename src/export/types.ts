@@ -33,10 +33,16 @@ export type VariantReport = {
    * decides it. `input`: another input does, such as a latency or a sysctl. `inputs` has ids, the most important first.
    */
   readonly cause?: { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
-  /** With an analysis: the values of the report's `measure` over random seeds. */
+  /** With an analysis: the values of the report's `measure` over seeds and fault times. */
   readonly spread?: { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
-  /** With an analysis: the changes with the largest effect. One that has `advice` avoids a bad result, and is verified. */
-  readonly changes?: readonly { readonly change: string; readonly result: string; readonly advice?: string }[]
+  /** With an analysis: what to set. One that has `advice` avoids a problem. `set` has the values by input id. */
+  readonly changes?: readonly {
+    readonly change: string
+    readonly result: string
+    readonly advice?: string
+    readonly set: { readonly [id: string]: string | number | boolean }
+    readonly cost?: string
+  }[]
   /** Whether the outcome was known when the run ended. */
   readonly settled: boolean
   /** Present if the scenario has a fixed length that ends too early for a variant. `until` is in ms. */

@@ -11,6 +11,7 @@ import type { Sequence } from '../results/sequence.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Present, Remedy, UsualFault } from '../trials/remedy.ts'
 import type { RunInput } from './engine.ts'
 
 export type LabModel = {
@@ -32,8 +33,10 @@ export type LabModel = {
   remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
   /** The name of a lab that simulates what a remark says that this one leaves out. `conversions.ts` leads there. */
   referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
-  /** How to verify advice for a scenario with 1 variant. Absent in a lab without time and random numbers. */
+  /** What decides the test cases of a scenario with 1 variant. Absent in a lab without time and random numbers. */
   verification?(scenario: Scenario): Verification
+  /** What an operator can set in a scenario with 1 variant. Those that work for a fault of any length come first. */
+  remedies(scenario: Scenario, now: Present): readonly Remedy[]
   /** The event to show first. It belongs to one of the variants. */
   firstEvent(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): EventRef | undefined
   readonly events: LabEvents
@@ -50,23 +53,23 @@ export type Verification = {
   readonly period: number
   /** If several timers have different periods: the time in ms in which they pass through their relative positions. */
   readonly driftTime?: number
+  /** In ms. Until then, the run is not typical of a cluster that has been up for long. */
+  readonly startupEndsAt?: number
+  /** In ms, if the scenario lists its calls. Only a full test moves a fault past the end of a series of calls. */
+  readonly callsEndAt?: readonly number[]
   /** Whether a fault at 0 ms is an event that could also come later. By default, it is part of the setup. */
   startsAnyTime?(fault: Fault): boolean
   /** A sentence if the value of a setting works in the runs, but lacks the margin that the lab knows it needs. */
   cautionFor?(key: string): string | undefined
   /** The other ways in which the same cluster can be set up, such as with another leader. */
   readonly arrangements?: readonly Condition[]
-  /** The faults under which a change has its trade-off, each with the ids of the measures that can show it. */
-  readonly usualFaults: readonly {
-    readonly label: string
-    readonly fault: Fault
-    readonly measures: readonly string[]
-  }[]
+  /** The faults under which a change can have a cost. */
+  readonly usualFaults: readonly UsualFault[]
 }
 
 /** A condition under which a change is run. */
 export type Condition = {
-  /** As it starts a sentence: `without a fault`. Empty for the scenario itself. */
+  /** As it starts a sentence: `with n2 as the leader`. */
   readonly label: string
   apply(scenario: Scenario): Scenario
 }

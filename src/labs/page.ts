@@ -9,8 +9,8 @@ export type LabPage = {
   readonly model: LabModel
   /** The lab's part of "All settings". It may be lazy. */
   readonly World: ComponentType
-  /** Advice derived from the settings alone, without a run. */
-  readonly Advice?: ComponentType
+  /** What formulas say about the settings alone, without a run. */
+  readonly Checks?: ComponentType
   /** By the id of an input: adds to its row in the scenario panel, or replaces it. `children` is the usual row. */
   readonly inputRows?: { readonly [id: string]: ComponentType<{ readonly children: ReactNode }> }
   /** Takes the place of the faults in the scenario panel, in a lab that has none. */

@@ -15,7 +15,7 @@ import { describeProblem } from '../scenario/parse/reader.ts'
 import { limits, type Scenario as ParsedScenario } from '../scenario/scenario.ts'
 import { type Question, readQuestion } from '../sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../sweep/report.ts'
-import { withSuggestions } from '../sweep/suggest.ts'
+import { isIncomplete, withSuggestions } from '../sweep/suggest.ts'
 import { sweepOf } from '../sweep/sweep.ts'
 import type { SweepReport, VerifyReport } from '../sweep/types.ts'
 import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
@@ -54,7 +54,7 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
 
 /**
  * Like `run`, and also tests the result with a few hundred further runs: the report gains the cause, the spread over
- * seeds, and what changes the result. The same scenario always has the same analysis. Throws a `ScenarioError`.
+ * seeds and fault times, and what to set. The same scenario always has the same analysis. Throws a `ScenarioError`.
  */
 export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOf(input)
@@ -68,8 +68,9 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
  * scenario's own, and what neither has is suggested. Throws a `ScenarioError`.
  */
 export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'requirements'> = {}): SweepReport {
-  const { model, scenario } = questionOf(input, question)
-  return sweepReportOf(perform(sweepOf(questionOf(perform(withSuggestions(model, scenario)), {}))))
+  const { scenario } = questionOf(input, question)
+  const asked = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
+  return sweepReportOf(perform(sweepOf(questionOf(asked, {}))))
 }
 
 /** Tests the requirements with the scenario's own values. Throws a `ScenarioError`, also if there are none. */

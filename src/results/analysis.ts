@@ -1,6 +1,8 @@
-// What many runs show about a scenario: the cause of each result, the role of chance, and what changes the result.
+// What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
 import type { RichTextParts } from '../core/text/richText.ts'
+import type { Value } from '../kafka/settings/types.ts'
+import { formatInputValue, type Input } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
 /**
@@ -9,23 +11,31 @@ import type { Scenario } from '../scenario/scenario.ts'
  */
 export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
 
-/** The values of the main measure over random seeds. */
+/** The values of the main measure over seeds and fault times. */
 export type Spread = { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
 
-/** A change that was run, and its result. */
-export type TestedChange = {
+/** A sentence about what gets worse, the ids of those measures, and the run that shows it, if there is one. */
+export type Cost = { readonly text: string; readonly measures: readonly string[]; readonly scenario?: Scenario }
+
+/** An entry of What to set. */
+export type Advice = {
+  /** `id` is the key in force. */
+  readonly settings: readonly { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }[]
   /** `Delivery timeout 60 s`. */
   readonly label: string
-  /** `failed after 60 s`, `no change`. */
-  readonly figure: string
-  /** The value of the measure, relative to the largest one in the list and the variant's own. From 0 to 1. */
-  readonly share: number
-  /** Set for the smallest change that avoids a bad result: how it was verified, and its trade-off. */
-  readonly advice?: string
-  /** Variants cannot have their own value, so it changes all of them. */
-  readonly isShared: boolean
+  /** The id of the measure that improves, a clause about it, and a requirement for a sweep. */
+  readonly measure: string
+  readonly result: string
+  readonly requirement: string
+  /** If it avoids the problem: a sentence about its test. */
+  readonly verified?: string
+  readonly costs: readonly Cost[]
   apply(scenario: Scenario, variant: number): Scenario
 }
+
+/** `30 s → 10 s`. */
+export const describeStep = ({ input, from, to }: Advice['settings'][number]): string =>
+  [from, to].map((value) => (input.bounds?.unit === 'ms' ? formatInputValue(input, value) : value)).join(' → ')
 
 export type VariantAnalysis = {
   readonly cause: Cause
@@ -33,20 +43,20 @@ export type VariantAnalysis = {
   readonly spread: Spread | undefined
   /** The range and the share of bad runs, if the seed matters: `6 ms to 20 s (a failure in 12 of 50)`. */
   readonly range: string | undefined
-  readonly changes: readonly TestedChange[]
+  readonly changes: readonly Advice[]
 }
 
 export type Analysis = {
   /** The cause in the compared variants, and what makes them differ. */
   readonly reason: RichTextParts
-  /** The rest is absent until all runs are done. */
+  /** It follows later, and its `variants` are empty until all runs are done. */
   readonly details?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
     /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
-    readonly worst: { readonly variant: number; readonly seed: number } | undefined
+    readonly worst: { readonly seed: number; arrange(scenario: Scenario): Scenario } | undefined
     readonly variants: readonly VariantAnalysis[]
   }
 }

@@ -17,6 +17,7 @@ import { shownTitle } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import type { VariantAnalysis } from './analysis.ts'
+import { describeStep } from './analysis.ts'
 import { headlineOf, headlineText } from './headline.ts'
 import { formatInstantIn } from './instants.ts'
 import { comparedOf, describeDifference, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
@@ -178,11 +179,12 @@ function analysisLines(analysis: VariantAnalysis | undefined): string[] {
   const { cause, range, changes } = analysis
   return [
     ...(cause.kind === 'none' ? [] : [`  Cause (${cause.kind}): ${cause.inputs.join(', ')}`]),
-    ...(range ? [`  Other seeds: ${range}`] : []),
-    ...(changes.length > 0 ? ['  What changes the result:'] : []),
-    ...changes.map(({ label, figure, advice }) =>
-      `    ${label}: ${figure}${advice === undefined ? '' : `. This avoids it. ${advice}`}`.trimEnd(),
-    ),
+    ...(range ? [`  Other runs: ${range}`] : []),
+    ...(changes.length > 0 ? ['  What to set:'] : []),
+    ...changes.flatMap(({ settings, result, verified, costs }) => [
+      `    ${settings.map((each) => `${each.id} ${describeStep(each)}`).join(', ')}: ${result}.${verified ? ` ${verified}` : ''}`,
+      ...costs.map(({ text }) => `      Cost: ${text}`),
+    ]),
   ]
 }
 

@@ -120,5 +120,5 @@ export function describeValue(input: Input, value: Value, all: readonly Value[])
     bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)
       ? formatMillis(Number(value))
       : formatInputValue(input, value)
-  return `${label.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())} ${amount}`
+  return `${label.replace(/^[A-Z](?=[a-z]+\b)/, (letter) => letter.toLowerCase())} ${amount}`
 }

@@ -2,8 +2,10 @@
 
 import { groupBy } from '../core/groupBy.ts'
 import { capitalize, formatList, lowerFirst } from '../core/text/grammar.ts'
+import { formatNumber } from '../core/text/number.ts'
 import type { Headline } from '../results/result.ts'
 import { formatVariantNames } from '../results/variantNames.ts'
+import { formatInputValue } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Axis } from './axis.ts'
@@ -15,7 +17,7 @@ import { verdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
-import { overlapOf, safeRangesOf } from './sweep.ts'
+import { overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
 
 export type RunLink = { readonly label: string; readonly scenario: Scenario }
 
@@ -58,7 +60,8 @@ const nameGroup = (group: readonly VariantSweep[], all: number): string =>
 export function sweepHeadlineOf(sweep: Sweep): Headline {
   const { question, variants } = sweep
   const [axis] = question.axes
-  const start = `${axis.input.label}: ${describeHolding(question)} `
+  const value = sweep.suggested === undefined ? '' : ` ${formatInputValue(axis.input, sweep.suggested)} has a margin`
+  const start = `${axis.input.label}${value}: ${describeHolding(question)} `
   const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
     text: spans.length > MAX_RANGES ? `in ${spans.length} separate ranges` : formatSpans(axis, spans),
     tone: spans.length > 0 ? 'good' : 'bad',
@@ -185,6 +188,9 @@ export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
   return [
     ...conflictRemarksOf(question, variant),
     ...beside,
+    ...(axis.list ? [] : rareFailuresOf(variant)).map((rare) => ({
+      text: `Values ${formatSpans(axis, [rare], { isClosed: true })} fail rarely: in ${formatNumber(rare.failed)} of ${formatNumber(rare.runs)} runs.`,
+    })),
     ...chance,
     ...ofOwn,
     ...remainingFailureOf(question, variant, startAt),

@@ -9,19 +9,15 @@ import { parseTypedNumber } from '../core/text/typedNumber.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { INT_MAX } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
-import { labOf } from '../labs/index.ts'
-import { setKafkaRelease } from '../scenario/edit/edit.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import { formatInputValue, parseInput } from '../scenario/inputs/input.ts'
-import { inputsOf } from '../scenario/inputs/inputs.ts'
-import { settingInput } from '../scenario/inputs/settings.ts'
+import { variableInputsOf } from '../scenario/inputs/inputs.ts'
 import type { Bounds, Parsed } from '../scenario/parse/fields.ts'
 import { outOfBounds } from '../scenario/parse/fields.ts'
 import { excerpt } from '../scenario/parse/reader.ts'
-import { parseKafkaVersion } from '../scenario/parse/versions.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
-import { roundDown, roundUp } from './grid.ts'
+import { roundDown, roundUp } from '../trials/grid.ts'
 
 export type Axis = {
   readonly input: Input
@@ -33,25 +29,6 @@ export type Axis = {
   /** The list leaves out no choice between its ends. */
   readonly isWhole?: boolean
 }
-
-const release: Input = {
-  id: 'kafka',
-  label: 'Kafka release',
-  help: 'The release of the variant.',
-  choices: (scenario) => labOf(scenario).releases.flatMap(({ id, draft }) => (draft ? [] : [[id, id] as const])),
-  get: ({ variants }, variant) => variants[variant].kafka,
-  set: (before, variants, id) => variants.reduce((after, each) => setKafkaRelease(after, each, String(id)), before),
-  path: (_, variant) => `variants.${variant}.kafka`,
-  parse: (scenario, _, text, path) => parseKafkaVersion(text, path, labOf(scenario)),
-}
-
-/** What a sweep can vary. A setting is set even to its default, because Kafka checks only the values that are given. */
-export const variableInputsOf = (scenario: Scenario): Input[] => [
-  ...inputsOf(scenario).map((input) =>
-    settingKeys.includes(input.id) ? settingInput(scenario, input.id, { isLiteral: true }) : input,
-  ),
-  release,
-]
 
 /** The text of an axis in its parts, which may be invalid. */
 export function splitAxis(text: string): { readonly id: string; readonly values: string } {

@@ -6,7 +6,7 @@ import { inputOf } from '../scenario/inputs/inputs.ts'
 import { formatPosition } from './axis.ts'
 import type { Line } from './findRanges.ts'
 import type { Point } from './points.ts'
-import { setupsOf } from './points.ts'
+import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
@@ -15,7 +15,7 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
   const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
   const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
   const marksOf = (point: Point): string[] =>
-    setupsOf([point])
+    checksOf([point])
       .slice(0, 1)
       .flatMap(({ scenario }) =>
         (model.settingMarks?.(scenario, 0) ?? []).flatMap(({ key, text, isUnused }) =>
@@ -31,20 +31,20 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
     .map(({ text, at }) => `At ${formatPosition(axis, at)}, for ${text}`)
 
   const cautions = (safe.length > 0 ? entries : []).flatMap(([at, point]) => {
-    const [{ scenario }] = setupsOf([point])
+    const [{ scenario }] = checksOf([point])
     const caution = model.verification?.(scenario).cautionFor?.(axis.input.keyIn?.(scenario, 0) ?? '')
     return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
   })
 
-  const setups = setupsOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
+  const checks = checksOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
   const remarks: string[] = []
-  for (const setup of setups) {
-    const trace = yield* setup.trace()
-    const parts = trace && model.remarks?.({ scenario: setup.scenario, traces: [trace] }, [{ index: 0, name: '' }])
+  for (const check of checks) {
+    const trace = yield* check.trace()
+    const parts = trace && model.remarks?.({ scenario: check.scenario, traces: [trace] }, [{ index: 0, name: '' }])
     remarks.push(...(parts ?? []).map(toPlainText))
   }
-  const hasNoJitter = setups.some(({ scenario }) => inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off')
-  const all = setupsOf([line.own, ...line.entries.map(([, point]) => point)])
+  const hasNoJitter = checks.some(({ scenario }) => inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off')
+  const all = checksOf([line.own, ...line.entries.map(([, point]) => point)])
   const missing = requirements.filter(
     (_, n) =>
       all.length > 0 &&

@@ -3,13 +3,13 @@
 
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Job, Setup } from '../trials/check.ts'
+import type { Check, Job } from '../trials/check.ts'
 import { runJobs } from '../trials/check.ts'
+import { gridOf } from '../trials/grid.ts'
 import type { Axis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
-import { gridOf } from './grid.ts'
 import type { Point, Points } from './points.ts'
-import { holdsAt, sampleAll, setupsOf, witnessesOf } from './points.ts'
+import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
 
 /** About the most values that a line starts with. */
 export const LINE_VALUES = 33
@@ -48,7 +48,7 @@ export class Line {
     return [...this.tested].sort(([a], [b]) => a - b)
   }
 
-  /** The ranges in which these requirements have held at each tested position. */
+  /** The ranges in which these requirements have held at each tested position, unless that was luck. */
   spansOf(requirements: readonly number[] = this.requirements): Span[] {
     const spans: Span[] = []
     let from: number | undefined
@@ -57,7 +57,26 @@ export class Line {
       if (holds) spans.splice(from === undefined ? spans.length : -1, 1, { from: from ?? at, to: at })
       from = holds ? (from ?? at) : undefined
     }
-    return spans
+    return this.axis?.list
+      ? spans
+      : spans.filter((span) => !spans.some((other) => this.isLuckNextTo(span, other, requirements)))
+  }
+
+  /** Whether a range is the narrower of 2, with only values between them that fail in a minority of the cases. */
+  private isLuckNextTo(span: Span, other: Span, requirements: readonly number[]): boolean {
+    const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
+    const isRare = ({ rejection, checks }: Point): boolean =>
+      rejection === undefined &&
+      requirements.every((n) => checks[n].every(({ tallies }) => tallies[n].failed < tallies[n].runs / 2))
+    const isNarrower = (span.to - span.from - (other.to - other.from) || other.from - span.from) < 0
+    return isNarrower && [...this.tested].every(([at, point]) => at <= low || at >= high || isRare(point))
+  }
+
+  /** Gives a value the full test, and returns whether all requirements hold. */
+  *confirm(at: number): Experiment<boolean> {
+    if (!this.tested.has(at)) yield* this.add([at])
+    yield* this.testFully(this.untested([at]))
+    return this.spansOf().some(({ from, to }) => from <= at && at <= to)
   }
 
   /** Tests a sample of cases at each position of the grid. */
@@ -115,11 +134,12 @@ export class Line {
   /** The pairs of neighbors that differ for a requirement. */
   private boundaries(): (readonly [number, number])[] {
     const { entries } = this
+    const spans = this.requirements.map((each) => this.spansOf([each]))
     return entries.slice(1).flatMap(([at, point], n) => {
       const [before, neighbor] = entries[n]
       const differs =
         (point.rejection === undefined) !== (neighbor.rejection === undefined) ||
-        this.requirements.some((each) => holdsAt(point, each) !== holdsAt(neighbor, each))
+        spans.some((each) => each.some(({ from, to }) => from === at || to === before))
       return differs ? [[before, at] as const] : []
     })
   }
@@ -136,7 +156,7 @@ export class Line {
   }
 
   private untested(positions: readonly number[]): Point[] {
-    return positions.flatMap((at) => this.tested.get(at) ?? []).filter((point) => undecidedSetupsOf(point).length > 0)
+    return positions.flatMap((at) => this.tested.get(at) ?? []).filter((point) => undecidedChecksOf(point).length > 0)
   }
 
   private neighborJobs(): Job[] {
@@ -147,22 +167,22 @@ export class Line {
         const cases = [entries[n - 1], entries[n + 1]].flatMap((near) =>
           near ? witnessesOf(near[1], requirement) : [],
         )
-        return point.setups[requirement].flatMap((setup) => setup.repeat(cases))
+        return point.checks[requirement].flatMap((check) => check.repeat(cases))
       }),
     )
   }
 
   private *testFully(points: readonly Point[]): Experiment<void> {
     const { entries } = this
-    const hintsOf = (setup: Setup) => {
-      const n = entries.findIndex(([, point]) => setupsOf([point]).includes(setup))
+    const hintsOf = (check: Check) => {
+      const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
       const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
       return near.flatMap(([, point]) => this.requirements.flatMap((each) => witnessesOf(point, each)))
     }
-    for (const setup of new Set(points.flatMap(undecidedSetupsOf))) yield* setup.testFully(hintsOf(setup))
+    for (const check of new Set(points.flatMap(undecidedChecksOf))) yield* check.testFully(hintsOf(check))
   }
 }
 
-/** The setups that lack a full test. One that has failed in every run needs none. */
-const undecidedSetupsOf = ({ setups }: Point): Setup[] =>
-  setups.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))
+/** The checks that lack a full test. One that has failed in every run needs none. */
+const undecidedChecksOf = ({ checks }: Point): Check[] =>
+  checks.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))

@@ -3,9 +3,9 @@
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { runJobs } from '../trials/check.ts'
-import { gridOf } from './grid.ts'
+import { gridOf } from '../trials/grid.ts'
 import type { Point, Points } from './points.ts'
-import { holdsAt, setupsOf, witnessesOf } from './points.ts'
+import { checksOf, holdsAt, witnessesOf } from './points.ts'
 
 const MOST_COLUMNS = 31
 const MOST_ROWS = 21
@@ -39,11 +39,11 @@ export class MapSearch {
 
   *refine(onStep: () => void): Experiment<void> {
     for (const stride of [4, 2, 1]) {
-      const setups = setupsOf(this.tested)
-      const perCell = setups.reduce((sum, { events }) => sum + events, 0) / this.tested.length
+      const checks = checksOf(this.tested)
+      const perCell = checks.reduce((sum, { events }) => sum + events, 0) / this.tested.length
       if (stride < 4 && perCell * this.indexesOf(stride).length > MAP_EVENTS) break
       yield* this.add(stride)
-      yield* runJobs(setupsOf(this.tested).flatMap((setup) => setup.sample(...SAMPLE)))
+      yield* runJobs(checksOf(this.tested).flatMap((check) => check.sample(...SAMPLE)))
       onStep()
     }
     yield* this.testBorder()
@@ -68,7 +68,7 @@ export class MapSearch {
     while (missing.length > 0) {
       const part = missing.splice(0, 24)
       const added = part.map(([row, column]) => this.points.at(this.variant, [this.columns[column], this.rows[row]]))
-      yield* runJobs(setupsOf(added).flatMap((setup) => setup.first()))
+      yield* runJobs(checksOf(added).flatMap((check) => check.first()))
       part.forEach(([row, column], n) => {
         this.cells[row][column] = added[n]
       })
@@ -81,12 +81,12 @@ export class MapSearch {
     const jobs = cells.flatMap((line, row) =>
       line.flatMap((cell, column) => {
         const neighbors = [line[column - 1], line[column + 1], cells[row - 1]?.[column], cells[row + 1]?.[column]]
-        return (cell?.setups ?? []).flatMap((setups, requirement) => {
+        return (cell?.checks ?? []).flatMap((checks, requirement) => {
           const cases = neighbors.flatMap((near) => (near ? witnessesOf(near, requirement) : []))
           if (!cell || cases.length === 0 || !holdsAt(cell, requirement)) return []
-          return setups.flatMap((setup) => [
-            ...setup.repeat(cases),
-            ...setup.starts(Math.ceil(setup.period / BORDER_STARTS)),
+          return checks.flatMap((check) => [
+            ...check.repeat(cases),
+            ...check.starts(Math.ceil(check.cases.period / BORDER_STARTS)),
           ])
         })
       }),

@@ -1,23 +1,25 @@
-// The points of a sweep. A point is a variant at 1 position of each axis, with a setup for each set of faults.
+// The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
 
-import { faultsOf } from '../analysis/changes.ts'
 import type { Experiment } from '../results/trial.ts'
 import type { Parsed } from '../scenario/parse/fields.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
-import { runJobs, Setup } from '../trials/check.ts'
+import type { Case } from '../trials/cases.ts'
+import { Cases } from '../trials/cases.ts'
+import { Check, runJobs } from '../trials/check.ts'
+import { faultsOf } from '../trials/faults.ts'
 import type { Requirement } from '../trials/requirement.ts'
-import type { Case, Tally } from '../trials/tally.ts'
+import type { Tally } from '../trials/tally.ts'
 import { merged } from '../trials/tally.ts'
 import { withPosition } from './axis.ts'
 import type { Question } from './question.ts'
 
 export type Point = {
-  /** Why the values cannot be run. The point then has no setups. */
+  /** Why the values cannot be run. The point then has no checks. */
   readonly rejection?: string
-  /** For each requirement, the setups in which it must hold. */
-  readonly setups: readonly (readonly Setup[])[]
+  /** For each requirement, the checks in which it must hold. */
+  readonly checks: readonly (readonly Check[])[]
 }
 
 /** What the runs of a point have shown. */
@@ -32,7 +34,7 @@ export type Verdict = 'holds' | 'sometimes' | 'fails' | 'rejected'
 
 /** Creates points. Those that have the same scenario share its runs. */
 export class Points {
-  private readonly known = new Map<string, Setup>()
+  private readonly known = new Map<string, Check>()
   /** The sets of faults of all cases. Undefined stands for the variant's own. */
   private readonly allCases: readonly Requirement['faults'][]
 
@@ -40,28 +42,28 @@ export class Points {
     this.allCases = [undefined, ...question.requirements.flatMap(({ faults }) => (faults ? [faults] : []))]
   }
 
-  get setups(): Setup[] {
+  get checks(): Check[] {
     return [...this.known.values()]
   }
 
   get events(): number {
-    return this.setups.reduce((sum, { events }) => sum + events, 0)
+    return this.checks.reduce((sum, { events }) => sum + events, 0)
   }
 
   /** `variant` is a scenario with 1 variant. An axis without a position keeps the variant's own value. */
   at(variant: Scenario, positions: readonly (number | undefined)[]): Point {
     const placed = this.placed(variant, positions)
     const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
-    if ('problems' in parsed) return { rejection: parsed.problems[0].what, setups: [] }
-    const setupsOf = ({ faults }: Requirement): Setup[] => [
-      ...new Set((faults ? [faults] : this.allCases).map((each) => this.setupOf(parsed.scenario, each))),
+    if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
+    const checksOf = ({ faults }: Requirement): Check[] => [
+      ...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each))),
     ]
-    return { setups: this.question.requirements.map(setupsOf) }
+    return { checks: this.question.requirements.map(checksOf) }
   }
 
-  findingOf({ rejection, setups }: Point): Finding {
-    const tallies = setups.map((each, n) =>
-      each.map((setup) => setup.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
+  findingOf({ rejection, checks }: Point): Finding {
+    const tallies = checks.map((each, n) =>
+      each.map((check) => check.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
     )
     return rejection === undefined ? { tallies } : { rejection, tallies }
   }
@@ -80,27 +82,29 @@ export class Points {
     )
   }
 
-  private setupOf(scenario: Scenario, only: Requirement['faults']): Setup {
+  private checkOf(scenario: Scenario, only: Requirement['faults']): Check {
     const faults = scenario.world.faults.map((fault, n) => ({ ...fault, on: only?.includes(n) ?? fault.on }))
     const chosen = withWorld(scenario, { faults })
     const { seed, world, variants, until } = withWorld(chosen, { faults: faultsOf(chosen).map((n) => faults[n]) })
     const key = JSON.stringify([seed, until, world, variants])
-    const setup = this.known.get(key) ?? new Setup(this.question, chosen)
-    this.known.set(key, setup)
-    return setup
+    const { model, axes, requirements } = this.question
+    const pinned = axes.map(({ input }) => input.id)
+    const check = this.known.get(key) ?? new Check(new Cases(model, chosen, pinned), requirements)
+    this.known.set(key, check)
+    return check
   }
 }
 
-export const setupsOf = (points: readonly Point[]): Setup[] => [
-  ...new Set(points.flatMap(({ setups }) => setups.flat())),
+export const checksOf = (points: readonly Point[]): Check[] => [
+  ...new Set(points.flatMap(({ checks }) => checks.flat())),
 ]
 
 /** Whether a requirement has held in all runs so far. */
-export const holdsAt = ({ rejection, setups }: Point, requirement: number): boolean =>
-  rejection === undefined && setups[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
+export const holdsAt = ({ rejection, checks }: Point, requirement: number): boolean =>
+  rejection === undefined && checks[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
 
-export const witnessesOf = ({ setups }: Point, requirement: number): Case[] =>
-  setups[requirement]?.flatMap((setup) => setup.witnesses(requirement)) ?? []
+export const witnessesOf = ({ checks }: Point, requirement: number): Case[] =>
+  checks[requirement]?.flatMap((check) => check.witnesses(requirement)) ?? []
 
 export function verdictOf({ rejection, tallies }: Finding): Verdict {
   if (rejection !== undefined) return 'rejected'
@@ -110,7 +114,7 @@ export function verdictOf({ rejection, tallies }: Finding): Verdict {
 
 /** Runs each point as it is, and then up to `count` cases within `events`. */
 export function* sampleAll(points: readonly Point[], [count, events]: readonly [number, number]): Experiment<void> {
-  const setups = setupsOf(points)
-  yield* runJobs(setups.flatMap((setup) => setup.first()))
-  yield* runJobs(setups.flatMap((setup) => setup.sample(count, events)))
+  const checks = checksOf(points)
+  yield* runJobs(checks.flatMap((check) => check.first()))
+  yield* runJobs(checks.flatMap((check) => check.sample(count, events)))
 }

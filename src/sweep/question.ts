@@ -9,10 +9,10 @@ import { Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
 import type { Requirement } from '../trials/requirement.ts'
-import { parseRequirement } from '../trials/requirement.ts'
 import { variantAlone } from '../trials/tester.ts'
 import type { Axis } from './axis.ts'
 import { hasInput, parseAxis, valueAt } from './axis.ts'
+import { parseRequirement } from './parseRequirement.ts'
 
 export type Question = {
   readonly model: LabModel

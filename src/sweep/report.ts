@@ -15,7 +15,7 @@ import type { Question } from './question.ts'
 import { scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
-import { safeRangesOf } from './sweep.ts'
+import { rareFailuresOf, safeRangesOf } from './sweep.ts'
 import type { Row } from './table.ts'
 import { lineRowsOf, mapRowsOf, spreadOfTally } from './table.ts'
 import type { PointReport, SafeRange, SweepReport, SweepValue, VerifyReport } from './types.ts'
@@ -61,6 +61,7 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
     vary: question.axes.map(formatAxis),
     requirements,
     safe: rangesOf(axis, safeRangesOf(sweep)),
+    ...(sweep.suggested !== undefined && { suggested: sweep.suggested }),
     runs: runsOf(sweep),
     tested: describeTests(sweep).join(' '),
     variants: sweep.variants.map((variant) => {
@@ -68,6 +69,7 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
       return {
         name: variant.name,
         safe: rangesOf(axis, variant.safe),
+        rare: axis.list ? [] : rareFailuresOf(variant),
         exact: variant.isExact,
         current: ownReportOf(question, variant),
         ...(margin !== undefined && { margin }),

@@ -68,21 +68,23 @@ function formatBetween(numbers: readonly number[]): string {
   return least === most ? formatNumber(most) : `${formatNumber(least)} to ${formatNumber(most)}`
 }
 
-export const runsOf = ({ setups }: Sweep): number => setups.reduce((sum, { runs }) => sum + runs, 0)
+export const runsOf = ({ checks }: Sweep): number => checks.reduce((sum, { runs }) => sum + runs, 0)
 
 /** What was run, and what that does not show. */
 export function describeTests(sweep: Sweep): string[] {
-  const { question, variants, setups } = sweep
+  const { question, variants, checks } = sweep
   const runs = formatCount(runsOf(sweep), 'run')
   const values = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
   const all = values.length > 0 ? `${runs} of ${formatBetween(values)} values.` : `${runs}.`
   if (labOf(question.scenario).steps)
     return [all, 'The steps have no random choices, so 1 run decides. Other steps were not tested.']
 
-  const full = setups.flatMap(({ full, period, isDrifting }) => (full ? { ...full, period, isDrifting } : []))
+  const full = checks.flatMap(({ full, cases: { period, isDrifting } }) =>
+    full ? { ...full, period, isDrifting } : [],
+  )
   const moving = full.filter(({ period, isDrifting }) => period > 1 && !isDrifting)
   const drifting = full.flatMap(({ period, isDrifting }) => (isDrifting ? period : []))
-  const events = setups.some(({ skipsEvents }) => skipsEvents) ? 'many of the events' : 'each event'
+  const events = checks.some(({ skipsEvents }) => skipsEvents) ? 'many of the events' : 'each event'
   const step = Math.max(...moving.map((each) => each.step))
   const periods = formatBetween(moving.map(({ period }) => period))
   const cases = [
@@ -93,16 +95,17 @@ export function describeTests(sweep: Sweep): string[] {
     step > 1 &&
       `starts of the faults up to ${formatMillis(step)} apart within ${periods} ms, then closer around the worst`,
   ].filter((each) => each !== false)
-  const arrangements = [...new Set(setups.flatMap((setup) => setup.arrangements.map(({ label }) => label)))]
-  const open = setups.reduce((sum, { openRuns }) => sum + openRuns, 0)
+  const arrangements = [...new Set(checks.flatMap((check) => check.cases.arrangements.map(({ label }) => label)))]
+  const open = checks.reduce((sum, { openRuns }) => sum + openRuns, 0)
   const cells = variants.flatMap(({ map }) => map?.cells.flat() ?? [])
   const subject =
     values.length > 0 ? 'The ends of a safe range, and your value unless it always fails, were' : 'The scenario was'
   return [
     all,
     cases.length > 0 && `${subject} run with ${cases.join(', and with ')}.`,
+    checks.some(({ full, cases }) => full && cases.lateDelay > 0) && 'The starts were repeated well after the startup.',
     arrangements.length > 0 && `Each case was also run ${formatList(arrangements)}.`,
-    setups.some(({ hasFixedFault }) => hasFixedFault) && 'Faults that start at 0 s were not moved.',
+    checks.some(({ cases }) => cases.hasFixedFault) && 'Faults that start at 0 s were not moved.',
     values.length > 0 &&
       (cases.length > 0 ? 'Most other values got a few of these cases.' : 'Each got a few seeds and start times.'),
     cells.includes(undefined) &&

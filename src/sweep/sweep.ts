@@ -2,14 +2,16 @@
 
 import type { Readings } from '../core/measure.ts'
 import type { Experiment } from '../results/trial.ts'
-import type { Setup } from '../trials/check.ts'
+import type { Check } from '../trials/check.ts'
+import { gridOf } from '../trials/grid.ts'
+import { MARGIN, ROUND_TIMES } from '../trials/remedy.ts'
 import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
 import { Line } from './findRanges.ts'
 import { MapSearch } from './mapSearch.ts'
 import type { Finding } from './points.ts'
-import { Points, setupsOf } from './points.ts'
+import { checksOf, Points } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 
@@ -48,8 +50,10 @@ export type VariantSweep = SweptVariant & {
 export type Sweep = {
   readonly question: Question
   readonly variants: readonly VariantSweep[]
+  /** A round value that has a margin in all variants, and has passed the full test. */
+  readonly suggested: number | undefined
   /** All that was run. */
-  readonly setups: readonly Setup[]
+  readonly checks: readonly Check[]
   /** False while runs are missing. */
   readonly isComplete: boolean
 }
@@ -62,6 +66,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
   const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
   const lines: Line[] = []
   const caveats: string[][] = []
+  let suggested: number | undefined
 
   function resultOf(isComplete: boolean): Sweep {
     const swept = variants.map((variant, n): VariantSweep => {
@@ -69,7 +74,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
       const values = (line?.entries ?? []).map(([at, point]) => ({
         ...points.findingOf(point),
         at,
-        readings: setupsOf([point]).flatMap(({ own }) => (own ? [own] : [])),
+        readings: checksOf([point]).flatMap(({ own }) => (own ? [own] : [])),
       }))
       return {
         ...variant,
@@ -88,7 +93,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
         },
       }
     })
-    return { question, variants: swept, setups: points.setups, isComplete }
+    return { question, variants: swept, suggested, checks: points.checks, isComplete }
   }
 
   const report = (): void => onProgress?.(resultOf(false))
@@ -102,6 +107,13 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
     report()
   }
   for (const line of lines) yield* line.search(report)
+  suggested = roundValueOf(resultOf(false))
+  for (const [n, line] of lines.entries()) {
+    if (suggested === undefined || !hasInput(axes[0], variants[n].scenario) || (yield* line.confirm(suggested)))
+      continue
+    suggested = undefined
+    yield* line.search(report)
+  }
   for (const line of lines) caveats.push(yield* caveatsOf(question, line))
   return resultOf(true)
 }
@@ -110,6 +122,44 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
 export function safeRangesOf({ variants }: Sweep): Span[] {
   const [first = [], ...others] = variants.filter((each) => each.hasInput).map(({ safe }) => safe)
   return others.reduce<Span[]>(overlapOf, [...first])
+}
+
+/** For a setting: the round value nearest to the user's own that keeps a margin to all values that fail. */
+function roundValueOf(sweep: Sweep): number | undefined {
+  const [axis] = sweep.question.axes
+  if (!axis?.input.keyIn || axis.list) return undefined
+  const own = sweep.variants.find((each) => each.hasInput)?.ownPosition ?? axis.from
+  const fits = (at: number, margin: number): boolean =>
+    safeRangesOf(sweep).some(
+      ({ from, to }) =>
+        to - from < axis.to - axis.from &&
+        at >= from * (from > axis.from ? margin : 1) &&
+        at * (to < axis.to ? margin : 1) <= to,
+    )
+  const round = [
+    ...new Set([...ROUND_TIMES, ...safeRangesOf(sweep).flatMap((span) => gridOf(span, 6).slice(1, -1))]),
+  ].sort((a, b) => Math.abs(a - own) - Math.abs(b - own))
+  // A narrow range allows only a small margin.
+  return round.find((at) => fits(at, MARGIN)) ?? round.find((at) => fits(at, 1.05))
+}
+
+/** The values next to a safe range that fail in at most a tenth of their runs, with the totals of those runs. */
+export function rareFailuresOf({ values, safe }: VariantSweep): (Span & { runs: number; failed: number })[] {
+  const sides = safe.flatMap(({ from, to }) => [
+    values.filter(({ at }) => at < from).reverse(),
+    values.filter(({ at }) => at > to),
+  ])
+  return sides.flatMap((side) => {
+    const end = side.findIndex(
+      ({ rejection, tallies }) => rejection || tallies.some(({ failed, runs }) => failed > runs / 10),
+    )
+    const rare = side.slice(0, end < 0 ? undefined : end).sort((a, b) => a.at - b.at)
+    const total = (count: 'runs' | 'failed'): number =>
+      rare.reduce((sum, { tallies }) => sum + Math.max(...tallies.map((each) => each[count])), 0)
+    return rare.length > 1
+      ? { from: rare[0].at, to: rare[rare.length - 1].at, runs: total('runs'), failed: total('failed') }
+      : []
+  })
 }
 
 export const overlapOf = (a: readonly Span[], b: readonly Span[]): Span[] =>

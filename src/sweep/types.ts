@@ -35,11 +35,15 @@ export type SweepReport = {
   readonly requirements: readonly string[]
   /** The ranges of the first input in which all requirements hold, in all variants that have the input. */
   readonly safe: readonly SafeRange[]
+  /** For a setting: a round value in `safe` that has a margin. */
+  readonly suggested?: number
   readonly runs: number
   readonly tested: string
   readonly variants: readonly {
     readonly name: string
     readonly safe: readonly SafeRange[]
+    /** The values next to a safe range that fail in at most a tenth of their runs. */
+    readonly rare: readonly (SafeRange & { readonly runs: number; readonly failed: number })[]
     /** False if the search reached its limit before the ends of the ranges were known exactly. */
     readonly exact: boolean
     /** The variant with its own values. */

@@ -1,41 +1,32 @@
-// A setup is 1 variant with fixed values and 1 set of faults. It is run in many cases: with other seeds, with later
-// starts of its faults, and in the lab's other arrangements. The work is bounded by a count of events.
+// Checks requirements in the cases of a scenario with 1 variant. The work is bounded by a count of events.
 
-import { faultsOf, withoutFaults } from '../analysis/changes.ts'
-import { movableFaults, withFaultsLater } from '../analysis/conditions.ts'
 import type { Readings } from '../core/measure.ts'
-import { ceilToSeconds } from '../core/time.ts'
 import { type Trace, timeOfRow } from '../core/trace/trace.ts'
-import { labOf } from '../labs/index.ts'
-import type { Condition } from '../labs/model.ts'
-import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
-import { faultsEndOf } from '../scenario/compile.ts'
+import type { LabModel } from '../labs/model.ts'
+import type { Experiment, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
-import type { Question } from '../sweep/question.ts'
-import { holds } from './requirement.ts'
-import type { Case, Tally, TestedRun } from './tally.ts'
+import type { Case } from './cases.ts'
+import { Cases, MAX_RUN_EVENTS } from './cases.ts'
+import { withoutFaults } from './faults.ts'
+import { holds, type Requirement } from './requirement.ts'
+import type { Tally, TestedRun } from './tally.ts'
 import { merged, tallyOf } from './tally.ts'
 import { trialOf } from './tester.ts'
 
-/** A run that takes more events is stopped, and shows nothing. */
-export const MAX_RUN_EVENTS = 300_000
 /** A full test has this many seeds, and as many start times as the events allow in each arrangement. */
 const SEEDS = 50
+/** If the faults cannot move and the seed matters, their events go to more seeds. */
+const MORE_SEEDS = 500
 const SEED_EVENTS = 300_000
 const START_EVENTS = 700_000
 const DRIFT_EVENTS = 1_500_000
 const MIN_CASES = 3
 const MIN_STARTS = 10
-/** A run goes on for at least this long after its last fault, in ms. */
-const AFTER_FAULTS_MS = 10_000
-/** Its multiples are spread evenly over a period, however many there are. */
-const GOLDEN_FRACTION = 0.618_033_988_75
+/** A case to run for a check. */
+export type Job = { readonly check: Check; readonly case: Case; readonly isSample?: boolean }
 
-/** Something to run in a setup. */
-export type Job = { readonly setup: Setup; readonly case: Case; readonly isSample?: boolean }
-
-export class Setup {
+export class Check {
   /** One per requirement, once there is a run. */
   tallies: readonly Tally[] = []
   /** By requirement, the delays and arrangements at which it fails with the scenario's own seed. */
@@ -51,34 +42,15 @@ export class Setup {
   /** What the full test covered, once it was made. `step` is the time between 2 start times in ms. */
   full: { readonly seeds: number; readonly step: number } | undefined
 
-  /** The faults start within this many ms after their own time. It is 1 if none can move. */
-  readonly period: number
-  /** Whether the period is that of several timers together. Then only the starts next to an event are tested. */
-  readonly isDrifting: boolean
-  /** Whether a fault stays at 0 ms, because it is part of the setup. */
-  readonly hasFixedFault: boolean
-  readonly arrangements: readonly Condition[]
-  readonly hasSeeds: boolean
-  private readonly movable: readonly number[]
-  private readonly hasFixedLength: boolean
-
   constructor(
-    private readonly question: Question,
-    readonly scenario: Scenario,
+    readonly cases: Cases,
+    private readonly requirements: readonly Requirement[],
   ) {
-    const verification = question.model.verification?.(scenario)
-    // An input that is an axis must keep its value.
-    const isAxis = (id: RegExp): boolean => question.axes.some(({ input }) => id.test(input.id))
-    const isPinned = isAxis(/^fault\.\d+\.(start|end)$/)
-    this.movable = verification && !isPinned ? movableFaults(scenario, verification) : []
-    this.hasFixedFault = !isPinned && this.movable.length < faultsOf(scenario).length
-    this.period =
-      verification && this.movable.length > 0 ? Math.max(verification.period, verification.driftTime ?? 0) : 1
-    this.isDrifting = this.period > 1 && verification?.driftTime !== undefined
-    this.arrangements = verification?.arrangements ?? []
-    this.hasSeeds = verification !== undefined && !isAxis(/^seed$/)
-    this.hasFixedLength = labOf(scenario).steps !== undefined || isAxis(/^until$/)
-    this.failing = question.requirements.map(() => [])
+    this.failing = requirements.map(() => [])
+  }
+
+  get scenario(): Scenario {
+    return this.cases.scenario
   }
 
   get runs(): number {
@@ -92,24 +64,24 @@ export class Setup {
 
   /** Up to `count` cases in each arrangement, as far as `events` allow. Each has its own seed and start. */
   sample(count: number, events: number): Job[] {
-    const { seed } = this.scenario
-    const cases = Array.from({ length: this.affordable(count, events, MIN_CASES) }, (_, n) => ({
-      delay: Math.floor(((n * GOLDEN_FRACTION) % 1) * this.period),
-      seed: this.hasSeeds ? (seed + n) % (limits.seed + 1) : seed,
-    }))
-    return this.jobsOf(this.inAllArrangements(cases), true)
+    return this.jobsOf(this.cases.first(this.affordable(count, events, MIN_CASES)), true)
   }
 
   /** The start times that are `step` ms apart. */
   starts(step: number, seed = this.scenario.seed): Job[] {
-    const cases = Array.from({ length: Math.ceil(this.period / step) }, (_, n) => ({ delay: n * step, seed }))
-    return this.jobsOf(this.inAllArrangements(cases))
+    return this.jobsOf(this.cases.starts(step, seed))
   }
 
   /** Cases that failed with another value. */
   repeat(cases: readonly Case[]): Job[] {
     return this.jobsOf(
-      cases.filter(({ arrangement, delay }) => delay < this.period && arrangement <= this.arrangements.length),
+      cases.filter(
+        ({ arrangement, delay, seed }) =>
+          delay <
+            (seed === this.scenario.seed
+              ? this.cases.lateDelay + this.cases.period
+              : Math.max(this.cases.span, this.cases.period)) && arrangement <= this.cases.arrangements.length,
+      ),
     )
   }
 
@@ -125,11 +97,20 @@ export class Setup {
    * fewer. For the worst seed and those of `hints`, it tries other starts and narrows in on the worst.
    */
   *testFully(hints: readonly Case[]): Experiment<void> {
-    const seeds = this.hasSeeds ? this.affordable(SEEDS, SEED_EVENTS, MIN_CASES) : 1
-    const step = Math.ceil(this.period / this.affordable(this.period, START_EVENTS, MIN_STARTS))
+    let seeds = this.cases.hasSeeds ? this.affordable(SEEDS, SEED_EVENTS, MIN_CASES) : 1
+    const step = Math.ceil(this.cases.period / this.affordable(this.cases.period, START_EVENTS, MIN_STARTS))
     yield* runJobs(this.sample(seeds, Infinity))
-    yield* runJobs(this.isDrifting ? yield* this.startsAtEvents() : this.starts(step))
-    const coarse = Math.max(step, Math.ceil(this.period / MIN_STARTS))
+    if (
+      this.cases.period === 1 &&
+      this.tallies.some(
+        ({ least, most, failed }, n) => least < most && failed === 0 && this.requirements[n].limit < Infinity,
+      )
+    ) {
+      seeds = this.affordable(MORE_SEEDS, START_EVENTS, seeds)
+      yield* runJobs(this.sample(seeds, Infinity))
+    }
+    yield* runJobs(this.cases.isDrifting ? yield* this.startsAtEvents() : this.starts(step))
+    const coarse = Math.max(step, Math.ceil(this.cases.period / MIN_STARTS))
     const suspects = (): Case[] => [...this.tallies.map(({ worst }) => worst), ...hints]
     yield* runJobs(suspects().flatMap(({ seed }) => this.starts(coarse, seed)))
     for (let distance = coarse; distance > 1; ) {
@@ -144,7 +125,7 @@ export class Setup {
   /** The trace of the scenario as it is. Undefined if it reaches a limit. */
   *trace(): Experiment<Trace | undefined> {
     const [{ measured }] = yield [
-      { ...this.trialOf({ arrangement: 0, delay: 0, seed: this.scenario.seed }), withTrace: true },
+      { ...this.cases.trialOf({ arrangement: 0, delay: 0, seed: this.scenario.seed }), withTrace: true },
     ]
     return measured?.trace
   }
@@ -152,13 +133,13 @@ export class Setup {
   /** Between 2 events of a run without the faults, a later start only shifts the result. So the extremes are at the events. */
   private *startsAtEvents(): Experiment<Job[]> {
     const { seed, world } = this.scenario
-    const first = Math.min(...this.movable.map((n) => world.faults[n].at))
-    const length = { until: Math.min(first + this.period, limits.untilMs), extend: false }
-    const healthy = this.inAllArrangements([{ delay: 0, seed }]).map((each) => ({
-      scenario: withoutFaults({ ...this.scenarioOf(each), until: 'auto' }, this.movable),
+    const first = Math.min(...this.cases.movable.map((n) => world.faults[n].at))
+    const length = { until: Math.min(first + this.cases.lateDelay + this.cases.period, limits.untilMs), extend: false }
+    const healthy = this.cases.first(1).map((each) => ({
+      scenario: withoutFaults({ ...this.cases.arranged(each), until: 'auto' }, this.cases.movable),
       withTrace: true,
     }))
-    const results = yield healthy.map((each) => trialOf(this.question.model, each, length, MAX_RUN_EVENTS))
+    const results = yield healthy.map((each) => trialOf(this.cases.model, each, length, MAX_RUN_EVENTS))
     return results.flatMap(({ measured: { trace } = {} }, arrangement) => {
       const times = trace ? Array.from({ length: trace.rows }, (_, row) => timeOfRow(trace, row) - first) : []
       const delays = [...new Set(times.flatMap((at) => [at, at + 1]))].filter((delay) => delay >= 0)
@@ -168,40 +149,26 @@ export class Setup {
     })
   }
 
-  trialOf(tested: Case): Trial {
-    const scenario = this.scenarioOf(tested)
-    const own = scenario.until === 'auto' ? 0 : scenario.until
-    const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
-    const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }
-    const open: Scenario = this.hasFixedLength ? scenario : { ...scenario, until: 'auto' }
-    return trialOf(this.question.model, { scenario: open }, length, MAX_RUN_EVENTS)
-  }
-
   record({ case: tested, isSample = false }: Job, { events, measured }: TrialResult): void {
     const { arrangement, delay, seed } = tested
     const until = measured?.until
-    const scenario = (): Scenario => ({ ...this.scenarioOf(tested), until: until ?? 'auto' })
+    const scenario = (): Scenario => ({ ...this.cases.arranged(tested), seed, until: until ?? 'auto' })
     const isStart = seed === this.scenario.seed
     if (this.runs === 0) this.own = measured?.readings
     this.events += events
-    const passes = this.question.requirements.some((each) => holds(each, measured?.readings[each.id]))
+    const passes = this.requirements.some((each) => holds(each, measured?.readings[each.id]))
     this.openRuns += Number(passes && !measured?.isSettled)
-    this.tallies = this.question.requirements.map((requirement, n) => {
+    this.tallies = this.requirements.map((requirement, n) => {
       const run: TestedRun = {
         ...{ arrangement, delay, seed, scenario },
         reading: measured?.readings[requirement.id],
         reachesLimit: !measured,
-        condition: this.arrangements[arrangement - 1],
+        condition: this.cases.arrangements[arrangement - 1],
       }
       const tally = tallyOf(requirement, run, isStart, isSample)
       if (tally.failedStarts > 0) this.failing[n].push(tested)
       return this.tallies[n] ? merged(requirement, this.tallies[n], tally) : tally
     })
-  }
-
-  scenarioOf({ arrangement, delay, seed }: Case): Scenario {
-    const arranged = this.arrangements[arrangement - 1]?.apply(this.scenario) ?? this.scenario
-    return { ...(delay > 0 ? withFaultsLater(arranged, this.movable, delay) : arranged), seed }
   }
 
   /** How many cases per arrangement the events allow, between `least` and `most`. */
@@ -210,17 +177,13 @@ export class Setup {
     return Math.min(most, Math.max(least, Math.floor(events / cost)))
   }
 
-  private inAllArrangements(cases: readonly Omit<Case, 'arrangement'>[]): Case[] {
-    return [0, ...this.arrangements].flatMap((_, arrangement) => cases.map((each) => ({ ...each, arrangement })))
-  }
-
   /** Leaves out the cases that were given out before. The caller must run the others. */
   private jobsOf(cases: readonly Case[], isSample = false): Job[] {
     return cases.flatMap(({ arrangement, delay, seed }) => {
       const key = `${arrangement} ${delay} ${seed}`
       if (this.done.has(key)) return []
       this.done.add(key)
-      return { setup: this, case: { arrangement, delay, seed }, isSample }
+      return { check: this, case: { arrangement, delay, seed }, isSample }
     })
   }
 }
@@ -231,7 +194,21 @@ const BATCH_SIZE = 64
 export function* runJobs(jobs: readonly Job[]): Experiment<void> {
   for (let from = 0; from < jobs.length; from += BATCH_SIZE) {
     const batch = jobs.slice(from, from + BATCH_SIZE)
-    const results = yield batch.map((job) => job.setup.trialOf(job.case))
-    batch.forEach((job, n) => job.setup.record(job, results[n]))
+    const results = yield batch.map((job) => job.check.cases.trialOf(job.case))
+    batch.forEach((job, n) => job.check.record(job, results[n]))
   }
+}
+
+/** Whether the requirements hold in all cases of `verify`, or in as many of its first ones as `effort` says. */
+export function* passes(
+  model: LabModel,
+  scenario: Scenario,
+  requirements: readonly Requirement[],
+  effort: number | 'full',
+): Experiment<boolean> {
+  if (requirements.length === 0) return true
+  const check = new Check(new Cases(model, scenario), requirements)
+  yield* runJobs(check.first())
+  yield* effort === 'full' ? check.testFully([]) : runJobs(check.sample(effort, SEED_EVENTS / 4))
+  return check.tallies.every(({ failed }) => failed === 0)
 }

@@ -3,17 +3,9 @@
 import type { Reading } from '../core/measure.ts'
 import type { Condition } from '../labs/model.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { Case } from './cases.ts'
 import type { Requirement } from './requirement.ts'
 import { excessOf, holds } from './requirement.ts'
-
-/** One way in which a scenario can turn out. */
-export type Case = {
-  /** 0 for the cluster as it is, else 1 more than the index of the lab's arrangement, such as another leader. */
-  readonly arrangement: number
-  /** How much later the faults start, in ms. */
-  readonly delay: number
-  readonly seed: number
-}
 
 export type TestedRun = Case & {
   /** Undefined if the run reached a limit, or if the measure does not apply to it. */

@@ -11,13 +11,13 @@ import { seedOf, worldOf } from '../scenario/variantWorld.ts'
 /** `until` is in ms. With `extend`, a run goes on while its outcome is open. */
 export type Length = { readonly until: number; readonly extend: boolean }
 
-export type Case = {
+export type TrialRequest = {
   /** It has 1 variant. */
   readonly scenario: Scenario
   /** Replaces the scenario's seed. */
   readonly seed?: number
-  /** Replaces that of the length. */
-  readonly extend?: boolean
+  /** The faults start this many ms later, so the run is longer by as much. */
+  readonly delay?: number
   readonly withTrace?: boolean
 }
 
@@ -46,7 +46,7 @@ export class Tester {
   }
 
   /** A measurement is undefined if the budget is used up, or if its run reaches a limit. */
-  *measure(cases: readonly Case[]): Experiment<(Measurement | undefined)[]> {
+  *measure(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
     const found: (Measurement | undefined)[] = []
     const maxEvents = Math.max(TRIAL_FACTOR * this.cost, MIN_TRIAL_EVENTS)
     while (found.length < cases.length && this.allows(1)) {
@@ -68,14 +68,14 @@ const plans = new WeakMap<Scenario, Plan>()
 
 export function trialOf(
   model: LabModel,
-  { scenario, seed, extend, withTrace = false }: Case,
+  { scenario, seed, delay = 0, withTrace = false }: TrialRequest,
   length: Length,
   maxEvents: number,
 ): Trial {
   const plan = plans.get(scenario) ?? planOf(model, scenario, { extend: false })
   plans.set(scenario, plan)
   const inputs = seed === undefined ? plan.inputs : [{ ...plan.inputs[0], seed }]
-  return { plan: { ...plan, inputs, until: length.until }, extend: extend ?? length.extend, maxEvents, withTrace }
+  return { plan: { ...plan, inputs, until: length.until + delay }, extend: length.extend, maxEvents, withTrace }
 }
 
 /** A variant as a scenario of its own, without an end. The faults keep their indexes. */

@@ -1,15 +1,18 @@
 // Advice is run before it is offered.
 
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { describeVerdict, verifyAdvice } from '../../src/analysis/verify.ts'
 import { reportOf } from '../../src/export/report.ts'
-import { suggestedTimeoutsFor, timeoutAdviceFor, withTimeouts } from '../../src/labs/quorum/scenario/advice.ts'
+import { timeoutAdviceFor } from '../../src/labs/quorum/scenario/advice.ts'
 import { parse } from '../../src/library/index.ts'
 import { transcript } from '../../src/results/transcript.ts'
 import { perform, runScenario } from '../../src/runs/runScenario.ts'
+import { setSetting } from '../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { Baseline } from '../../src/trials/compare.ts'
+import { firstFix } from '../../src/trials/fix.ts'
 import { analyzed } from '../support/results.ts'
-import { presetScenario } from '../support/run.ts'
+import { presetScenario, runOf } from '../support/run.ts'
 
 const links = [
   [0, 1, 40],
@@ -26,31 +29,55 @@ const controllers = (faults: object[], config = {}) =>
 
 const pause = { kind: 'pause', node: 0, at: 2000, until: 2800 }
 
-function verdictOn(scenario: Scenario, fetchTimeout: number, requestTimeout: number) {
-  const changed = withTimeouts(scenario, 0, { fetchTimeout, requestTimeout })
-  return perform(verifyAdvice(runScenario(scenario), 0, [changed]))[0]
+function fixWith(scenario: Scenario, values: object) {
+  const changed = Object.entries(values).reduce((before, [key, value]) => setSetting(before, 0, key, value), scenario)
+  return perform(firstFix(perform(Baseline.of(runScenario(scenario).model, scenario, 8)), [{ scenario: changed }], {}))
 }
 
-test('timeouts that do not survive the pause of the scenario are rejected', () => {
-  expect(verdictOn(controllers([pause]), 1700, 700).worse).toMatch(/fetch timeout|election/)
+const FETCH = 'controller.quorum.fetch.timeout.ms'
+
+test('timeouts that fail without a fault, but only with another leader, are rejected', () =>
+  expect(fixWith(controllers([pause]), { [FETCH]: 1700, 'controller.quorum.request.timeout.ms': 700 })).toBeUndefined())
+
+test('a change that ends a wait by failing the record is rejected', () => {
+  const scenario = parse({
+    lab: 'requests',
+    world: { faults: [{ kind: 'pause', node: 0, until: 50_000 }] },
+    variants: [{ kafka: '4.4' }],
+  })
+  expect(fixWith(scenario, { 'delivery.timeout.ms': 100_000 })).toBeDefined()
+  expect(fixWith(scenario, { 'delivery.timeout.ms': 35_000 })).toBeUndefined()
 })
 
-test('timeouts that only fail with another leader are rejected', () => {
-  expect(verdictOn(controllers([]), 1700, 700).worse).toMatch(/^With n[23] as the leader/)
+test('the cost of a longer fetch timeout has the numbers of the run that it opens', () => {
+  const [{ text, scenario }] = fixWith(controllers([pause]), { [FETCH]: 4000 }).costs
+  const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => leaderless.value)
+  expect(text).toBe(`If the leader stops, the quorum has no leader for ${after} ms instead of ${before} ms.`)
 })
 
-test('a longer fetch timeout is allowed, and its trade-off has a number', () => {
-  const scenario = controllers([pause])
-  const [{ fetchTimeout, requestTimeout }] = suggestedTimeoutsFor(scenario, 0)
-  const verdict = verdictOn(scenario, fetchTimeout, requestTimeout)
-  expect(verdict).toMatchObject({ worse: undefined, cases: 21 })
-  expect(describeVerdict(verdict)).toMatch(
-    /Trade-off: if the leader stops, the quorum has no leader for \d+ ms instead of \d+ ms/,
-  )
+// biome-ignore format: a case is one line.
+test.each([
+  ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, /^$/],
+  ['slow-records', { 'max.poll.records': 150 }, true, /^$/],
+  ['consumer-pause', { 'session.timeout.ms': 30_000 }, true, /If a consumer crashes/],
+  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /If the leader pauses for 6 s.*expired broker session/],
+  ['controller-crash', { [FETCH]: 1500 }, false, /If the leader pauses for 1.4 s.*election/],
+  ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
+])('the first entry for %s is %j', { timeout: 60_000 }, (name, set, avoids, cost) => {
+  const scenario = parse(readFileSync(new URL(`advice/${name}.json`, import.meta.url), 'utf8'))
+  const [first] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
+  expect([first.set, 'advice' in first]).toEqual([set, avoids])
+  expect(first.cost ?? '').toMatch(cost)
 })
 
-test('the same timeout is rejected if the leader of the scenario stops', () => {
-  expect(verdictOn(controllers([{ kind: 'stop', node: 0, at: 2000 }]), 3000, 2000).worse).toMatch(/no leader for/)
+test('a problem that only a later fault causes is stated, and the runs are not said to agree', () => {
+  const scenario = parse({
+    lab: 'quorum',
+    world: { latency: 15, faults: [{ kind: 'pause', node: 0, at: 100, until: 1800 }] },
+  })
+  const { chance, variants } = reportOf(analyzed(runScenario(scenario)))
+  expect(variants[0].measures.elections.value).toBe(0)
+  expect(chance).toMatch(/^Over 50 seeds and fault times.* in \d+ of 50/)
 })
 
 test('the checks cover every leader, and their margin accounts for the request timeout', () => {
@@ -65,7 +92,7 @@ test('the checks cover every leader, and their margin accounts for the request t
   ).toEqual(['120', '40'])
 })
 
-test('the remedy is the smallest round value that avoids the result', () => {
+test('a request timeout that is too short for a Fetch returns to its default', () => {
   const scenario = parse({
     lab: 'quorum',
     until: 10_000,
@@ -74,9 +101,9 @@ test('the remedy is the smallest round value that avoids the result', () => {
   })
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({
-    change: 'Request timeout 600 ms',
+    change: 'Request timeout 2 s',
     result: 'no elections',
-    advice: expect.stringMatching(/^\d+ cases tested/),
+    advice: expect.stringMatching(/^Verified/),
   })
 })
 
@@ -104,7 +131,7 @@ test('a shorter time that only sends the record before the fault starts is neith
   })
   const text = transcript(analyzed(runScenario(scenario)))
   expect(text).toContain('delivery.timeout.ms=15000 ends the wait')
-  expect(text).not.toContain('This avoids it')
+  expect(text).not.toMatch(/linger.ms .*→/)
 })
 
 test('with jitter, a halved setting is confirmed although larger changes of others gain more', () => {
@@ -117,4 +144,9 @@ test('with jitter, a halved setting is confirmed although larger changes of othe
     variants: [{ kafka: '3.9', config }],
   })
   expect(transcript(analyzed(runScenario(scenario)))).toContain('Cause (setting): reconnect.backoff.max.ms')
+})
+
+test('a producer that cannot keep up gets more throughput, not more time', () => {
+  const [{ changes }] = analyzed(runOf(presetScenario('fast-producer'))).analysis.details.variants
+  expect(changes.map(({ settings }) => settings[0].id)).toEqual(['batch.size'])
 })

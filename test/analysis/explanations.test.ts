@@ -53,7 +53,7 @@ test.each([
     'delivery.timeout.ms',
     /^The broker rejects every attempt with NOT_ENOUGH_REPLICAS until delivery.timeout.ms.*only delays/,
   ],
-  ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*depends on chance.* 9 of 50/],
+  ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*depends on chance.* 13 of 50/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
   const { reason, variants } = analyze(scenarioOf(name))
   expect(variants[variant].cause.kind).toBe('setting')
@@ -64,7 +64,7 @@ test.each([
 test.each([
   ['lucky-first-broker', /Kafka 2.6, the client tries broker 3 first.*better with Kafka 2.6 in 20 of 50/],
   ['one-dead-server', /Kafka 2.3, the client tries broker 3 first.*Kafka 2.7, the client tries broker 1 first/],
-  ['pre-vote-blamed-for-chance', /with Kafka 4.4 in 20\.$/],
+  ['pre-vote-blamed-for-chance', /with Kafka 4.4 in 18\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)

@@ -2,24 +2,25 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { conditionsOf } from '../../src/analysis/conditions.ts'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import { reportOf } from '../../src/export/report.ts'
+import { labOf } from '../../src/labs/index.ts'
 import { parse } from '../../src/library/index.ts'
-import { rankOf } from '../../src/results/measures.ts'
+import { isBad } from '../../src/results/measures.ts'
 import type { Run } from '../../src/results/run.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
 import { addFault } from '../../src/scenario/edit/edit.ts'
 import { inputOf } from '../../src/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { faultsOf, withFaultsLater } from '../../src/trials/faults.ts'
 import { analyzed } from '../support/results.ts'
 
 const seconds = (min: number, max: number) => fc.integer({ min: 10 * min, max: 10 * max }).map((tenths) => 100 * tenths)
 const some = <Value>(...values: Value[]) => fc.constantFrom(...values)
 const optional = (values: Record<string, fc.Arbitrary<unknown>>) => fc.record(values, { requiredKeys: [] })
 
-const faultsOf = (kinds: string[], start: fc.Arbitrary<number>, length: fc.Arbitrary<number>) =>
+const anyFaults = (kinds: string[], start: fc.Arbitrary<number>, length: fc.Arbitrary<number>) =>
   fc.array(
     fc
       .tuple(some(...kinds), fc.nat(2), start, fc.option(length, { freq: 4 }))
@@ -27,7 +28,7 @@ const faultsOf = (kinds: string[], start: fc.Arbitrary<number>, length: fc.Arbit
     { minLength: 1, maxLength: 2 },
   )
 
-const brokerFaults = faultsOf(['black hole', 'stop', 'pause', 'mute'], some(0, 0, 1000), seconds(2, 60))
+const brokerFaults = anyFaults(['black hole', 'stop', 'pause', 'mute'], some(0, 0, 1000), seconds(2, 60))
 const scenarioOf = (lab: string, world: fc.Arbitrary<object>, releases: string[], config: fc.Arbitrary<object>) =>
   fc
     .record({ world, kafka: some(...releases), config, seed: fc.integer({ min: 1, max: 99 }) })
@@ -62,10 +63,19 @@ const scenarios = {
     ['2.7', '3.9', '4.4'],
     optional({ 'request.timeout.ms': seconds(2, 20), 'delivery.timeout.ms': seconds(31, 60), retries: some(1, 3) }),
   ),
+  failover: scenarioOf(
+    'failover',
+    fc.record({
+      faults: anyFaults(['kill', 'pause'], seconds(2, 6), seconds(3, 20)),
+      workload: some({ recordEvery: 2000 }),
+    }),
+    ['2.8', '4.4'],
+    optional({ acks: some('1', 'all'), 'request.timeout.ms': seconds(2, 30) }),
+  ),
   quorum: scenarioOf(
     'quorum',
     fc.record({
-      faults: faultsOf(['stop', 'pause', 'cut link'], seconds(1, 3), seconds(1, 8)),
+      faults: anyFaults(['stop', 'pause', 'cut link'], seconds(1, 3), seconds(1, 8)),
       latency: some(5, 50, 200),
     }),
     ['3.7', '3.9.1', '4.4'],
@@ -91,7 +101,7 @@ const scenarios = {
   groups: scenarioOf(
     'groups',
     fc.record({
-      faults: faultsOf(['crash', 'pause', 'slow batch'], seconds(5, 15), seconds(3, 70)),
+      faults: anyFaults(['crash', 'pause', 'slow batch'], seconds(5, 15), seconds(3, 70)),
       workload: some({ partitions: 6, recordEvery: 1000 }),
     }),
     ['2.8', '4.4'],
@@ -163,17 +173,38 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
     }),
   )
 
-  test('advice improves the scenario, and makes no tested case worse', { timeout }, () =>
+  test('an entry does what it says with other seeds and fault times, and names what gets worse', { timeout }, () =>
     check((scenario) => {
-      const { run, changes } = analysisIn(scenario)
-      const advice = changes.find((change) => change.advice !== undefined)
-      if (!advice) return
-      const advised = advice.apply(scenario, 0)
-      const worstIn = ({ readings }: Run) => Math.max(1, ...Object.values(readings[0]).map(rankOf))
-      expect(valuesOf(runScenario(advised))).not.toBe(valuesOf(run))
-      for (const { apply, seed, label } of conditionsOf(run.model, scenario)) {
-        const [before, after] = [scenario, advised].map((each) => runScenario({ ...apply(each), seed }))
-        expect(worstIn(after), `${advice.label} ${label} ${seed}`).toBeLessThanOrEqual(worstIn(before))
+      const moving = faultsOf(scenario).filter((n) => scenario.world.faults[n].at > 0)
+      const step = ['client', 'requests'].includes(lab) ? 1 : 1237
+      const readingsOf = (each: Scenario) =>
+        Array.from(
+          { length: 10 },
+          (_, n) => runScenario({ ...withFaultsLater(each, moving, n * step), seed: 7000 + n }).readings[0],
+        )
+      const total = (all, id) => all.reduce((sum, each) => sum + (each[id]?.value ?? 0), 0)
+      const { changes } = analysisIn(scenario)
+      const before = changes.length > 0 ? readingsOf(scenario) : []
+      for (const { apply, measure, verified, costs, label } of changes) {
+        const after = readingsOf(apply(scenario, 0))
+        const { measures } = labOf(scenario)
+        if (!verified) expect(total(after, measure), label).toBeLessThanOrEqual(total(before, measure))
+        else if (measures[measure].unit === 'count') expect(total(after, measure), label).toBe(0)
+        else
+          expect(
+            after.filter(({ [measure]: { fails, atLeast } }) => fails || atLeast),
+            label,
+          ).toEqual([])
+        // A single run can be worse by chance, and a wait that no longer fails can be longer.
+        const isWorse = (id) =>
+          after.filter(
+            ({ [id]: is }, n) =>
+              isBad(is) && !is.atLeast && !before[n][id]?.fails && is.value > 1.25 * before[n][id]?.value,
+          ).length > 7
+        expect(
+          costs.flatMap((cost) => cost.measures),
+          label,
+        ).toEqual(expect.arrayContaining(Object.keys(measures).filter(isWorse)))
       }
     }),
   )

@@ -1,6 +1,6 @@
 // The tested reason, the spread and the changes on the page.
 
-import { act, fireEvent, render, screen } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
@@ -48,7 +48,7 @@ test('no cause is shown until it is tested, and an edit removes it', async () =>
   open('mute-broker')
   expect(reason()).toHaveTextContent(/^Testing the cause…$/)
   await tested()
-  expect(reason()).toHaveTextContent(/delivery.timeout.ms=120000 ends the wait.*50 seeds agree/)
+  expect(reason()).toHaveTextContent(/delivery.timeout.ms=120000 ends the wait.*50 random seeds give the same result/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
   expect(reason()).toHaveTextContent(/^Testing the cause…$/)
   await tested()
@@ -66,45 +66,34 @@ test('the worst run opens with a click', async () => {
   )
   fireEvent.click(screen.getByRole('button', { name: 'Show the worst run' }))
   expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
-  await tested()
-  expect(screen.queryByRole('button', { name: 'Show the worst run' })).toBeNull()
 })
 
-test('a change becomes a variant with the listed result', async () => {
-  open('mute-broker')
+async function click(action: string): Promise<void> {
   await tested()
-  fireEvent.click(screen.getByRole('button', { name: /Delivery timeout 60\ss failed after 60\ss/ }))
-  expect(variantNamesOf(currentScenario()).slice(2)).toEqual([
-    'Kafka 3.9, delivery timeout 120 s',
-    'Kafka 3.9, delivery timeout 60 s',
-  ])
-  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/fails after 120 s.*after 60 s/)
-})
+  fireEvent.click(
+    within(screen.getByRole('listitem', { name: /Fetch timeout 5/ })).getByRole('button', { name: action }),
+  )
+}
 
-test('with 4 variants, it replaces one that is not compared', async () => {
+test('an entry becomes a variant, in place of one that is not compared', async () => {
   open('thousand-at-200')
-  await tested()
   const names = variantNamesOf(currentScenario())
-  const button = screen.getByRole('button', { name: /Fetch timeout.*no elections/ })
-  expect(button).toHaveAttribute('title', `Adds a variant in place of ${names[2]}`)
-  fireEvent.click(button)
+  await click('Compare')
   expect(variantNamesOf(currentScenario())).toEqual([
     names[0],
     `${names[1]}, fetch timeout 1 s`,
-    `${names[1]}, fetch timeout 4 s`,
+    `${names[1]}, fetch timeout 5 s`,
     names[3],
   ])
   expect(shown().readings[2].elections.value).toBe(0)
 })
 
-test('a shorter fault applies to the new variant only', async () => {
-  open('slow-batch')
-  await tested()
-  const before = shown().readings.map(({ unread }) => unread.value)
-  fireEvent.click(screen.getByRole('button', { name: /The fault lasts 170/ }))
-  const [first, added, second] = shown().readings.map(({ unread }) => unread.value)
-  expect([first, second]).toEqual(before)
-  expect(Math.round(added / 1000)).toBe(170)
+test('a cost opens as a run', async () => {
+  open('thousand-at-200')
+  await click('Cost:')
+  await waitFor(() => expect(shown().scenario.world.faults).toMatchObject([{ kind: 'stop' }]))
+  const [before, after] = shown().readings.map(({ leaderless }) => leaderless.value)
+  expect(after - before).toBe(4000)
 })
 
 test('exports have the range over seeds', async () => {

@@ -96,12 +96,13 @@ test('a band selects the event behind its result', async () => {
   expect(appState().selected?.variant).toBe(1)
 })
 
-test('Why shows the event, the deciding setting and the causes back to the fault', () => {
+test('Why shows the event, the deciding setting and the causes back to the fault', async () => {
   render(<Why />)
   expect(screen.getByRole('heading')).toHaveTextContent(/setup timeout/)
   expect(document.querySelector('.deciding')).toHaveTextContent(
     'socket.connection.setup.timeout.ms=10000 the default of Kafka 2.7',
   )
+  await user().click(screen.getByRole('button', { name: /more causes/ }))
   expect(causes().at(-1)).toHaveTextContent(/Fault: broker \d drops all packets/)
 })
 
@@ -128,6 +129,7 @@ test('a long chain shows its first cause and its origin, and the details add the
 
 test('the time of a cause selects its event', async () => {
   render(<Why />)
+  await user().click(screen.getByRole('button', { name: /more causes/ }))
   await user().click(screen.getAllByRole('button', { name: /^Go to \d/ }).at(-1) as HTMLElement)
   expect(cursorTime(appState())).toBe(0)
 })

@@ -52,6 +52,7 @@ describe('Connections', () => {
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
     expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
+    await click(/more causes/)
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
     await click('Results in detail')
     await click(/^2\sattempts/, within(await screen.findByRole('article', { name: 'Kafka 2.6' })))

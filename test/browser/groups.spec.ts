@@ -7,13 +7,13 @@ test.beforeEach(holdTrials)
 test('a slow batch shows its consumer, and a longer poll interval keeps it in the group', async ({ page }) => {
   await openLab(page, 'c1.slow-batch.1')
   const names = page.locator('.timeline-group').first().locator('.timeline-name')
-  await expect(headline(page)).toContainText('removes 1 consumer')
+  await expect(headline(page)).toContainText(/3357\sms/)
   await expect(names.filter({ hasText: 'Consumer' })).toHaveText(['Consumer 2'])
   await expectAccessible(page, '.timeline')
 
   await page.getByRole('textbox', { name: /Max poll interval/ }).fill('6000')
   await page.keyboard.press('Enter')
-  await expect(headline(page)).not.toContainText('removes 1 consumer')
+  await expect(headline(page)).toContainText(/for 5\ss/)
 
   await (await openViewMenu(page)).getByRole('checkbox', { name: 'All lanes' }).check()
   await expect(names.filter({ hasText: 'Consumer' })).toHaveCount(3)

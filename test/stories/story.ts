@@ -15,7 +15,6 @@ import { words } from '../../src/core/trace/words.ts'
 import { comparedOf, measureOf } from '../../src/results/measures.ts'
 import { notableRows } from '../../src/results/notableEvents.ts'
 import type { Run } from '../../src/results/run.ts'
-import { inputsOf } from '../../src/scenario/inputs/inputs.ts'
 
 /** For all variants together. */
 const MAX_EVENTS = 40
@@ -48,18 +47,11 @@ function resultLines({ model, scenario, traces, readings }: Run, variant: number
   ]
 }
 
-function analysisLines({ scenario, analysis }: Run, variant: number): string[] {
+function analysisLines({ analysis }: Run, variant: number): string[] {
   const { cause, spread, changes } = analysis.details.variants[variant]
-  const describeChange = ({ apply, share, advice }) => {
-    const changed = apply(scenario, variant)
-    const values = inputsOf(changed)
-      .filter(
-        (input) =>
-          !inputsOf(scenario).some(({ id }) => id === input.id) ||
-          input.get(changed, variant) !== input.get(scenario, variant),
-      )
-      .map((input) => `${input.id}=${input.get(changed, variant)}`)
-    return `change    ${values.join(' ')}: ${Math.round(100 * share)}% of the largest${advice === undefined ? '' : ', advised'}`
+  const describeChange = ({ settings, measure, verified, costs }) => {
+    const worse = [...new Set(costs.flatMap(({ measures }) => measures))].map((id) => `, costs ${id}`).join('')
+    return `set       ${settings.map(({ id, to }) => `${id}=${to}`).join(' ')}: ${verified ? 'avoids' : 'reduces'} ${measure}${worse}`
   }
   return [
     `cause     ${[cause.kind, ...cause.inputs].join(' ')}`,

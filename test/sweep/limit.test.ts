@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { perform } from '../../src/runs/runScenario.ts'
 import { Line } from '../../src/sweep/findRanges.ts'
-import { Points, setupsOf } from '../../src/sweep/points.ts'
+import { checksOf, Points } from '../../src/sweep/points.ts'
 import { readQuestion } from '../../src/sweep/question.ts'
 import { modelOf } from '../support/run.ts'
 import { FETCH, quorum } from './scenarios.ts'
@@ -20,5 +20,5 @@ test('without events for a search, a range still ends only at values that pass t
   const [{ from, to }] = line.spansOf()
   expect([from, to, line.isExact]).toEqual([1390, 1620, false])
   const ends = line.entries.filter(([at]) => at === from || at === to).map(([, point]) => point)
-  expect(setupsOf(ends).map(({ full }) => full?.step)).toEqual([1, 1])
+  expect(checksOf(ends).map(({ full }) => full?.step)).toEqual([1, 1])
 })

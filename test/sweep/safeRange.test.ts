@@ -1,5 +1,6 @@
 // The ranges that a sweep finds, and what it says about them.
 
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { fromLink, parse, run, sweep, verify } from '../../src/library/index.ts'
@@ -8,6 +9,7 @@ import { inputOf } from '../../src/scenario/inputs/inputs.ts'
 import { summaryOfSweep } from '../../src/sweep/answer.ts'
 import { sweepReportOf } from '../../src/sweep/report.ts'
 import { assumptionsOf } from '../../src/sweep/scope.ts'
+import { withSuggestions } from '../../src/sweep/suggest.ts'
 import { runOf } from '../support/run.ts'
 import { crash, FETCH, pause, quorum, swept } from './scenarios.ts'
 
@@ -275,4 +277,28 @@ test('a renamed setting that a variant sets is not listed among its defaults', (
   const scenario = parse({ lab: 'replication', world: { workload: { schedule: 'p; f B' } }, variants })
   const recent = assumptionsOf(swept(scenario, ['min.insync.replicas=1..2'], ['lost = 0'])).at(-1)
   expect(recent).toMatch(/: acks=1, otherwise defaults \((?!.*acks)/)
+})
+
+const fromFile = (name) => sweep(parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8')))
+
+test('a range also holds for a fault after the first UpdateRaftVoter, and leads with a round value', () => {
+  const { safe, suggested, headline } = fromFile('pause-between-voter-updates')
+  expect([safe[0].from, suggested]).toEqual([2601, 2800])
+  expect(headline).toMatch(/^Fetch timeout 2800 ms has a margin/)
+}, 120_000)
+
+test('luck creates no second range, and values that fail rarely have their rate', () => {
+  const {
+    safe,
+    variants: [{ rare }],
+  } = fromFile('backoff-island')
+  expect(safe).toEqual([{ from: 100, to: 2990 }])
+  expect(rare).toMatchObject([{ from: 2991 }])
+  expect(rare[0].failed / rare[0].runs).toSatisfy((rate) => rate > 0 && rate < 0.1)
+}, 120_000)
+
+test('a new sweep starts with the setting and the measure of the answer', () => {
+  const scenario = parse({ lab: 'failover', world: { faults: [{ kind: 'black hole', node: 0, at: 5000 }] } })
+  const { vary, requirements } = withSuggestions(runOf(scenario))
+  expect([vary[0].split('=')[0], requirements[0].split(' ')[0]]).toEqual(['request.timeout.ms', 'outage'])
 })

@@ -4,7 +4,7 @@ import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.ts
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
-import { showSeed } from '../state/suggestedEdits.ts'
+import { showCase } from '../state/suggestedEdits.ts'
 import { Referral } from './Referral.tsx'
 
 /** The lines below the headline. They need many runs, so they follow it, in space that is reserved for them. */
@@ -36,7 +36,7 @@ export function Reason({ isEditable }: { readonly isEditable: boolean }) {
       {worst && isEditable && (
         <>
           {' '}
-          <button type="button" className="link" onClick={() => showSeed(worst.seed)}>
+          <button type="button" className="link" onClick={() => showCase(worst.seed, worst.arrange)}>
             Show the worst run
           </button>
         </>

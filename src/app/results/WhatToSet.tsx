@@ -1,42 +1,83 @@
+import { asSentence } from '../../core/text/richText.ts'
+import type { Advice } from '../../results/analysis.ts'
+import { describeStep } from '../../results/analysis.ts'
 import { variantName } from '../../results/variantNames.ts'
-import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { limits } from '../../scenario/scenario.ts'
+import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis } from '../state/analysis.ts'
-import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
-import { addChange, variantToReplace } from '../state/suggestedEdits.ts'
+import { addChange } from '../state/suggestedEdits.ts'
 
-/** The changes with the largest effect on a variant's result. Each was run. */
-export function WhatChanges({ run, variant }: { readonly run: Run; readonly variant: number }) {
+type Props = { readonly run: Run; readonly variant: number }
+
+/** The tested advice for a variant. */
+export function WhatToSet({ run, variant }: Props) {
   const changes = useAnalysis(({ analysis }) => analysis?.details?.variants[variant]?.changes)
   const isCurrent = useAppState((state) => state.run === run && state.draft.scenario === run.scenario)
-  const compared = useAppState((state) => state.compared)
   if (!isCurrent || !changes?.length) return null
-  const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, compared)])
-  const adds = `Adds a variant${replaced === undefined ? '' : ` in place of ${variantName(run.scenario, replaced)}`}`
   return (
-    <section className="what-changes" aria-labelledby="what-changes">
-      <h3 id="what-changes">What changes the result</h3>
+    <section className="what-to-set" aria-labelledby="what-to-set">
+      <h3 id="what-to-set">What to set</h3>
+      {run.traces.length > 1 && <p className="quiet">{variantName(run.scenario, variant)}</p>}
       <ul>
-        {changes.map((change) => (
-          <li key={change.label}>
-            <button
-              type="button"
-              title={change.isShared ? 'Changes all variants' : adds}
-              onClick={() => addChange(run, variant, change)}
-            >
-              <span>
-                <DottedName text={withNonBreakingSpaces(change.label)} />
-              </span>{' '}
-              <span className={change.advice === undefined ? undefined : 'avoids'}>
-                {withNonBreakingSpaces(change.figure)}
-              </span>
-              <i style={{ width: `${100 * change.share}%` }} />
-            </button>
-            {change.advice && <small>{withNonBreakingSpaces(change.advice)}</small>}
-          </li>
+        {changes.map((advice) => (
+          <Entry key={advice.label} {...{ run, variant, advice }} />
         ))}
       </ul>
     </section>
+  )
+}
+
+function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
+  return (
+    <li aria-label={advice.label}>
+      {advice.settings.map((setting) => (
+        <p key={setting.id}>
+          <code>
+            <DottedName text={setting.input.keyIn ? setting.id : setting.input.label} />
+          </code>{' '}
+          <b>{describeStep(setting)}</b>
+        </p>
+      ))}
+      <p title={advice.verified}>
+        <RichTextView richText={asSentence([advice.result])} />
+      </p>
+      {advice.costs.map(({ text, scenario }) => (
+        <p key={text} className="quiet">
+          {scenario ? (
+            <button
+              type="button"
+              className="link"
+              title="Show this run"
+              onClick={() => void navigateToScenario(scenario)}
+            >
+              Cost:
+            </button>
+          ) : (
+            'Cost:'
+          )}{' '}
+          {withNonBreakingSpaces(text)}
+        </p>
+      ))}
+      <p className="what-to-set-actions">
+        <button
+          type="button"
+          className="link"
+          title={run.traces.length < limits.variants ? undefined : 'Replaces a variant that is not compared'}
+          onClick={() => addChange(run, variant, advice)}
+        >
+          {advice.settings[0].input.isShared ? 'Apply' : 'Compare'}
+        </button>
+        <button
+          type="button"
+          className="link"
+          onClick={async () => (await import('../state/findSafeRange.ts')).findSafeRange(run, variant, advice)}
+        >
+          Find the safe range
+        </button>
+      </p>
+    </li>
   )
 }

@@ -1,5 +1,5 @@
 import { formatCount } from '../../core/text/grammar.ts'
-import { WhatChanges } from './WhatToSet.tsx'
+import { WhatToSet } from './WhatToSet.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
@@ -35,7 +35,8 @@ export function Why() {
   const factor = events.decided(trace, row, scenario, variant)
   const rule = events.ruleText(trace, row)
   const causes = events.causes(trace, row, scenario, variant).filter((cause) => cause.row !== row)
-  const shown = causes.filter((_, index) => detailed || index < MAX_CAUSES - 1 || index === causes.length - 1)
+  // The last cause of the first event is the fault, which the page shows anyway.
+  const shown = causes.filter((_, n) => detailed || n < MAX_CAUSES - 1 || (isChosen && n === causes.length - 1))
   const hidden = causes.length - shown.length
   const onRow = (target: number): void => selectEvent(variant, target)
   // If the chain includes the poll that detected the event late, do not explain that twice.
@@ -57,7 +58,11 @@ export function Why() {
       )}
       <ol className={hidden > 0 ? 'chain shortened' : 'chain'} aria-label="Causes">
         {shown.map((cause, index) => (
-          <Cause key={index} {...{ cause, detailed, onRow }} time={formatExactInstant(scenario, cause.at)} />
+          <Cause
+            key={index}
+            {...{ cause, detailed, onRow }}
+            time={(isChosen || detailed) && formatExactInstant(scenario, cause.at)}
+          />
         ))}
       </ol>
       {detailed && rule.description !== '' && (
@@ -68,7 +73,7 @@ export function Why() {
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
         {detailed ? 'Hide details' : `${hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'} and source`}
       </button>
-      <WhatChanges run={run} variant={variant} />
+      <WhatToSet run={run} variant={variant} />
       {isChosen && (
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />
@@ -103,7 +108,7 @@ const relations: { readonly [link in CauseLink['link']]: string } = {
 
 type CauseProps = {
   readonly cause: CauseLink
-  readonly time: string
+  readonly time: string | false
   readonly detailed: boolean
   readonly onRow: (row: number) => void
 }
@@ -119,12 +124,14 @@ function Cause({ cause: { description, details, source, owner, link, row }, time
           <RichTextView richText={details} onRow={onRow} />
         </p>
       )}
-      <small>
-        <button type="button" className="link" aria-label={`Go to ${time}`} onClick={() => onRow(row)}>
-          {time}
-        </button>{' '}
-        {detailed && relations[link]}
-      </small>
+      {time && (
+        <small>
+          <button type="button" className="link" aria-label={`Go to ${time}`} onClick={() => onRow(row)}>
+            {time}
+          </button>{' '}
+          {detailed && relations[link]}
+        </small>
+      )}
       {detailed && <Source text={source} />}
     </li>
   )

@@ -31,7 +31,7 @@ export default function Results() {
           <h3>
             {variantName(scenario, index)}: {bandResultsOf(run)[index].figure}
           </h3>
-          {ranges?.[index].range && <p>With other seeds: {ranges[index].range}.</p>}
+          {ranges?.[index].range && <p>In other runs: {ranges[index].range}.</p>}
           {[sentence, caller].map(
             (text, n) =>
               text.length > 0 && (

@@ -1,6 +1,6 @@
 // The edits that an analysis suggests.
 
-import type { TestedChange } from '../../results/analysis.ts'
+import type { Advice } from '../../results/analysis.ts'
 import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
 import { inputOf } from '../../scenario/inputs/inputs.ts'
 import { limits, type Scenario } from '../../scenario/scenario.ts'
@@ -8,18 +8,18 @@ import { edit } from './edits.ts'
 import { comparedIn } from './results.ts'
 import { appState, type Run, setAppState } from './state.ts'
 
-/** Shows the run with another seed. It applies to all variants, so that they stay comparable. */
-export function showSeed(seed: number): void {
-  edit((scenario) => inputOf(scenario, 'seed')?.set(scenario, [...scenario.variants.keys()], seed) ?? scenario)
+/** Shows another case. It applies to all variants, so that they stay comparable. */
+export function showCase(seed: number, arrange: (scenario: Scenario) => Scenario): void {
+  edit((scenario) => arrange(inputOf(scenario, 'seed')?.set(scenario, [...scenario.variants.keys()], seed) ?? scenario))
 }
 
 /** The variant that makes room for a new one at the limit: the last that is neither compared nor the original. */
-export const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>
+const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>
   variants.length < limits.variants ? undefined : [...variants.keys()].findLast((index) => !kept.includes(index))
 
 /** Adds a copy of a variant with a change, and compares the two. A change that all variants share applies to all. */
-export function addChange(run: Run, variant: number, { apply, isShared }: TestedChange): void {
-  if (isShared) return edit((scenario) => apply(scenario, variant))
+export function addChange(run: Run, variant: number, { apply, settings }: Advice): void {
+  if (settings[0].input.isShared) return edit((scenario) => apply(scenario, variant))
   const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().compared)])
   const original = replaced !== undefined && replaced < variant ? variant - 1 : variant
   edit((scenario) => {

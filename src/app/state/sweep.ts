@@ -39,8 +39,9 @@ export function followScenario(): () => void {
       if (!signal.aborted) useSweep.setState({ problems: [problem] })
     })
   }
-  const unsubscribe = useAppState.subscribe(({ draft, tab }, before) => {
-    if (tab === 'sweep' && draft.scenario !== before.draft.scenario) restart()
+  const unsubscribe = useAppState.subscribe(({ draft, tab, run }, before) => {
+    const canSuggest = run !== before.run && isIncomplete(draft.scenario)
+    if (tab === 'sweep' && (draft.scenario !== before.draft.scenario || canSuggest)) restart()
   })
   restart()
   return () => {
@@ -57,8 +58,10 @@ async function sweepDraft({ scenario, page: { model } }: Draft, signal: AbortSig
   const problems = 'problems' in question ? question.problems : []
   useSweep.setState({ isOutdated: true, problems, ...(before?.lab !== scenario.lab && { sweep: undefined }) })
   if (isIncomplete(scenario)) {
-    const asked = await performInPool(withSuggestions(model, scenario), signal)
-    if (asked === scenario || signal.aborted) return
+    const { run } = appState()
+    // The sweep starts again when the run of this scenario is there.
+    const asked = run?.scenario === scenario ? withSuggestions(run) : scenario
+    if (isEqual(asked, scenario)) return
     // A suggestion is no edit of the user's, so it is not an undo step.
     setAppState(({ draft }) => ({ draft: { ...draft, scenario: asked } }))
     return appState().notice?.kind === 'refused' ? undefined : runCurrentScenario()

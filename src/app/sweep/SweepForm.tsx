@@ -8,15 +8,10 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { worldOf } from '../../scenario/variantWorld.ts'
 import { formatAxis, formatValues, parseAxis, splitAxis, usualAxisOf } from '../../sweep/axis.ts'
+import { parseRequirement, parseScope, splitRequirement } from '../../sweep/parseRequirement.ts'
 import { likelyInputsOf } from '../../sweep/suggest.ts'
 import type { RequirementParts } from '../../trials/requirement.ts'
-import {
-  formatScope,
-  joinRequirement,
-  parseRequirement,
-  parseScope,
-  splitRequirement,
-} from '../../trials/requirement.ts'
+import { formatScope, joinRequirement } from '../../trials/requirement.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { useTypedText } from '../controls/useTypedText.ts'
 import { edit } from '../state/edits.ts'

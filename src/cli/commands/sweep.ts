@@ -1,10 +1,11 @@
 import { sweepToSvg } from '../../chart/cardImage.ts'
 import { formatList } from '../../core/text/grammar.ts'
+import { runScenario } from '../../runs/runScenario.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { sweepToText } from '../../sweep/card.ts'
 import { sweepToMarkdown } from '../../sweep/markdown.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../sweep/report.ts'
-import { withSuggestions } from '../../sweep/suggest.ts'
+import { isIncomplete, withSuggestions } from '../../sweep/suggest.ts'
 import type { Sweep } from '../../sweep/sweep.ts'
 import { sweepOf } from '../../sweep/sweep.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
@@ -69,12 +70,8 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}`,
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, formats, terminal.warn)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const given = questionOf(withGiven(scenario, values), values)
-    const asked = await performWithProgress(
-      withSuggestions(given.model, given.scenario),
-      'Choosing a question',
-      terminal,
-    )
+    const { scenario: given } = questionOf(withGiven(scenario, values), values)
+    const asked = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
     terminal.write(
       await format.write(await performWithProgress(sweepOf(questionOf(asked, values)), 'Sweep', terminal), settings),
     )

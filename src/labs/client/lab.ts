@@ -3,7 +3,7 @@
 import { clientReleases, type Release } from '../../kafka/releases.ts'
 import { connectionSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
-import { firstBrokerInput } from '../../models/client/scenario/firstBroker.ts'
+import { bootstrapServersInput, firstBrokerInput } from '../../models/client/scenario/firstBroker.ts'
 import { type ClientWorkload, connectionWorkloads } from '../../models/client/scenario/types.ts'
 import { readNodes } from '../../scenario/parse/nodes.ts'
 import { withRevisions } from '../../scenario/preset.ts'
@@ -32,7 +32,10 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
-  inputs: () => [firstBrokerInput],
+  inputs: ({ world: { nodes } }) => [
+    firstBrokerInput,
+    ...(nodes.length > 1 ? [bootstrapServersInput(nodes.length)] : []),
+  ],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
   presets: withRevisions(
     [...connectionPresets, ...failurePresets, ...releasePresets, sweepPreset],

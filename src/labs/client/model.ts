@@ -12,6 +12,7 @@ import { transcript } from '../../models/client/explain/transcript.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import type { LabEvents, LabModel } from '../model.ts'
 import { releaseNotes } from './releaseNotes.ts'
+import { remedies } from './remedies.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { keyEvent } from './results/keyEvent.ts'
@@ -36,22 +37,27 @@ const events: LabEvents = {
   transcript: (trace, line) => transcript(describeClientEvent, trace, line),
 }
 
+const lastTimeOf = ({ at, count = 1, every = 0 }: { at: number; count?: number; every?: number }): number =>
+  at + (count - 1) * every
+
 export const model: LabModel = {
   compile: compileConnections,
   describe,
   faultRemarks: clientFaultRemarks,
   releaseNotes,
+  remedies,
   resultOf: connectionResult,
   statements,
   remarks,
-  verification: () => ({
+  verification: ({ world: { workload } }) => ({
     // The default of reconnect.backoff.max.ms.
     period: 1000,
+    callsEndAt: 'calls' in workload ? (workload.calls ?? []).map(lastTimeOf) : [],
     usualFaults: [
       {
         label: 'if broker 1 drops all packets from the start',
         fault: { kind: 'black hole', node: 0, at: 0, on: true },
-        measures: ['metadata', 'leader', 'slowest', 'blocked'],
+        measure: 'slowest',
       },
     ],
   }),

@@ -2,10 +2,12 @@
 
 import type { Trace } from '../../core/trace/trace.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import { lasting } from '../../trials/remedy.ts'
 import type { LabModel } from '../model.ts'
 import { events } from './explain/events.ts'
 import { realRuns } from './realRuns.ts'
 import { releaseNotes } from './releaseNotes.ts'
+import { remedies } from './remedies.ts'
 import { coverageRemarks } from './results/coverage.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { readingsOf } from './results/readings.ts'
@@ -23,6 +25,7 @@ export const model: LabModel = {
   settingMarks,
   faultRemarks,
   releaseNotes,
+  remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
   statements,
@@ -46,12 +49,8 @@ export const model: LabModel = {
         workload.recordEvery,
       ),
       usualFaults: [
-        { label: 'if the leader is killed', fault: kill, measures: ['outage', 'lost', 'failed'] },
-        {
-          label: 'if the leader pauses for 5 s',
-          fault: { ...kill, kind: 'pause', until: kill.at + 5000 },
-          measures: ['outage', 'lost', 'failed', 'duplicates'],
-        },
+        { label: 'if the leader is killed', fault: kill, measure: 'outage' },
+        lasting('if the leader pauses for', 'pause', 5000, 'outage'),
       ],
     }
   },

@@ -2,7 +2,7 @@
 
 import type { Value } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { type Preset, preset, WHICH_VALUE } from '../../scenario/preset.ts'
+import { type Preset, preset, WHICH_VALUE, withRevisions } from '../../scenario/preset.ts'
 import { defaultBrokerNode, noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
 import type { ClusterFaultKind } from './faults.ts'
 import { keys } from './scenario/settingKeys.ts'
@@ -64,12 +64,12 @@ const REQUEST = 'request.timeout.ms'
 const usualInputs = [keys.session, keys.heartbeat, REQUEST, 'replicas', keys.minIsr]
 const fencingLogs = ['Fencing broker', 'session has timed out', 'leader election']
 
-export const failoverPresets: readonly Preset[] = [
+const firstRevisions: readonly Preset[] = [
   failoverPreset({
     id: 'killed-or-frozen',
     link: 'frozen',
     title: 'A killed leader and a frozen one',
-    question: 'Why do writes stop longer with a frozen leader?',
+    question: 'Why does a freeze take longer?',
     background:
       'The controller replaces both leaders after the same time. The host of a killed broker resets its connections, so the producer asks for metadata until there is a new leader. A frozen broker keeps its connections open. Nothing tells the producer of the election, and it waits for request.timeout.ms.',
     problem: WRITES_STOP,
@@ -218,3 +218,5 @@ export const failoverPresets: readonly Preset[] = [
     requirements: ['lost = 0', 'outage <= 20 s'],
   }),
 ]
+
+export const failoverPresets = withRevisions(firstRevisions, { 'failover-duplicates': { seed: 3 } })

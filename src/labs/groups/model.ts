@@ -5,6 +5,7 @@ import type { LabModel } from '../model.ts'
 import { describeMissingMargin } from './advice/batches.ts'
 import { faultRemarks } from './advice/faultRemarks.ts'
 import { settingMarks } from './advice/marks.ts'
+import { remedies } from './advice/remedies.ts'
 import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
@@ -27,6 +28,7 @@ export const model: LabModel = {
   settingMarks,
   faultRemarks,
   releaseNotes,
+  remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
   statements,
@@ -39,8 +41,8 @@ export const model: LabModel = {
       period: Math.max(heartbeatInterval, world.recordEvery, batchPeriodOf(world)),
       cautionFor: (key) => describeMissingMargin(world, key),
       usualFaults: [
-        { label: 'if a consumer crashes', fault: crash, measures: ['unread'] },
-        { label: 'if a consumer hangs', fault: { ...crash, kind: 'slow batch' }, measures: ['unread'] },
+        { label: 'if a consumer crashes', fault: crash, measure: 'unread' },
+        { label: 'if a consumer hangs', fault: { ...crash, kind: 'slow batch' }, measure: 'unread' },
       ],
     }
   },

@@ -11,7 +11,6 @@ import { worldWithQuorum } from './presets/parts.ts'
 import { quorumPresets } from './presets/quorum.ts'
 import { quorumRevisions } from './presets/revisions.ts'
 import { sweepPresets } from './presets/sweep.ts'
-import { notOffered } from './releaseNotes.ts'
 import { quorumInputs } from './scenario/inputs.ts'
 import { decodeQuorum, encodeQuorum } from './scenario/link.ts'
 import { readQuorum, readQuorumNodes } from './scenario/read.ts'
@@ -26,7 +25,13 @@ export const lab: Lab = {
   world: 'nodes',
   host: 'node',
   releases: controllerReleases,
-  notOffered,
+  notOffered: [
+    { label: '2.8 to 3.2', reason: 'There are no recordings. KRaft is not ready for production in these releases.' },
+    {
+      label: '3.3 to 3.6',
+      reason: 'There are no recordings. These releases have no check-quorum, so an isolated leader never resigns.',
+    },
+  ],
   switches,
   behaviorOf,
   faults: quorumFaults,

@@ -12,6 +12,7 @@ import { snapText } from './explain/snapText.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { causes, decided } from './explain/why.ts'
 import { releaseNotes } from './releaseNotes.ts'
+import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
@@ -69,6 +70,7 @@ export const model: LabModel = {
   settingMarks: proposedBoundMarks,
   faultRemarks: quorumFaultRemarks,
   releaseNotes,
+  remedies,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
   statements,
   remarks,

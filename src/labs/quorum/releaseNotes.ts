@@ -1,7 +1,6 @@
 // What changed in each release, and why some releases are not supported.
 
 import type { ControllerReleaseId } from '../../kafka/releases.ts'
-import type { Lab } from '../lab.ts'
 
 /** The changes since the previous release in the list. */
 export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
@@ -21,12 +20,3 @@ export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
   '4.3': 'The quorum behaves as in Kafka 4.2. The same scenarios give the same results in both.',
   '4.4': 'The quorum behaves as in Kafka 4.2. This release has its own recordings.',
 }
-
-/** Releases that are listed but cannot be selected, oldest first. */
-export const notOffered: NonNullable<Lab['notOffered']> = [
-  { label: '2.8 to 3.2', reason: 'There are no recordings. KRaft is not ready for production in these releases.' },
-  {
-    label: '3.3 to 3.6',
-    reason: 'There are no recordings. These releases have no check-quorum, so an isolated leader never resigns.',
-  },
-]

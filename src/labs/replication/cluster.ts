@@ -10,7 +10,7 @@ import type {
 } from '../../cluster/cluster.ts'
 import type { Tone } from '../../core/lanes/lane.ts'
 import { limits } from '../../scenario/scenario.ts'
-import { outcomesAt, stepOfInstant } from './results/recordOutcomes.ts'
+import { outcomesAt } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { scheduleOf, setReplication } from './scenario/edit.ts'
 import type { Step } from './scenario/schedule.ts'
@@ -25,7 +25,7 @@ import {
   RESTART,
   stepOf,
 } from './scenario/schedule.ts'
-import { STEP_MS } from './scenario/world.ts'
+import { STEP_MS, stepOfInstant } from './scenario/world.ts'
 import { BROKER_NAMES } from './simulation/brokerSet.ts'
 import type { Snapshot } from './simulation/snapshots.ts'
 import { snapshotsOf } from './simulation/snapshots.ts'

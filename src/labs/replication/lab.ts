@@ -9,14 +9,12 @@ import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
 import { partitionMeasures } from './measures.ts'
 import { formerPartitionPresets, partitionPresets, partitionRevisions } from './presets.ts'
-import { notOffered } from './releaseNotes.ts'
-import { stepOfInstant } from './results/recordOutcomes.ts'
 import { replicationOf, scheduleOf, setReplication } from './scenario/edit.ts'
 import { decodeReplication, encodeReplication } from './scenario/link.ts'
 import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
 import { stepLabel } from './scenario/stepWords.ts'
 import { newReplica, type Replication } from './scenario/types.ts'
-import { assignments } from './scenario/world.ts'
+import { assignments, stepOfInstant } from './scenario/world.ts'
 
 /** Both followers fetch one record, then fetch again so that it is committed. */
 const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
@@ -41,7 +39,16 @@ export const lab: Lab = {
   world: 'none',
   host: 'broker',
   releases: partitionReleases,
-  notOffered,
+  notOffered: [
+    {
+      label: '0.8.0',
+      reason: 'This release was not recorded. It flushes every 3 s, and the simulator does not know its settings.',
+    },
+    {
+      label: '2.0',
+      reason: 'This release was not recorded. Kafka 2.0.0 truncates logs like 2.1 and expands the ISR like 0.11.',
+    },
+  ],
   switches,
   behaviorOf: replicationBehaviorOf,
   faults: {},

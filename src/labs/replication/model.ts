@@ -8,10 +8,10 @@ import type { LabEvents, LabModel } from '../model.ts'
 import { firstEvent } from './headline/firstEvent.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { releaseNotes } from './releaseNotes.ts'
+import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule } from './results/history.ts'
 import { mainEventOfStep } from './results/mainEvent.ts'
-import { stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionResult } from './results/result.ts'
 import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
 import { sequence } from './results/sequence.ts'
@@ -19,6 +19,7 @@ import { topicOf, topics } from './results/topics.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { scheduleInWords } from './scenario/scheduleText.ts'
+import { stepOfInstant } from './scenario/world.ts'
 import { partitionRuleText } from './trace/rules.ts'
 
 const events: LabEvents = {
@@ -58,6 +59,7 @@ export const model: LabModel = {
     ]
   },
   releaseNotes,
+  remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   statements,
   remarks,

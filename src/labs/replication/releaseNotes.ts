@@ -1,7 +1,6 @@
 // What changed in each release, and why some releases are not offered.
 
 import type { PartitionReleaseId } from '../../kafka/releases.ts'
-import type { Lab } from '../lab.ts'
 
 /** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
@@ -45,15 +44,3 @@ export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
   '4.3': 'Replication behaves as in 4.1. This release was recorded on a real cluster.',
   '4.4': 'Replication behaves as in 4.1.',
 }
-
-/** Releases that are listed but cannot be selected, oldest first. */
-export const notOffered: NonNullable<Lab['notOffered']> = [
-  {
-    label: '0.8.0',
-    reason: 'This release was not recorded. It flushes every 3 s, and the simulator does not know its settings.',
-  },
-  {
-    label: '2.0',
-    reason: 'This release was not recorded. Kafka 2.0.0 truncates logs like 2.1 and expands the ISR like 0.11.',
-  },
-]

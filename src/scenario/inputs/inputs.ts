@@ -4,6 +4,8 @@ import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys, settingKeysIn } from '../../kafka/settings/form.ts'
 import { componentOf, labOf } from '../../labs/index.ts'
+import { setKafkaRelease } from '../edit/edit.ts'
+import { parseKafkaVersion } from '../parse/versions.ts'
 import type { Scenario } from '../scenario.ts'
 import { worldOf } from '../variantWorld.ts'
 import { faultInputs, isFaultInput } from './faults.ts'
@@ -48,3 +50,22 @@ export function changedInputsOf(scenario: Scenario): readonly Input[] {
       !isFaultInput(input) && !input.isImplied && scenario.variants.some((_, variant) => isChanged(input, variant)),
   )
 }
+
+const release: Input = {
+  id: 'kafka',
+  label: 'Kafka release',
+  help: 'The release of the variant.',
+  choices: (scenario) => labOf(scenario).releases.flatMap(({ id, draft }) => (draft ? [] : [[id, id] as const])),
+  get: ({ variants }, variant) => variants[variant].kafka,
+  set: (before, variants, id) => variants.reduce((after, each) => setKafkaRelease(after, each, String(id)), before),
+  path: (_, variant) => `variants.${variant}.kafka`,
+  parse: (scenario, _, text, path) => parseKafkaVersion(text, path, labOf(scenario)),
+}
+
+/** What a command or a sweep can set. A setting is set even to its default, because Kafka checks only the values that are given. */
+export const variableInputsOf = (scenario: Scenario): Input[] => [
+  ...inputsOf(scenario).map((input) =>
+    settingKeys.includes(input.id) ? settingInput(scenario, input.id, { isLiteral: true }) : input,
+  ),
+  release,
+]

@@ -204,7 +204,7 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. With Kafka 2.6, the client tries broker 2 first, and the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 2.7, the client tries broker 1 first, and socket.connection.setup.timeout.ms=10000 ends each attempt. Chance decides the difference: the result is better with Kafka 2.7 in 30 of 50 runs, and with Kafka 2.6 in 20.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. With Kafka 2.6, the client tries broker 2 first, and the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 2.7, the client tries broker 1 first, and socket.connection.setup.timeout.ms=10000 ends each attempt. Chance decides the difference: the result is better with Kafka 2.7 in 36 of 50 runs, and with Kafka 2.6 in 14.'],
   ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets. No tested timeout helps.'],
   ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets, and so do broker 2 and broker 3. No tested timeout helps within 5 min.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.'],

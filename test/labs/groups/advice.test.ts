@@ -1,16 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
-import {
-  applyFix,
-  batchesRepeated,
-  checkBatches,
-  fixesFor,
-  unreadAfterCrash,
-} from '../../../src/labs/groups/advice/batches.ts'
+import { batchesRepeated, checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
 import { faultRemarks } from '../../../src/labs/groups/advice/faultRemarks.ts'
 import { settingMarks } from '../../../src/labs/groups/advice/marks.ts'
-import { describeOverload, formatFix } from '../../../src/labs/groups/advice/texts.ts'
+import { describeOverload } from '../../../src/labs/groups/advice/texts.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
@@ -18,6 +12,7 @@ import { simulateGroup } from '../../../src/labs/groups/simulation/group.ts'
 import { setWorld } from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { applyFix, formatFix } from '../../support/batchFixes.ts'
 
 type Settings = { readonly [key: string]: Value }
 

@@ -22,10 +22,10 @@ test.each(['1 h', '2 h'])('a stuck group falls behind by all records that arrive
   expect(lagGrowth.value).toBe(72)
 })
 
-test('a poll interval that only just covers a batch comes with the value that has a margin', async () => {
+test('the poll interval to set has a margin', async () => {
   const scenario = groupWith('20 min', { timePerRecord: 1000, recordEvery: 10_000, backlog: 1000 })
   const { stdout } = await command('run -', JSON.stringify({ ...scenario, measure: 'removals' }))
-  expect(stdout).toMatch(/This avoids it\..* these batches need max\.poll\.interval\.ms=1004000\./)
+  expect(stdout).toMatch(/max\.poll\.interval\.ms 300 s → 1200 s/)
 })
 
 test('a safe range that starts at the time of a batch names the value that has a margin', () => {

@@ -1,4 +1,4 @@
-import { fireEvent, render, screen } from '@testing-library/react'
+import { render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { allLanesOf, comparedIn } from '../../../src/app/state/results.ts'
@@ -8,14 +8,13 @@ import type { LaneGroup } from '../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
 import { engine } from '../../../src/labs/groups/engine.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
-import Advice from '../../../src/labs/groups/panels/Checks.tsx'
+import Checks from '../../../src/labs/groups/panels/Checks.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
 import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { enter } from '../../support/form.tsx'
 import { lanesAt } from '../../support/lanes.ts'
 import { openLab, shown } from '../../support/page.ts'
 import { runInputOf } from '../../support/run.ts'
-import { stubWorker } from '../../support/workerStub.ts'
 
 function type(label: string, value: string): void {
   openLab(lab.blank)
@@ -23,13 +22,12 @@ function type(label: string, value: string): void {
   enter(screen.getByLabelText(label), value)
 }
 
-test('a click applies the advice, and the focus moves to the new verdict', async () => {
-  stubWorker()
+test('the timeout checks explain a slow batch', () => {
   type('Time per record', '1 s')
-  render(<Advice />)
-  fireEvent.click(await screen.findByLabelText('Apply max.poll.records=148 to variant 1', {}, { timeout: 20_000 }))
-  expect(appState().draft.scenario.variants[0].config).toEqual({ group: { 'max.poll.records': 148 } })
-  expect(document.activeElement).toHaveTextContent(/^The settings are enough\. A full batch takes 148 records/)
+  render(<Checks />)
+  expect(screen.getByRole('region', { name: 'Timeout checks' })).toHaveTextContent(
+    /A batch can take too long.*enough for 148 records/,
+  )
 })
 
 test('a number out of range is reported with the limit of this lab', () => {

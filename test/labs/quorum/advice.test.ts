@@ -3,9 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
-import { leastTimeoutsFor, timeoutAdviceFor, withTimeouts } from '../../../src/labs/quorum/scenario/advice.ts'
+import { leastTimeoutsFor, timeoutAdviceFor } from '../../../src/labs/quorum/scenario/advice.ts'
 import { quorumInputOf } from '../../../src/labs/quorum/scenario/compile.ts'
 import { parse } from '../../../src/library/index.ts'
+import { withTimeouts } from './timeouts.ts'
 
 const latency = fc.integer({ min: 0, max: 300 })
 const link = fc.record({ from: fc.nat(4), to: fc.nat(4), latency }).filter(({ from, to }) => from !== to)

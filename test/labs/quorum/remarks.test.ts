@@ -8,7 +8,6 @@ import {
   proposedBoundMarks,
   type SuggestedTimeouts,
   timeoutAdviceFor,
-  withTimeouts,
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
@@ -16,6 +15,7 @@ import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario, run, runInputOf } from '../../support/run.ts'
+import { withTimeouts } from './timeouts.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any

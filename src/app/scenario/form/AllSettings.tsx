@@ -27,7 +27,7 @@ const close = (): void => usePanels.setState({ allSettings: false })
 /** What the variants share is in the first column, and what they compare in the second. */
 export function CompleteForm() {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const { World, Advice } = useAppState((state) => state.draft.page)
+  const { World, Checks } = useAppState((state) => state.draft.page)
   return (
     <div className="form-columns">
       <div>
@@ -38,7 +38,7 @@ export function CompleteForm() {
       <div>
         <Settings key={lab} />
         <VariantForms />
-        {Advice && <Advice />}
+        {Checks && <Checks />}
       </div>
     </div>
   )

@@ -57,7 +57,7 @@ export const bootstrapCheck: Check = {
       ...unreachableBootstrapServer(config),
       until: Math.min(2 * timeToMoveOn(config), AFTER_KERNEL_TIMEOUT),
       measure: (trace, scenario) => analyzeRun(scenario, [trace], 0),
-      isGood: ({ send }) => send?.state === 'continued',
+      avoids: ['blocked'],
       candidates: candidatesFor(config, blockKey),
       mayReset: true,
       upgrades: [FIRST_WITH_SETUP_TIMEOUT],

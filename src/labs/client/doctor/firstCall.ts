@@ -41,7 +41,8 @@ export const firstCallCheck: Check = {
     const trial = await runTrial(config, run, {
       ...firstServerUnreachable(config),
       measure: (trace) => ({ ...apiCallResult(trace), attempts: connectionAttemptsIn(trace, trace.rows) }),
-      isGood: ({ tone, attempts }) => tone === 'good' && !attempts[0].tcpUp,
+      avoids: ['blocked'],
+      isGood: ({ attempts }) => !attempts[0].tcpUp,
       candidates: candidatesFor(config, limitKey),
       mayReset: true,
       upgrades: [FIRST_WITH_SETUP_TIMEOUT],

@@ -47,6 +47,7 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
     blocked: send && {
       value: send.waited,
       atLeast: send.state === 'blocked',
+      fails: send.state === 'failed',
       row: send.row,
       severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
       subject: 'send()',

@@ -9,16 +9,7 @@ import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { nextTick } from '../simulation/context.ts'
-import {
-  type Cluster,
-  clusterSetup,
-  LONGEST_RUN,
-  measureWrites,
-  NOT_SIMULATED,
-  timersIn,
-  WARM_UP,
-  type Writes,
-} from './setup.ts'
+import { type Cluster, clusterSetup, LONGEST_RUN, NOT_SIMULATED, timersIn, WARM_UP } from './setup.ts'
 import { describeOtherRole, inForce, modeIn, otherReader, reads, timersInForce } from './timers.ts'
 
 const { heartbeat: INTERVAL, session: TIMEOUT } = keys
@@ -65,7 +56,7 @@ function severityOf(config: Configuration): Severity {
 async function tryFencing(
   config: Configuration,
   run: Runner,
-): Promise<{ readonly result: FixResult<Writes>; readonly says: string } | undefined> {
+): Promise<{ readonly result: FixResult; readonly says: string } | undefined> {
   const cluster: Cluster = { config, settings: timersInForce }
   const timers = timersIn(cluster)
   if (!timers) return undefined
@@ -74,14 +65,14 @@ async function tryFencing(
     runTrial(config, run, {
       ...clusterSetup(cluster, title, lasts, faults),
       comparedOn: 'expired',
-      measure: measureWrites,
-      isGood: ({ fencings }, each) => fencings === 0 && (each === config || coversTwo(inForce(each))),
+      avoids: ['expired'],
+      isGood: (_, each) => each === config || coversTwo(inForce(each)),
       candidates: candidatesOf(config),
     })
 
   const healthy = interval > session ? await attempt('Healthy brokers', WARM_UP + 3 * interval) : undefined
-  if (healthy && healthy.before.fencings > 0) {
-    const [times, until] = [formatCount(healthy.before.fencings, 'time'), Number(healthy.scenario.until)]
+  if (healthy && healthy.before.expired.value > 0) {
+    const [times, until] = [formatCount(healthy.before.expired.value, 'time'), Number(healthy.scenario.until)]
     return { result: healthy, says: ` Without any fault, a broker is fenced ${times} in ${formatDuration(until)}.` }
   }
 
@@ -96,7 +87,7 @@ async function tryFencing(
   if (lasts > LONGEST_RUN) return undefined
   const fault = { kind: 'pause', node: 0, at, until: at + pause, on: true }
   const result = await attempt('The leader pauses just before a heartbeat', lasts, fault)
-  const effect = result?.before.fencings ? 'is fenced' : 'keeps its session'
+  const effect = result?.before.expired.value ? 'is fenced' : 'keeps its session'
   return (
     result && {
       result,

@@ -1,6 +1,6 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
-import type { Check, Configuration, Severity } from '../../../doctor/check.ts'
+import type { Check, Configuration, Measured, Severity } from '../../../doctor/check.ts'
 import { certainBrokers, mayHaveRole } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges, withSecondFault } from '../../../doctor/trial.ts'
@@ -15,12 +15,10 @@ import {
   describeNoSpareReplica,
   formatOutage,
   LONGEST_RUN,
-  measureWrites,
   NOT_SIMULATED,
   producerOf,
   timersIn,
   WARM_UP,
-  type Writes,
 } from './setup.ts'
 
 const { lagTime: LAG } = keys
@@ -43,9 +41,9 @@ export const replicaLagCheck: Check = {
     if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
     const lag = numberIn(config, LAG)
     const producer = producerOf(config)
-    const severityOf = ({ outage, failed }: Writes, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: Measured, each: Configuration): Severity => {
       if (numberIn(each, LAG) <= USUAL_LAG) return 'fine'
-      return failed > 0 ? 'risky' : outage < numberIn(producer, REQUEST) ? 'fine' : 'notable'
+      return failed.value > 0 ? 'risky' : outage.value < numberIn(producer, REQUEST) ? 'fine' : 'notable'
     }
     const settings: Cluster['settings'] = ({ given }) => ({ ...producer.given, [LAG]: given[LAG] })
     const fix = [changeTo(LAG, USUAL_LAG)]
@@ -55,8 +53,7 @@ export const replicaLagCheck: Check = {
     const result = await runTrial(config, run, {
       ...setup,
       adapt: (each) => ({ ...setup.adapt?.(each), ...(each !== config && withSecondFault) }),
-      measure: measureWrites,
-      isGood: (writes, each) => severityOf(writes, each) === 'fine' && (each === config || writes.failed === 0),
+      isGood: (writes, each) => severityOf(writes, each) === 'fine' && (each === config || writes.failed.value === 0),
       candidates: [fix],
     })
     const effect = result

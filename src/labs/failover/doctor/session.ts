@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Change, Check, Configuration, Severity } from '../../../doctor/check.ts'
+import type { Change, Check, Configuration, Measured, Severity } from '../../../doctor/check.ts'
 import { certainBrokers } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
@@ -16,12 +16,10 @@ import {
   describeFailed,
   describeNoSpareReplica,
   formatOutage,
-  measureWrites,
   NOT_SIMULATED,
   producerOf,
   timersIn,
   WARM_UP,
-  type Writes,
 } from './setup.ts'
 import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
 
@@ -58,16 +56,15 @@ export const sessionCheck: Check = {
     const { sessionTimeout, heartbeat, heartbeatInterval, sessionCheckInterval } = timers
     const usual = numberIn({ ...config, given: {} }, key)
     const isLimited = sessionTimeout !== numberIn(inForce(config), key)
-    const severityOf = ({ outage, failed }: Writes, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: Measured, each: Configuration): Severity => {
       if (!reads(each, key)) return 'fine'
-      if (failed > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
-      return outage > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
+      if (failed.value > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
+      return outage.value > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
     }
     const at = nextTick(WARM_UP, heartbeat, heartbeatInterval) + 1
     const lasts = at + Math.max(sessionTimeout + sessionCheckInterval, usual) + RECOVERY
     const result = await runTrial(config, run, {
       ...clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }]),
-      measure: measureWrites,
       isGood: (writes, each) => severityOf(writes, each) === 'fine',
       candidates: isLimited || sessionTimeout > usual ? usualTimers(config, key, usual) : [],
     })

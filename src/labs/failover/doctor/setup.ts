@@ -3,18 +3,14 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { Configuration, Setup } from '../../../doctor/check.ts'
+import type { Configuration, Measured, Setup } from '../../../doctor/check.ts'
 import { givenFactor, MIN_ISR, minIsrOf } from '../../../doctor/cluster.ts'
 import { repair } from '../../../doctor/repair.ts'
 import { GIVEN, scenarioOf } from '../../../doctor/trial.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
 import { worldWith } from '../presets.ts'
-import { failoverRun } from '../results/failoverRun.ts'
-import { readingsOf } from '../results/readings.ts'
 import { compile } from '../scenario/compile.ts'
 import { defaultFailover } from '../scenario/types.ts'
 import type { ClusterConfig, Phases } from '../scenario/world.ts'
@@ -75,32 +71,12 @@ export function timersIn(cluster: Cluster): (ClusterConfig & Phases) | undefined
   return longest / heartbeatInterval > MAX_HEARTBEATS ? undefined : { ...input.config, ...seededPhases(input, 0) }
 }
 
-export type Writes = {
-  /** The longest time without an acknowledgment. */
-  readonly outage: number
-  /** The run ends before writes resume. */
-  readonly isOngoing: boolean
-  readonly failed: number
-  readonly fencings: number
-}
-
-export function measureWrites(trace: Trace, scenario: Scenario): Writes {
-  const run = failoverRun(trace, compile(scenario, 0))
-  const { outage, expired } = readingsOf(run)
-  return {
-    outage: outage?.value ?? 0,
-    isOngoing: outage?.atLeast === true,
-    failed: run.failed.length,
-    fencings: expired?.value ?? 0,
-  }
-}
-
 /** `10.4 s`, or `at least 10.4 s`. */
-export const formatOutage = ({ outage, isOngoing }: Writes): string =>
-  `${isOngoing ? 'at least ' : ''}${formatDuration(outage)}`
+export const formatOutage = ({ outage }: Measured): string =>
+  `${outage.atLeast ? 'at least ' : ''}${formatDuration(outage.value)}`
 
 /** A sentence to append. Empty if no record fails. */
-export function describeFailed({ failed }: Writes, { others }: Configuration): string {
+export function describeFailed({ failed: { value: failed } }: Measured, { others }: Configuration): string {
   if (failed === 0) return ''
   const isOwn = others.some(({ component }) => component === 'producer')
   return ` ${isOwn ? 'The producer in this file' : 'A producer with default timeouts'} fails to send ${formatCount(failed, 'record')}.`

@@ -53,8 +53,11 @@ type Sources = ProducerWaits & {
 
 /** Splits an outage into adjacent parts. `periods` and `records` are those of its partition. */
 export function partsOf(trace: Trace, outage: Outage, sources: Sources): Part[] {
-  return sources.periods.flatMap((period) => {
-    const range = { from: Math.max(period.from, outage.from), to: Math.min(period.to, outage.to) }
+  // Each broker that applies an election starts a period.
+  const periods = sources.periods.filter(({ state }, n, all) => state !== 'election' || all[n - 1]?.state !== state)
+  return periods.flatMap((period, n) => {
+    const to = periods[n + 1]?.from ?? trace.until
+    const range = { from: Math.max(period.from, outage.from), to: Math.min(to, outage.to) }
     if (lengthOf(range) <= 0) return []
     return period.state === 'writable'
       ? producerParts(trace, outage, { ...period, ...range }, sources)

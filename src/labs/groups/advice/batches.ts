@@ -2,8 +2,6 @@
 
 import { ceilToSeconds } from '../../../core/time.ts'
 import { INT_MAX } from '../../../kafka/settings/settings.ts'
-import { setSetting } from '../../../scenario/edit/edit.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 
@@ -96,7 +94,7 @@ export function describeMissingMargin(world: GroupWorld, key: string): string | 
 }
 
 /** The longest batch for which the current timeouts are enough. */
-export function timeThatFits(world: GroupWorld): number {
+function timeThatFits(world: GroupWorld): number {
   const { maxPollInterval, sessionTimeout } = world.config
   const { heartbeat, batches } = checkBatches(world)
   return Math.min(
@@ -121,9 +119,6 @@ export function fixesFor(world: GroupWorld): readonly Fix[] {
     [...raise(limitKey, maxPollInterval, needed), ...raise(settingKeys.sessionTimeout, sessionTimeout, neededSession)],
   ].filter((fix) => fix.length > 0 && fix.every(({ value }) => value >= 1 && value <= INT_MAX))
 }
-
-export const applyFix = (scenario: Scenario, variant: number, fix: Fix): Scenario =>
-  fix.reduce((before, { key, value }) => setSetting(before, variant, key, value), scenario)
 
 /**
  * About the longest time in which a crashed consumer's partitions are unread: its session expires, the others learn

@@ -29,7 +29,7 @@ const unused = (settings: readonly string[], needs: string): SettingMark[] =>
   settings.map((key) => ({ key, label: NOT_USED, text: `This setting applies only with ${needs}.`, isUnused: true }))
 
 /** A mark if a session timeout in ms is outside the limits of a variant's broker. */
-export function sessionTimeoutMarks(variant: Variant, timeout: number): SettingMark[] {
+function sessionTimeoutMarks(variant: Variant, timeout: number): SettingMark[] {
   const setting = effectiveSettings(variant, 'group')
   const key = exceededSessionLimit(setting, timeout)
   if (key === undefined) return []

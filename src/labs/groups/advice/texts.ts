@@ -1,9 +1,8 @@
-// The sentences of the advice for slow batches.
+// The sentences that explain the formulas for slow batches.
 
 import { formatDuration, formatPreciseDuration as time } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
-import type { Variant } from '../../../scenario/scenario.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import {
@@ -11,15 +10,12 @@ import {
   batchesAfterCrash,
   batchesRepeated,
   checkBatches,
-  type Fix,
   hasRecordLimit,
   readsWhileJoining,
   recordsThatFit,
   skipsPolls,
-  timeThatFits,
   unreadAfterCrash,
 } from './batches.ts'
-import { sessionTimeoutMarks } from './marks.ts'
 
 export const verdictTexts: { readonly [verdict in BatchCheck['verdict']]: string } = {
   enough: 'The settings are enough.',
@@ -63,48 +59,20 @@ export function describeBatches(world: GroupWorld): RichTextParts {
   ]
 }
 
-/** The arithmetic behind a fix, and what else it needs. */
-export function describeFix(fix: Fix, world: GroupWorld, variant: Variant): string {
-  const { longest, fullBatch, batches, slowBatch, heartbeat, needed, neededSession, limitKey } = checkBatches(world)
-  const fits = time(Math.floor(timeThatFits(world)))
-  if (fix[0].key === keys.maxPollRecords)
-    return `The timeouts are enough for a batch of ${fits}. That is ${fits} ÷ ${time(world.timePerRecord)} per record, rounded down.`
-  const terms =
-    longest === fullBatch
-      ? [`${batches + 1} × ${time(longest)}`]
-      : [`2 × ${time(longest)}`, ...(batches > 1 ? [`${batches - 1} × ${time(fullBatch)}`] : [])]
-  const sentences = fix.flatMap(({ key, value }) => [
-    key === limitKey
-      ? `${terms.join(' + ')} + ${time(heartbeat)} = ${time(needed)}, rounded up.`
-      : `The session needs ${time(longest)} + ${time(heartbeat)} = ${time(neededSession)}.`,
-    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(variant, value).map(({ text }) => text) : []),
-  ])
-  if (slowBatch > 0) sentences.push('The slow consumer keeps its partitions, so they are unread until its batch ends.')
-  return sentences.join(' ')
-}
-
-export const formatFix = (fix: Fix): string => fix.map(({ key, value }) => `${key}=${value}`).join(' ')
-
 /** What the settings cost when a consumer crashes or hangs. */
-export function describeCosts(world: GroupWorld): readonly (readonly [what: string, cost: string])[] {
+export function describeCosts(world: GroupWorld): string {
   const { maxPollRecords, maxPollInterval, autoCommitInterval } = world.config
-  const hang = ['A hang is detected after', time(maxPollInterval)] as const
+  const hang = `A hang is detected after ${time(maxPollInterval)}.`
   // The backlog of a crash fills the batches of the others, which are then removed too.
   if ((skipsPolls(world) ? 2 : 1) * checkBatches(world).fullBatch > maxPollInterval)
-    return [['After a crash', 'more consumers can time out'], hang]
+    return `After a crash, more consumers can time out. ${hang}`
   const batches = batchesRepeated(world)
   const batch = hasRecordLimit(world)
     ? formatCount(batches * maxPollRecords, 'record')
     : formatCount(batches, 'batch', 'batches')
   const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${time(autoCommitInterval)} of work`
-  return [
-    [
-      'Unread after a crash',
-      `up to about ${formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)}${hasRecordLimit(world) ? '' : ' + 2 batches'}`,
-    ],
-    ['Repeated after a crash', `up to ${batch}${uncommitted}`],
-    hang,
-  ]
+  const unread = formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)
+  return `That takes up to about ${unread}${hasRecordLimit(world) ? '' : ' + 2 batches'}, and repeats up to ${batch}${uncommitted}. ${hang}`
 }
 
 /** What the time after a crash consists of. */

@@ -81,7 +81,8 @@ export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + 
 export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['candidates']): Trial<VariantRun> => ({
   ...setup,
   measure: firstVariantRun,
-  isGood: (run) => keepsMembers(run) && run.trace.ended === 'until',
+  avoids: ['removals'],
+  isGood: keepsMembers,
   candidates,
 })
 

@@ -3,31 +3,12 @@
 import { lazy } from 'react'
 import type { LabPage } from '../../page.ts'
 import { model } from '../model.ts'
-import { ADVICE_SECTION, AdviceLink } from './AdviceLink.tsx'
 
 export const page: LabPage = {
   model,
   World: lazy(() => import('./World.tsx')),
-  Advice: () => (
-    <p className="part">
-      <AdviceLink />
-    </p>
-  ),
-  inputRows: {
-    timePerRecord: ({ children }) => (
-      <>
-        {children}
-        <AdviceLink />
-      </>
-    ),
-  },
-  sections: [
-    {
-      ...ADVICE_SECTION,
-      keywords: 'max.poll.records max.poll.interval.ms enough fix calculator consumer poll timeout has expired',
-      Contents: lazy(() => import('./Checks.tsx')),
-    },
-  ],
+  Checks: lazy(() => import('./Checks.tsx')),
+  sections: [],
   help: {
     subject: 'This lab simulates a consumer group whose members crash, hang or restart, millisecond by millisecond',
     colors: [

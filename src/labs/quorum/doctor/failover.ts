@@ -1,5 +1,6 @@
 // Checks how long the cluster has no active controller after the leader stops. Times are in ms.
 
+import type { Reading } from '../../../core/measure.ts'
 import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
 import type { Change, Check, Configuration, Setup, Severity } from '../../../doctor/check.ts'
@@ -7,15 +8,7 @@ import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
-import {
-  idleFetchFits,
-  idleFetchTime,
-  isQuorumVoter,
-  measureQuorum,
-  NOT_SIMULATED,
-  type QuorumMeasure,
-  quorumSetup,
-} from './setup.ts'
+import { idleFetchFits, idleFetchTime, isQuorumVoter, NOT_SIMULATED, quorumSetup } from './setup.ts'
 
 const NOTABLE_ABOVE = 15_000
 const RISKY_FROM = 60_000
@@ -41,11 +34,10 @@ export const failoverCheck: Check = {
     if (!isQuorumVoter(config) || !idleFetchFits(config)) return undefined
     const result = await runTrial(config, run, {
       ...leaderStops(config),
-      measure: measureQuorum,
-      isGood: (outage) => severityOf(outage) === 'fine',
+      isGood: ({ leaderless }) => severityOf(leaderless) === 'fine',
       candidates: shorterTimeouts(config),
     })
-    const outage = result?.before ?? { leaderless: numberIn(config, FETCH), isOngoing: false }
+    const outage = result?.before.leaderless ?? { value: numberIn(config, FETCH), atLeast: false }
     return {
       severity: severityOf(outage),
       keys: [FETCH, ELECTION],
@@ -53,8 +45,8 @@ export const failoverCheck: Check = {
         'With ',
         settingIn(config, FETCH),
         ...(ELECTION in config.given ? [' and ', settingIn(config, ELECTION)] : []),
-        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.leaderless)}${!result || outage.isOngoing ? ' or more' : ''}.`,
-        outage.leaderless > PRODUCER_LIMIT
+        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.value)}${!result || outage.atLeast ? ' or more' : ''}.`,
+        outage.value > PRODUCER_LIMIT
           ? ` If a partition leader fails with it, default producers time out first, after ${formatDuration(PRODUCER_LIMIT)}.`
           : '',
       ],
@@ -62,15 +54,15 @@ export const failoverCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) =>
-          `The failover takes ${formatResultDuration(after.leaderless)}. Pauses of the leader must fit into the fetch timeout.`,
+          `The failover takes ${formatResultDuration(after.leaderless.value)}. Pauses of the leader must fit into the fetch timeout.`,
       ),
     }
   },
 }
 
-function severityOf({ leaderless, isOngoing }: Pick<QuorumMeasure, 'leaderless' | 'isOngoing'>): Severity {
-  if (isOngoing || leaderless >= RISKY_FROM) return 'risky'
-  return leaderless > NOTABLE_ABOVE ? 'notable' : 'fine'
+function severityOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>): Severity {
+  if (atLeast || value >= RISKY_FROM) return 'risky'
+  return value > NOTABLE_ABOVE ? 'notable' : 'fine'
 }
 
 /** The election timeout can also be too short for the latency. */

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Change, Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import type { Change, Check, Configuration, Measured, Outcome, Runner } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, type Trial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -16,9 +16,7 @@ import {
   idleFetchTime,
   isQuorumVoter,
   isStable,
-  measureQuorum,
   NOT_SIMULATED,
-  type QuorumMeasure,
   quorumSetup,
   requestsExpireAtOnce,
 } from './setup.ts'
@@ -43,19 +41,18 @@ export const idleFetchCheck: Check = {
 const describeIdleFetch = (config: Configuration): string =>
   `an idle Fetch, which takes ${formatDuration(idleFetchTime(config))} at a latency of ${formatDuration(config.assumed.latency)}`
 
-function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): Trial<QuorumMeasure> {
+function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): Trial {
   const idle = idleFetchTime(config)
   const raise = (key: string, needed: number): Change[] =>
     numberIn(config, key) > needed ? [] : [changeTo(key, ceilToSeconds(needed + 1))]
   return {
     ...quorumSetup(config, title, Math.max(numberIn(config, FETCH), idle) + 8 * idle, faults),
-    measure: measureQuorum,
-    isGood: isStable,
+    avoids: ['elections', 'timeouts'],
     candidates: [[...raise(FETCH, idle + PAUSE), ...raise(REQUEST, idle)]],
   }
 }
 
-const describeFixed = (after: QuorumMeasure): string => `The run has ${formatDisruptions(after)}.`
+const describeFixed = (after: Measured): string => `The run has ${formatDisruptions(after)}.`
 
 /** The lab cannot retry without a pause, so the run uses the shortest timeout that it can simulate. */
 async function withoutTimeout(config: Configuration, run: Runner): Promise<Outcome> {

@@ -10,15 +10,7 @@ import { endOf } from '../../../scenario/scenario.ts'
 import { loseMessage } from '../presets/parts.ts'
 import { leastTimeoutsFor } from '../scenario/advice.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
-import {
-  formatDisruptions,
-  idleFetchFits,
-  idleFetchTime,
-  isQuorumVoter,
-  measureQuorum,
-  NOT_SIMULATED,
-  quorumSetup,
-} from './setup.ts'
+import { formatDisruptions, idleFetchFits, idleFetchTime, isQuorumVoter, NOT_SIMULATED, quorumSetup } from './setup.ts'
 
 const keys = [REQUEST, FETCH]
 
@@ -36,8 +28,7 @@ export const lostResponseCheck: Check = {
     const candidates = earlierRetries(config, setup)
     const result = await runTrial(config, run, {
       ...setup,
-      measure: measureQuorum,
-      isGood: ({ elections }) => elections === 0,
+      avoids: ['elections'],
       candidates,
       upgrades: ['3.8', '4.0'],
     })
@@ -45,19 +36,19 @@ export const lostResponseCheck: Check = {
     if (!result || endOf(result.scenario) < until) return undefined
     const { before } = result
     return {
-      severity: before.elections === 0 ? 'fine' : 'notable',
+      severity: before.elections.value === 0 ? 'fine' : 'notable',
       keys,
       sentence: [
         ...start,
         `causes ${formatDisruptions(before)}.`,
-        before.timeouts > 0 && before.elections === 0 ? ' Pre-vote keeps the leader.' : '',
+        before.timeouts.value > 0 && before.elections.value === 0 ? ' Pre-vote keeps the leader.' : '',
         candidates.length === 0 ? ' Before 3.8, no request timeout makes the follower retry in time.' : '',
       ],
       ...evidenceOf(
         result,
         NOT_SIMULATED,
         (after) =>
-          `${after.timeouts > 0 ? 'Pre-vote keeps the leader' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
+          `${after.timeouts.value > 0 ? 'Pre-vote keeps the leader' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
       ),
     }
   },

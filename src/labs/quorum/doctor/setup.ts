@@ -2,17 +2,12 @@
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { Configuration, Setup } from '../../../doctor/check.ts'
+import type { Configuration, Measured, Setup } from '../../../doctor/check.ts'
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../../../doctor/cluster.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldWithQuorum } from '../presets/parts.ts'
-import { electionsOf, fetchTimeouts } from '../results/elections.ts'
-import { quorumWorldOf } from '../results/variantWorlds.ts'
-import { endsWithoutLeader, leaderlessTime } from '../results/workingLeader.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 
@@ -50,26 +45,8 @@ export const quorumSetup = (
   world: worldWithQuorum(3, config.assumed.latency, { faults }),
 })
 
-export type QuorumMeasure = {
-  readonly timeouts: number
-  readonly elections: number
-  readonly leaderless: number
-  /** The run ends without a working leader. */
-  readonly isOngoing: boolean
-}
-
-export function measureQuorum(trace: Trace, scenario: Scenario): QuorumMeasure {
-  const world = quorumWorldOf(scenario, 0)
-  return {
-    timeouts: fetchTimeouts(trace).length,
-    elections: electionsOf(trace, world).length,
-    leaderless: leaderlessTime(trace, world),
-    isOngoing: endsWithoutLeader(trace, world),
-  }
-}
-
-export const isStable = ({ timeouts, elections }: QuorumMeasure): boolean => timeouts + elections === 0
+export const isStable = ({ timeouts, elections }: Measured): boolean => timeouts.value + elections.value === 0
 
 /** `2 fetch timeouts and 1 election`. */
-export const formatDisruptions = ({ timeouts, elections }: QuorumMeasure): string =>
-  `${formatCount(timeouts, 'fetch timeout')} and ${formatCount(elections, 'election')}`
+export const formatDisruptions = ({ timeouts, elections }: Measured): string =>
+  `${formatCount(timeouts.value, 'fetch timeout')} and ${formatCount(elections.value, 'election')}`

@@ -4,14 +4,7 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import type { Configuration, SmokeTest } from '../../../doctor/check.ts'
 import { SLOW_LATENCY } from '../../../doctor/units.ts'
 import { leaderStops } from './failover.ts'
-import {
-  formatDisruptions,
-  isQuorumVoter,
-  isStable,
-  measureQuorum,
-  quorumSetup,
-  requestsExpireAtOnce,
-} from './setup.ts'
+import { formatDisruptions, isQuorumVoter, isStable, quorumSetup, requestsExpireAtOnce } from './setup.ts'
 
 const UNTIL = 3000
 
@@ -21,18 +14,16 @@ export function smokeTests(given: Configuration): readonly SmokeTest[] {
   return [
     {
       ...quorumSetup(config, 'A quorum without faults', UNTIL),
-      measure(trace, scenario) {
-        const measure = measureQuorum(trace, scenario)
+      measure(_trace, _scenario, measure) {
         const says = `With ${SLOW_LATENCY} ms latency and no fault, the quorum has ${formatDisruptions(measure)} in ${formatDuration(UNTIL)}.`
         return { works: isStable(measure), says }
       },
     },
     {
       ...leaderStops(config),
-      measure(trace, scenario) {
-        const { leaderless, isOngoing } = measureQuorum(trace, scenario)
-        const says = `With ${SLOW_LATENCY} ms latency, a crashed leader is ${isOngoing ? 'not replaced within' : 'replaced after'} ${formatDuration(leaderless)}.`
-        return { works: !isOngoing, says }
+      measure(_trace, _scenario, { leaderless: { value, atLeast } }) {
+        const says = `With ${SLOW_LATENCY} ms latency, a crashed leader is ${atLeast ? 'not replaced within' : 'replaced after'} ${formatDuration(value)}.`
+        return { works: !atLeast, says }
       },
     },
   ]

@@ -1,17 +1,14 @@
 import { useMemo } from 'react'
-import { describeRejection, describeVerdict } from '../../../analysis/verify.ts'
 import { focusField } from '../../../app/controls/focus.ts'
-import { useVerdicts } from '../../../app/results/useVerdicts.ts'
-import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { groupBy } from '../../../core/groupBy.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
 import { variantName } from '../../../results/variantNames.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { suggestedTimeoutsFor, type TimeoutAdvice, timeoutAdviceFor, withTimeouts } from '../scenario/advice.ts'
-import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
+import { type TimeoutAdvice, timeoutAdviceFor } from '../scenario/advice.ts'
 
-/** Shows whether each variant's timeouts are long enough for its latencies. The checks need no run, and the values that it suggests are verified. */
-export default function AdvicePanel() {
+/** Shows whether each variant's timeouts are long enough for its latencies. The checks need no run. */
+export default function ChecksPanel() {
   const scenario = useAppState((state) => state.draft.scenario)
   const groups = useMemo(() => groupByAdvice(scenario), [scenario])
   if (groups.length === 0) return null
@@ -25,9 +22,6 @@ export default function AdvicePanel() {
         <details key={variants.join()} className="more" open={groups.length < 3}>
           <summary>{variants.map((index) => variantName(scenario, index)).join(' · ')}</summary>
           <Checks advice={advice.filter(isAlwaysShown)} variant={variants[0] ?? 0} />
-          {variants.map((index) => (
-            <Suggestions key={index} scenario={scenario} variant={index} />
-          ))}
           <PassedChecks advice={advice.filter((each) => !isAlwaysShown(each))} variant={variants[0] ?? 0} />
         </details>
       ))}
@@ -71,57 +65,12 @@ function PassedChecks({ advice, variant }: ChecksProps) {
   )
 }
 
-const suggestedScenarios = (scenario: Scenario, variant: number): Scenario[] =>
-  suggestedTimeoutsFor(scenario, variant).map((timeouts) => withTimeouts(scenario, variant, timeouts))
-
-function Suggestions({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
-  const verdicts = useVerdicts(variant, suggestedScenarios)
-  const suggested = suggestedTimeoutsFor(scenario, variant)
-  const name = variantName(scenario, variant)
-  if (suggested.length === 0) return null
-  if (!verdicts) return <p className="quiet">Testing other values for {name}…</p>
-  const index = verdicts.findIndex((verdict) => verdict && !verdict.worse)
-  const [verdict, timeouts] = [verdicts[index], suggested[index]]
-  if (!verdict)
-    return (
-      <p>
-        <b>{name}:</b> {describeRejection(verdicts)}
-      </p>
-    )
-  return (
-    <p>
-      <b>{name}:</b> Use{' '}
-      <code>
-        {FETCH}={timeouts.fetchTimeout}
-      </code>{' '}
-      with{' '}
-      <code>
-        {REQUEST}={timeouts.requestTimeout}
-      </code>
-      . {describeVerdict(verdict)}{' '}
-      <button
-        type="button"
-        className="link"
-        aria-label={`Apply to variant ${variant + 1}`}
-        onClick={() => edit((before) => withTimeouts(before, variant, timeouts))}
-      >
-        Apply
-      </button>
-    </p>
-  )
-}
-
 type Group = { readonly variants: readonly number[]; readonly advice: readonly TimeoutAdvice[] }
 
 /** Groups variants that have identical advice. */
 function groupByAdvice(scenario: Scenario): readonly Group[] {
-  const groups = new Map<string, { variants: number[]; advice: readonly TimeoutAdvice[] }>()
-  scenario.variants.forEach((_, variant) => {
-    const advice = timeoutAdviceFor(scenario, variant)
-    const key = JSON.stringify(advice)
-    const group = groups.get(key)
-    if (group) group.variants.push(variant)
-    else groups.set(key, { variants: [variant], advice })
-  })
-  return [...groups.values()].filter(({ advice }) => advice.length > 0)
+  const all = scenario.variants.map((_, variant) => timeoutAdviceFor(scenario, variant))
+  return [...groupBy([...all.keys()], (variant) => JSON.stringify(all[variant])).values()]
+    .map((variants) => ({ variants, advice: all[variants[0]] }))
+    .filter(({ advice }) => advice.length > 0)
 }

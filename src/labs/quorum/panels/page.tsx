@@ -8,7 +8,7 @@ import { LatencyRow } from './Latencies.tsx'
 export const page: LabPage = {
   model,
   World: lazy(() => import('./World.tsx')),
-  Advice: lazy(() => import('./Checks.tsx')),
+  Checks: lazy(() => import('./Checks.tsx')),
   inputRows: { latency: LatencyRow },
 
   sections: [

@@ -4,7 +4,6 @@
 
 import { groupBy } from '../../../core/groupBy.ts'
 import { formatList } from '../../../core/text/grammar.ts'
-import { setSetting } from '../../../scenario/edit/edit.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { SettingMark } from '../../model.ts'
@@ -205,35 +204,19 @@ export type SuggestedTimeouts = { readonly fetchTimeout: number; readonly reques
 const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) * 100
 
 /**
- * The smallest timeouts, in steps of 100 ms, that survive 1 silent loss with any leader. The request timeout is at least
- * `request`. Undefined if no request timeout would help or there are no followers.
+ * The smallest timeouts, in steps of 100 ms, that survive 1 silent loss with any leader.
+ * Undefined if no request timeout would help or there are no followers.
  */
-export function leastTimeoutsFor(scenario: Scenario, variant: number, request = 0): SuggestedTimeouts | undefined {
+export function leastTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
   const input = adviceInputOf(scenario, variant)
   if (!input || input.followers.length === 0 || input.behavior.requestSlots === 'by id') return undefined
   const worst = (timeOf: (each: AdviceInput, node: number) => number): number =>
     Math.max(...withEachLeader(input).map((each) => MAX_FETCH_WAIT + timeOf(each, farthestFollower(each))))
   const idle = worst((each, node) => roundTrip(each, node, each.leader))
   const retry = worst((each, node) => roundTrip(each, node, each.leader) + retryDetour(each, node))
-  const requestTimeout = request > idle ? request : nextHundred(idle)
+  const requestTimeout = nextHundred(idle)
   return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + retry) }
 }
-
-/** Values to verify if a check about Fetch fails: first with the present request timeout, and then with the smallest. */
-export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts[] {
-  const failed = timeoutAdviceFor(scenario, variant).filter(({ holds }) => !holds)
-  if (!failed.some(({ rule }) => ['I1', 'I5', 'request'].includes(rule))) return []
-  const present = quorumConfigOf(variantOf(scenario, variant))
-  return [present.requestTimeout, 0]
-    .flatMap((request) => leastTimeoutsFor(scenario, variant, request) ?? [])
-    .map((least) => ({ ...least, fetchTimeout: Math.max(least.fetchTimeout, present.fetchTimeout) }))
-}
-
-export const withTimeouts = (
-  scenario: Scenario,
-  variant: number,
-  { fetchTimeout, requestTimeout }: SuggestedTimeouts,
-): Scenario => setSetting(setSetting(scenario, variant, FETCH, fetchTimeout), variant, REQUEST, requestTimeout)
 
 /** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */
 const retryDetour = (input: AdviceInput, node: number): number =>

@@ -38,8 +38,11 @@ export function verification(scenario: Scenario): Verification {
   const cycles = fetchCyclesOf(scenario)
   const period = Math.max(MAX_FETCH_WAIT, ...cycles.flat())
   const isDrifting = cycles.some((ofLeader) => new Set(ofLeader).size > 1)
+  const { config, behavior } = quorumInputOf(scenario, 0).quorum
   return {
     period,
+    // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.
+    startupEndsAt: behavior.updateVoter.startsWith('sent') ? config.fetchTimeout + 2 * period : 0,
     ...(isDrifting && { driftTime: Math.max(...cycles.map(commonCycleOf)) }),
     // A stable quorum has no beginning, so 0 ms is a point in its Fetch cycle like any other.
     startsAnyTime: (fault) => quorumOf(scenario)?.start === 'steady' && !isSlowLink(fault),
@@ -56,7 +59,7 @@ export function verification(scenario: Scenario): Verification {
       {
         label: 'if the leader stops',
         fault: { kind: 'stop', node: leader, at: 2 * period, on: true },
-        measures: ['leaderless'],
+        measure: 'leaderless',
       },
     ],
   }

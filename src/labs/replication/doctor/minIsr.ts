@@ -8,7 +8,7 @@ import { certainBrokers, describeGuess, factorKey, givenFactor, MIN_ISR, minIsrO
 import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, objectionTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
-import { ackedRecords, lostRecords } from '../results/recordOutcomes.ts'
+import { lostRecords } from '../results/recordOutcomes.ts'
 import { replicas } from '../scenario/read.ts'
 import {
   factorOf,
@@ -169,8 +169,7 @@ async function noSpareReplica(config: Configuration, run: Runner, candidates: Ca
   const result = await runTrial(config, run, {
     ...partitionSetup(title + (isExact ? '' : label), schedule, minIsr),
     adapt: (each) => (each === config && !isExact ? { name: 'the equivalent configuration' } : {}),
-    measure: (trace) => ackedRecords(trace).length,
-    isGood: (acknowledged) => acknowledged > 0,
+    isGood: ({ acked }) => acked.value > 0,
     candidates,
   })
   return {

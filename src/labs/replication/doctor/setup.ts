@@ -50,7 +50,7 @@ export const lastReplicaLosesLog = (): Setup =>
 export const lossTrial = (setup: Setup, changes: readonly Change[]): Trial<Trace> => ({
   ...setup,
   measure: (trace) => trace,
-  isGood: (trace) => lostRecords(trace).length === 0,
+  avoids: ['lost'],
   candidates: [changes],
 })
 

@@ -2,7 +2,7 @@
 
 import { memoize } from '../../../core/memoize.ts'
 import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { STEP_MS } from '../scenario/world.ts'
+import { STEP_MS, stepOfInstant } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 
 /** What happened to a record. Every field except `id` is a trace row, and is absent if that event did not occur. */
@@ -86,9 +86,6 @@ function clearLoss(record: MutableOutcome | undefined): void {
 
 /** The step of a row, counted from 1. Rows before the first step have step 0. */
 export const stepAt = (trace: Trace, row: number): number => stepOfInstant(timeOfRow(trace, row))
-
-/** The last step at or before an instant. */
-export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
 
 /** A record that was acknowledged and is lost. */
 type LostRecord = RecordOutcome & { readonly acked: number; readonly lost: number }

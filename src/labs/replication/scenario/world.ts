@@ -70,6 +70,9 @@ export type PartitionSpec = {
 /** The distance between two steps on the time axis. Step n is placed at n * STEP_MS, although the model has no time. */
 export const STEP_MS = 1000
 
+/** The last step at or before an instant. */
+export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
+
 /** The run input of one variant. The run uses no random numbers. */
 export type PartitionInput = { readonly partition: PartitionWorld }
 

@@ -2,6 +2,7 @@
 
 import type { Choice, Input } from '../../../scenario/inputs/input.ts'
 import type { Workload, World } from '../../../scenario/scenario.ts'
+import { withWorld } from '../../../scenario/scenario.ts'
 
 const RANDOM = 'random'
 
@@ -48,3 +49,16 @@ export const firstBrokerInput: Input = {
     return { ...scenario, world: value === RANDOM ? world : { ...world, firstBroker: Number(value) - 1 } }
   },
 }
+
+export const bootstrapServersInput = (brokers: number): Input => ({
+  id: 'bootstrapServers',
+  label: 'Bootstrap servers',
+  help: 'The number of brokers in bootstrap.servers. Setting it lists the first ones.',
+  isShared: true,
+  isImplied: true,
+  bounds: { name: 'The number of bootstrap servers', min: 1, max: brokers, unit: '' },
+  path: () => 'world.nodes.0.bootstrap',
+  get: ({ world }) => world.nodes.filter(({ bootstrap }) => bootstrap).length,
+  set: (scenario, _, count) =>
+    withWorld(scenario, { nodes: scenario.world.nodes.map((node, n) => ({ ...node, bootstrap: n < Number(count) })) }),
+})

@@ -123,7 +123,7 @@ export const retryTimeCheck: Check = {
     const trial = await runTrial(config, run, {
       ...failoverSetup(config, 0),
       measure: fateOf,
-      isGood: isDelivered,
+      avoids: ['failed', 'pending', 'unwritten'],
       candidates: longerDeliveries(config, attemptTime(config)).map((change) => [change]),
       mayReset: true,
     })
@@ -169,7 +169,7 @@ export const retriesCheck: Check = {
         ],
       }),
       measure: fateOf,
-      isGood: isDelivered,
+      avoids: ['failed', 'pending', 'unwritten'],
       candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
       mayReset: true,
     })
@@ -210,7 +210,7 @@ export const failoverCheck: Check = {
       runTrial(config, run, {
         ...failoverSetup(config, FAILOVER, every),
         measure: every ? worstFateOf : fateOf,
-        isGood: isDelivered,
+        avoids: ['failed', 'pending', 'unwritten'],
         candidates: failoverCandidates(config),
         mayReset: true,
         upgrades: [FIRST_WITH_SETUP_TIMEOUT],

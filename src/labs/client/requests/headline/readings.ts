@@ -97,6 +97,7 @@ function recordReadings(trace: Trace): RequestReadings {
     slowest: slowest && {
       value: slowest.ms,
       atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
+      fails: ['rejected', 'failed', 'unwritten'].includes(slowest.status),
       row: slowest.row,
       severity,
       subject: count === 1 ? 'the record' : 'the slowest record',
@@ -137,7 +138,7 @@ function callReading({
   if (outcome === 'blocks')
     return { ...common, atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #` }
   if (outcome === 'throws')
-    return { ...common, severity: 'failure', predicate: 'fails after #', figure: `${name} failed after #` }
+    return { ...common, fails: true, severity: 'failure', predicate: 'fails after #', figure: `${name} failed after #` }
   if (ms === 0) return { ...common, severity: 'none', predicate: 'does not block', figure: `${name} did not block` }
   return {
     ...common,

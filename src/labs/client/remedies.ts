@@ -1,0 +1,27 @@
+// What an operator can set in the Connections and Requests labs.
+
+import { clientRemedies } from '../../models/client/remedies.ts'
+import { DEFAULT_IDLE_LIMIT } from '../../scenario/faults.ts'
+import { inputsOf } from '../../scenario/inputs/inputs.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../trials/remedy.ts'
+
+export function remedies(scenario: Scenario, now: Present): Remedy[] {
+  const ofCalls = inputsOf(scenario).filter(({ id }) => /^call\.(\d+\.)?timeout$/.test(id))
+  // The idle timeout is a remedy only if the network drops idle connections.
+  const idleLimit = Math.min(
+    ...scenario.world.faults.flatMap(({ on, kind, idleFor = DEFAULT_IDLE_LIMIT }) =>
+      on && kind === 'drop idle' ? idleFor : [],
+    ),
+  )
+  const belowIdleLimit = ROUND_TIMES.filter((ms) => ms <= 0.8 * idleLimit).slice(-1)
+  const avoids = ['failed', 'blocked']
+  const reduces = ['slowest', 'blocked', 'metadata']
+  return [
+    { options: [{ acks: 'all' }], avoids: ['unwritten'], mayFail: true },
+    { options: [{ bootstrapServers: now('nodes') }], avoids, reduces },
+    { options: shorter(now, 'connections.max.idle.ms', belowIdleLimit), avoids, reduces },
+    ...ofCalls.map(({ id }) => ({ options: longer(now, id, [1000, 300_000]), avoids })),
+    ...clientRemedies(scenario, now),
+  ]
+}

@@ -1,0 +1,33 @@
+// What an operator can set for a failover.
+
+import { clientRemedies } from '../../models/client/remedies.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { atLeast, atMost, lasting, longer, type Present, type Remedy, shorter } from '../../trials/remedy.ts'
+import { modeOf } from './behavior/releases.ts'
+import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
+
+export function remedies(scenario: Scenario, now: Present): Remedy[] {
+  const { variants, world } = scenario
+  const session = sessionKeyOf({ mode: modeOf(variants[0]) })
+  const [usual, least] = session === keys.session ? [9000, 6000] : [18_000, 10_000]
+  const short = now(session) > 1.5 * usual ? usual : least
+  const has = (fault: string): boolean => world.faults.some(({ on, kind }) => on && kind === fault)
+  const [replicas, minIsr] = [now('replicas'), now(keys.minIsr)]
+  const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
+  const followerPause = lasting('if a follower pauses for', 'pause', 5000, 'outage', 1)
+  const leaderPause = lasting('if the leader pauses for', 'pause', short, 'expired')
+  const [avoids, reduces] = [['failed'], ['outage']]
+  return [
+    { options: [durable], avoids: ['lost'], mayFail: true, exposes: followerPause },
+    { options: replicas < 3 && world.nodes.length > 2 ? [{ replicas: 3 }] : [], avoids, reduces },
+    {
+      options: minIsr > 2 && minIsr >= replicas ? [{ [keys.minIsr]: Math.max(2, replicas - 1) }] : [],
+      avoids,
+      reduces,
+    },
+    { options: has('kill') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]), avoids: ['expired'] },
+    { options: shorter(now, session, [short], atMost(now, keys.heartbeat, 2000)), reduces, exposes: leaderPause },
+    { options: shorter(now, keys.lagTime, has('cut replication') ? [10_000] : []), avoids, reduces },
+    ...clientRemedies(scenario, now),
+  ]
+}

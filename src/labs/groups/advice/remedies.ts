@@ -1,0 +1,43 @@
+// What an operator can set for a consumer group. The formulas for batches give the first values.
+
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { atMost, lasting, longer, type Present, type Remedy, ROUND_COUNTS, shorter } from '../../../trials/remedy.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import { checkBatches, recordsThatFit } from './batches.ts'
+
+export function remedies(scenario: Scenario, now: Present): Remedy[] {
+  const world = groupWorldOf(scenario, 0)
+  const { faults, config, partitions, recordEvery, timePerRecord } = world
+  const { needed, verdict } = checkBatches(world)
+  const { sessionTimeout: session, heartbeatInterval: heartbeat, maxPollInterval: interval } = keys
+  const has = (kinds: RegExp, ends: boolean): boolean =>
+    faults.some(({ kind, until }) => kinds.test(kind) && Number.isFinite(until) === ends)
+  const [avoids, reduces] = [['removals'], ['unread']]
+  const isSlow = verdict !== 'enough'
+  const records = ROUND_COUNTS.filter((count) => isSlow && count <= Math.max(1, recordsThatFit(world))).reverse()
+  const restarts = has(/crash|close/, true)
+  const isStatic = world.consumers[0].instance !== undefined
+  const asStatic = { [keys.instanceId]: 'per-consumer' }
+  const short = now(session) > 60_000 ? 45_000 : now(session) > 30_000 ? 20_000 : 10_000
+  const nodes = Math.ceil(partitions / Math.floor(recordEvery / (1.3 * timePerRecord)))
+  const outlasts = isSlow || has(/pause|cut|move|slow link/, true) || (restarts && isStatic) || faults.length === 0
+  const isGone = restarts || has(/crash|close|pause|cut/, false)
+  const hangs = has(/slow batch/, false) && needed < 120_000
+  const pause = lasting('if a consumer pauses for', 'pause', short, 'removals')
+  const batch = lasting('if a batch takes', 'slow batch', 130_000, 'removals')
+  const close = lasting('if a consumer closes for', 'close', 120_000, 'unread')
+  const cooperative = { [keys.assignor]: 'CooperativeStickyAssignor' }
+  return [
+    { options: shorter(now, keys.maxPollRecords, records).slice(0, 2), avoids },
+    { options: nodes > now('nodes') && nodes <= partitions ? [{ nodes }] : [], avoids: ['lagGrowth'] },
+    { options: isSlow ? [...longer(now, interval, [needed, Infinity]).slice(0, 2), { kafka: '0.10.1' }] : [], avoids },
+    { options: shorter(now, heartbeat, [3000]), avoids, reduces },
+    { options: outlasts ? longer(now, session, [3 * now(heartbeat), 180_000]) : [], avoids },
+    { options: restarts ? [asStatic] : [], avoids: ['rebalances'], reduces, exposes: close },
+    { options: isGone ? shorter(now, session, [short], atMost(now, heartbeat, 3000)) : [], reduces, exposes: pause },
+    { options: hangs ? shorter(now, interval, [120_000]) : [], reduces, exposes: batch },
+    { options: config.protocol === 'eager' ? [cooperative] : [], reduces: ['stopped'] },
+    { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['duplicates'] },
+  ]
+}

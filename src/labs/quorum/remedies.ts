@@ -1,0 +1,31 @@
+// What an operator can set for a quorum. The formula for a lost Fetch gives some of the values.
+
+import type { Scenario } from '../../scenario/scenario.ts'
+import { atMost, lasting, longer, type Present, type Remedy, shorter } from '../../trials/remedy.ts'
+import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
+import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
+
+export function remedies(scenario: Scenario, now: Present): Remedy[] {
+  const avoids = ['elections', 'timeouts']
+  const request = Math.max(now(REQUEST), 2000, leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0)
+  const short = now(FETCH) > 2500 ? 2000 : 1500
+  const faults = scenario.world.faults.filter(({ on }) => on)
+  const isLeaderGone = faults.some(({ kind, until }) => kind === 'stop' || until === undefined)
+  const isVoteSlow = timeoutAdviceFor(scenario, 0).some(({ key, holds }) => key === ELECTION && !holds)
+  const pause = lasting('if the leader pauses for', 'pause', short - 100, 'elections')
+  const election = isVoteSlow ? {} : atMost(now, ELECTION, 1000)
+  const reduces = ['leaderless']
+  return [
+    // Pre-vote (KIP-996) helps with a cut link or a pause of any length.
+    {
+      options: faults.some(({ kind }) => /cut|pause|slow/.test(kind)) ? [{ kafka: '4.0' }] : [],
+      avoids: ['elections'],
+    },
+    { options: [{ [REQUEST]: request }], avoids },
+    { options: longer(now, FETCH, [2000, 10_000]), avoids },
+    { options: longer(now, FETCH, [2000, 10_000], () => ({ [REQUEST]: request })), avoids, isLastResort: true },
+    { options: [{ kafka: '4.0' }], avoids: ['elections'], isLastResort: true },
+    { options: isLeaderGone ? shorter(now, FETCH, [short], election) : [], reduces, exposes: pause },
+    { options: isVoteSlow ? longer(now, ELECTION, [1000, 3000]) : shorter(now, ELECTION, [1000]), reduces },
+  ]
+}

@@ -1,0 +1,55 @@
+// What an operator can set in a client. A measure that a lab does not have is ignored.
+
+import { INT_MAX } from '../../kafka/settings/settings.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { faultsOf } from '../../trials/faults.ts'
+import { atLeast, atMost, longer, type Present, type Remedy, shorter, type Values } from '../../trials/remedy.ts'
+
+const REQUEST = 'request.timeout.ms'
+const DELIVERY = 'delivery.timeout.ms'
+const SETUP = 'socket.connection.setup.timeout.ms'
+const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
+const IN_FLIGHT = 'max.in.flight.requests.per.connection'
+const BACKOFF = 'reconnect.backoff.ms'
+const USUAL_BUFFER = 33_554_432
+
+const ofCalls = ['blocked', 'metadata', 'leader']
+const avoids = ['failed', ...ofCalls]
+const duplicates = ['duplicated', 'duplicates']
+const reduces = ['outage', 'slowest', 'producerId', ...ofCalls]
+
+export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
+  const lacks = (id: string): boolean => Number.isNaN(now(id))
+  const retries = now('retries') < INT_MAX ? { retries: INT_MAX } : {}
+  const idempotence = { 'enable.idempotence': 'true', acks: 'all', ...retries, ...atMost(now, IN_FLIGHT, 5) }
+  const withDelivery = (ms: number): Values => atLeast(now, DELIVERY, 3 * ms)
+  const withSetupMax = (ms: number): Values => atLeast(now, SETUP_MAX, ms)
+  // Without a fault, records wait because the producer is too slow. More time would help only until the load ends.
+  const isOverloaded = faultsOf(scenario).length === 0
+  const longest = isOverloaded ? 0 : 900_000
+  const faster = [{ ...atLeast(now, IN_FLIGHT, 5), 'enable.idempotence': 'true' }, atLeast(now, 'batch.size', 131_072)]
+  const isLastResort = true
+  return [
+    { options: [idempotence], avoids: duplicates },
+    { options: [{ 'client.dns.lookup': 'use_all_dns_ips' }, { 'metadata.recovery.strategy': 'rebootstrap' }], avoids },
+    { options: 'retries' in retries ? [idempotence, retries] : [], avoids },
+    { options: isOverloaded ? faster : [], avoids, reduces },
+    // These let the client move on sooner.
+    { options: shorter(now, SETUP, [3000]), avoids, reduces },
+    { options: shorter(now, REQUEST, [10_000]), avoids, reduces },
+    { options: shorter(now, 'reconnect.backoff.max.ms', [1000], atMost(now, BACKOFF, 100)), avoids, reduces },
+    { options: now('retry.backoff.ms') > 1000 ? [{ 'retry.backoff.ms': 100 }] : [], reduces },
+    { options: lacks(SETUP) ? [{ kafka: '2.7' }] : [], avoids: ofCalls, reduces },
+    { options: lacks(SETUP) ? shorter(now, 'tcp_syn_retries', [3]) : [], avoids, reduces },
+    { options: lacks(REQUEST) ? shorter(now, 'tcp_retries2', [8]) : [], avoids, reduces },
+    // These let it outlast the fault.
+    { options: now('buffer.memory') < USUAL_BUFFER ? [{ 'buffer.memory': USUAL_BUFFER }] : [], avoids },
+    { options: longer(now, DELIVERY, [1.5 * now(REQUEST), longest]), avoids: ['failed'] },
+    { options: longer(now, DELIVERY, [120_000, longest], () => retries), avoids: ['failed'], isLastResort },
+    { options: longer(now, SETUP, [10_000, 30_000], withSetupMax), avoids, reduces, isLastResort },
+    { options: longer(now, 'max.block.ms', [15_000, 300_000]), avoids: ['blocked'], isLastResort },
+    { options: longer(now, 'default.api.timeout.ms', [15_000, 180_000]), avoids: ['blocked'], isLastResort },
+    { options: longer(now, REQUEST, [5000, 120_000], withDelivery), avoids: [...avoids, ...duplicates], isLastResort },
+    { options: [{ kafka: '3.9' }, { kafka: '4.0' }], avoids, reduces: ['metadata'], isLastResort },
+  ]
+}
