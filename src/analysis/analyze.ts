@@ -77,12 +77,10 @@ export function* analysisOf(
     return yield* test.finish()
   }
 
-  yield* together(sides.map((side) => side.trySeeds()))
+  const analyses = yield* together(run.scenario.variants.map((_, index) => finishVariant(index)))
   const { chance, ...rest } = chanceOf(run, variants, sides, gap)
   const scope = describeScope([gapTester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const details = { ...rest, chance: `${chance} ${scope}`.trim() }
-  onReason?.({ reason, details: { ...details, variants: [] } }, true)
-  const analyses = yield* together(run.scenario.variants.map((_, index) => finishVariant(index)))
   return { reason, details: { ...details, variants: analyses } }
 }
 

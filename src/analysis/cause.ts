@@ -35,6 +35,8 @@ export type Finding = {
   readonly effects: readonly Effect[]
 }
 
+/** Doubling the period of a problem that repeats without end halves its count, and explains nothing. */
+const ENDLESS_GAIN = 0.7
 const NEAR = [0.5, 2]
 const FAR = [4, 0.1, 10]
 const MAX_LEADING = 2
@@ -48,6 +50,8 @@ export class CauseFinder {
   private readonly search: Search
   private readonly candidates: Candidates
   private readonly reading: Reading | undefined
+  /** The gain from which an input explains the result. */
+  private readonly enough: number
   private faults: readonly number[] = []
   private leading: Effect | undefined
 
@@ -58,6 +62,7 @@ export class CauseFinder {
     this.search = new Search(subject, tester)
     this.candidates = candidatesOf(tester.model, subject)
     this.reading = subject.base.readings[subject.measure]
+    this.enough = subject.repeats ? ENDLESS_GAIN : LARGE_GAIN
   }
 
   /** Tests what the trace proposes first, which takes few runs. Undefined if that is not the cause. */
@@ -83,10 +88,9 @@ export class CauseFinder {
 
   /** Tests the other inputs too. A cause that `begin` has found stays. `samples` are those of `Search`. */
   *finish(samples: readonly Sample[]): Experiment<Finding> {
-    const { search, reading } = this
+    const { search, enough, reading } = this
     const { described, proposed, settings, inputs, scaled, reset, shortened } = this.candidates
-    const isFound = (): boolean =>
-      this.leading !== undefined || this.isFine() || search.bestLimit(LARGE_GAIN) !== undefined
+    const isFound = (): boolean => this.leading !== undefined || this.isFine() || search.bestLimit(enough) !== undefined
     search.samples = samples
     yield* search.confirmTried()
     yield* search.tryEach([...this.shorterFaults(0.5), ...scaled(proposed, NEAR)])
@@ -105,7 +109,7 @@ export class CauseFinder {
     // Of 2 timeouts that follow each other, a shorter one alone may only give the other more time.
     const series = third >= 1 && !isFound() ? shortened(described.filter(isDuration), third).slice(0, 2) : []
     if (series.length === 2 && this.faults.length > 0) yield* search.try([series], { isFar: true })
-    if (isFound() || search.best('fault', LARGE_GAIN)) return this.conclude()
+    if (isFound() || search.best('fault', enough)) return this.conclude()
 
     yield* search.tryEach(scaled([...settings, ...inputs], NEAR))
     if (isFound() || !isBad(reading)) return this.conclude()
@@ -118,7 +122,7 @@ export class CauseFinder {
       longer.flatMap((a, n) => longer.slice(n + 1).map((b) => [a, b])),
       { isFar: true },
     )
-    if (!search.best('input', LARGE_GAIN)) yield* search.tryEach(scaled(inputs, FAR), { isFar: true })
+    if (!search.best('input', enough)) yield* search.tryEach(scaled(inputs, FAR), { isFar: true })
     return this.conclude()
   }
 
@@ -138,7 +142,8 @@ export class CauseFinder {
       if (this.leading || this.isFine()) return
       yield* this.search.tryEach(changesOf(input), options)
       this.leading = this.search.effects.find(
-        ({ gain, changes, isFar }) => changes.length === 1 && gain >= (isFar ? FULL_GAIN : CLEAR_GAIN),
+        ({ gain, changes, isFar }) =>
+          changes.length === 1 && gain >= (isFar ? FULL_GAIN : Math.max(CLEAR_GAIN, this.enough)),
       )
     }
   }
@@ -151,7 +156,7 @@ export class CauseFinder {
   }
 
   private mainEffect(): Effect | undefined {
-    const { search, subject, reading } = this
+    const { search, enough, subject, reading } = this
     // A latency of 1 ms cannot be halved, and half of a timeout may not be enough for the next step. Doubling shows both.
     // For a problem, this counts only for the timeout that the trace names first.
     const slowsDown = ({ changes: [{ kind, input, value }], gain }: Effect): boolean =>
@@ -164,10 +169,11 @@ export class CauseFinder {
       (reading?.noun !== undefined || reading?.severity === 'failure')
     return (
       this.leading ??
-      search.bestLimit(LARGE_GAIN) ??
-      search.best('fault', LARGE_GAIN) ??
+      search.bestLimit(enough) ??
+      search.best('fault', enough) ??
       search.best('pair', FULL_GAIN) ??
-      search.best('input', LARGE_GAIN) ??
+      search.best('input', enough) ??
+      search.best('fault', SMALL_GAIN) ??
       search.effects.find((effect) => !effect.isFar && (delaysFailure(subject, effect) || slowsDown(effect))) ??
       (isDueToFault ? undefined : search.ranked(SMALL_GAIN).find(({ changes }) => changes.length === 1))
     )

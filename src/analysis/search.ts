@@ -60,13 +60,22 @@ export class Search {
 
   *try(all: readonly (readonly Change[])[], { isFar = false } = {}): Experiment<void> {
     const results = yield* this.tester.measure(all.map((changes) => ({ scenario: this.changed(changes) })))
-    const { base, measure } = this.subject
     const tried = results.flatMap((after, n): Effect[] => {
       if (!after) return []
-      const [was, is] = [base.readings[measure], after.readings[measure]]
-      const most = isFar && isBad(is) && rankOf(is) >= rankOf(was) ? MOST_WHILE_REMAINING : 1
-      const gain = Math.min(most, this.gain(base, after))
-      return [{ changes: all[n], after, gain, isConfirmed: this.samples.length === 0, isFar }]
+      const { base, measure, repeats } = this.subject
+      // A much longer timeout makes a repeating problem much rarer, which does not make it the cause.
+      const remains =
+        isFar && isBad(after.readings[measure]) && rankOf(after.readings[measure]) >= rankOf(base.readings[measure])
+      const most = remains ? (repeats && !after.isSettled ? CLEAR_GAIN : MOST_WHILE_REMAINING) : 1
+      return [
+        {
+          changes: all[n],
+          after,
+          gain: Math.min(most, this.gain(base, after)),
+          isConfirmed: this.samples.length === 0,
+          isFar,
+        },
+      ]
     })
     const found = yield* this.withoutEscapes(yield* this.withoutHarmful(tried))
     this.effects.push(...found)

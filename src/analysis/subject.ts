@@ -24,6 +24,8 @@ export type Subject = {
   readonly cost: number
   /** The shown run ends too early, so this is the result of a longer one. */
   readonly isLonger: boolean
+  /** The measure counts a problem that repeats without end. */
+  readonly repeats: boolean
   /** The outcome is open, and a longer run has too many events to repeat. */
   readonly isCutOff: boolean
 }
@@ -44,9 +46,20 @@ export function* subjectOf(run: Run, index: number, maxEvents: number): Experime
   const [later, now] = [base.readings[main], run.readings[index][main]]
   const isLonger = base.isSettled && differenceOf(later, now) > 0
   const measure = measureToExplain(run, base.readings, isLonger)
-  const isCutOff = run.longer !== undefined && !withTrace && !base.isSettled
-  const trace = base.trace ?? run.traces[index]
-  return { index, scenario, measure, base, trace, length, cost: events, isLonger, isCutOff }
+  const counted = base.readings[measure]
+  const laterCount = withTrace ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
+  return {
+    repeats: !base.isSettled && counted?.noun !== undefined && laterCount > counted.value,
+    index,
+    scenario,
+    measure,
+    base,
+    trace: base.trace ?? run.traces[index],
+    length,
+    cost: events,
+    isLonger,
+    isCutOff: run.longer !== undefined && !withTrace && !base.isSettled,
+  }
 }
 
 /** A longer run that never settles is used if it has at most this many events. */

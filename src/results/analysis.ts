@@ -49,7 +49,7 @@ export type VariantAnalysis = {
 export type Analysis = {
   /** The cause in the compared variants, and what makes them differ. */
   readonly reason: RichTextParts
-  /** It follows later, and its `variants` are empty until all runs are done. */
+  /** The rest is absent until all runs are done. */
   readonly details?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string

@@ -17,7 +17,7 @@ import { outOfBounds } from '../scenario/parse/fields.ts'
 import { excerpt } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
-import { roundDown, roundUp } from '../trials/grid.ts'
+import { roundDown, roundUp } from '../trials/round.ts'
 
 export type Axis = {
   readonly input: Input

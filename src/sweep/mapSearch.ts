@@ -3,7 +3,7 @@
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { runJobs } from '../trials/check.ts'
-import { gridOf } from '../trials/grid.ts'
+import { gridOf } from './grid.ts'
 import type { Point, Points } from './points.ts'
 import { checksOf, holdsAt, witnessesOf } from './points.ts'
 

@@ -5,7 +5,7 @@ import { formatList } from '../core/text/grammar.ts'
 import { labOf } from '../labs/index.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { roundUp } from './grid.ts'
+import { roundUp } from './round.ts'
 
 export const operators = ['=', '<=', '<', '>=', '>'] as const
 

@@ -1,15 +1,6 @@
-// Round numbers, and the positions of an axis that a sweep starts with.
+// The positions of an axis that a sweep starts with.
 
-/** The largest power of ten that is at most `value`, and at least 1. */
-function magnitudeOf(value: number): number {
-  let magnitude = 1
-  while (magnitude * 10 <= value) magnitude *= 10
-  return magnitude
-}
-
-/** To 1 significant digit. */
-export const roundUp = (value: number): number => Math.ceil(value / magnitudeOf(value)) * magnitudeOf(value)
-export const roundDown = (value: number): number => Math.floor(value / magnitudeOf(value)) * magnitudeOf(value)
+import { magnitudeOf } from '../trials/round.ts'
 
 /** Both ends, and the multiples of a round step between them. They are about `most` at most, unless it is a list. */
 export function gridOf(
