@@ -82,7 +82,7 @@ function withMargin(scenario: Scenario): Scenario {
 }
 
 /** A wait need not follow the length of a fault, so a longer timeout needs the margin itself too. */
-function strainsOf({ scenario, settings: [{ input, from, to }] }: Option): Scenario[] {
+function marginScenariosOf({ scenario, settings: [{ input, from, to }] }: Option): Scenario[] {
   const isRaised = input.bounds?.unit === 'ms' && to > from
   return [withMargin(scenario), ...(isRaised ? [input.set(scenario, [0], Math.round(Number(to) / MARGIN))] : [])]
 }
@@ -105,7 +105,8 @@ function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
     return succeeds && holds(requirements[0], measured?.readings[problem.id])
   }
   function* confirms(option: Option): Experiment<boolean> {
-    for (const each of strainsOf(option)) if (!(yield* passes(model, each, requirements, 2 * CASES))) return false
+    for (const each of marginScenariosOf(option))
+      if (!(yield* passes(model, each, requirements, 2 * CASES))) return false
     return yield* passes(model, option.scenario, requirements, 'full')
   }
   const options = optionsOf()

@@ -80,8 +80,7 @@ export function* analysisOf(
   const analyses = yield* together(run.scenario.variants.map((_, index) => finishVariant(index)))
   const { chance, ...rest } = chanceOf(run, variants, sides, gap)
   const scope = describeScope([gapTester, ...sides.flatMap(({ testers }) => Object.values(testers))])
-  const details = { ...rest, chance: `${chance} ${scope}`.trim() }
-  return { reason, details: { ...details, variants: analyses } }
+  return { reason, details: { ...rest, chance: `${chance} ${scope}`.trim(), variants: analyses } }
 }
 
 /** Empty if the budget allowed nearly all runs. */

@@ -46,6 +46,9 @@ export type VariantAnalysis = {
   readonly changes: readonly Advice[]
 }
 
+/** Its faults start `delay` ms later, and its run is longer by as much. */
+export type ShownCase = { readonly seed: number; readonly delay: number; arrange(scenario: Scenario): Scenario }
+
 export type Analysis = {
   /** The cause in the compared variants, and what makes them differ. */
   readonly reason: RichTextParts
@@ -56,7 +59,7 @@ export type Analysis = {
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
     /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
-    readonly worst: { readonly seed: number; arrange(scenario: Scenario): Scenario } | undefined
+    readonly worst: ShownCase | undefined
     readonly variants: readonly VariantAnalysis[]
   }
 }

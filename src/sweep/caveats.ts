@@ -39,7 +39,8 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
   const checks = checksOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
   const remarks: string[] = []
   for (const check of checks) {
-    const trace = yield* check.trace()
+    const [{ measured }] = yield [{ ...check.cases.trialOf(check.cases.first(1)[0]), withTrace: true }]
+    const trace = measured?.trace
     const parts = trace && model.remarks?.({ scenario: check.scenario, traces: [trace] }, [{ index: 0, name: '' }])
     remarks.push(...(parts ?? []).map(toPlainText))
   }

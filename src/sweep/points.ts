@@ -103,8 +103,13 @@ export const checksOf = (points: readonly Point[]): Check[] => [
 export const holdsAt = ({ rejection, checks }: Point, requirement: number): boolean =>
   rejection === undefined && checks[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
 
+/** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
 export const witnessesOf = ({ checks }: Point, requirement: number): Case[] =>
-  checks[requirement]?.flatMap((check) => check.witnesses(requirement)) ?? []
+  checks[requirement]?.flatMap(({ tallies, failing }) => {
+    const { failed, worst } = tallies[requirement]
+    const all = failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
+    return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
+  }) ?? []
 
 export function verdictOf({ rejection, tallies }: Finding): Verdict {
   if (rejection !== undefined) return 'rejected'

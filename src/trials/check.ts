@@ -1,7 +1,7 @@
 // Checks requirements in the cases of a scenario with 1 variant. The work is bounded by a count of events.
 
 import type { Readings } from '../core/measure.ts'
-import { type Trace, timeOfRow } from '../core/trace/trace.ts'
+import { timeOfRow } from '../core/trace/trace.ts'
 import type { LabModel } from '../labs/model.ts'
 import type { Experiment, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -30,7 +30,7 @@ export class Check {
   /** One per requirement, once there is a run. */
   tallies: readonly Tally[] = []
   /** By requirement, the delays and arrangements at which it fails with the scenario's own seed. */
-  private readonly failing: Case[][]
+  readonly failing: Case[][]
   private readonly done = new Set<string>()
   events = 0
   /** The runs that met a requirement, but whose outcome was still open at their end. */
@@ -85,13 +85,6 @@ export class Check {
     )
   }
 
-  /** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
-  witnesses(requirement: number): Case[] {
-    const { failed, worst } = this.tallies[requirement]
-    const all = this.failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
-    return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
-  }
-
   /**
    * Tests all seeds, and all start times with the scenario's own seed. If the runs are too large for that, it tests
    * fewer. For the worst seed and those of `hints`, it tries other starts and narrows in on the worst.
@@ -120,14 +113,6 @@ export class Check {
       yield* runJobs(this.repeat(suspects().flatMap(around)))
     }
     this.full = { seeds, step }
-  }
-
-  /** The trace of the scenario as it is. Undefined if it reaches a limit. */
-  *trace(): Experiment<Trace | undefined> {
-    const [{ measured }] = yield [
-      { ...this.cases.trialOf({ arrangement: 0, delay: 0, seed: this.scenario.seed }), withTrace: true },
-    ]
-    return measured?.trace
   }
 
   /** Between 2 events of a run without the faults, a later start only shifts the result. So the extremes are at the events. */

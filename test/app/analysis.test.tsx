@@ -64,7 +64,10 @@ test('the worst run opens with a click', async () => {
       .analysis.details.variants.slice(0, 2)
       .map(({ spread }) => spread.max),
   )
+  const timeAfterFault = () => currentScenario().until - currentScenario().world.faults[0].at
+  const before = timeAfterFault()
   fireEvent.click(screen.getByRole('button', { name: 'Show the worst run' }))
+  expect(timeAfterFault() - before).toBe(0)
   expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
 })
 

@@ -36,7 +36,7 @@ export function Reason({ isEditable }: { readonly isEditable: boolean }) {
       {worst && isEditable && (
         <>
           {' '}
-          <button type="button" className="link" onClick={() => showCase(worst.seed, worst.arrange)}>
+          <button type="button" className="link" onClick={() => showCase(worst)}>
             Show the worst run
           </button>
         </>

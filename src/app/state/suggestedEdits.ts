@@ -1,6 +1,6 @@
 // The edits that an analysis suggests.
 
-import type { Advice } from '../../results/analysis.ts'
+import type { Advice, ShownCase } from '../../results/analysis.ts'
 import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
 import { inputOf } from '../../scenario/inputs/inputs.ts'
 import { limits, type Scenario } from '../../scenario/scenario.ts'
@@ -9,8 +9,12 @@ import { comparedIn } from './results.ts'
 import { appState, type Run, setAppState } from './state.ts'
 
 /** Shows another case. It applies to all variants, so that they stay comparable. */
-export function showCase(seed: number, arrange: (scenario: Scenario) => Scenario): void {
-  edit((scenario) => arrange(inputOf(scenario, 'seed')?.set(scenario, [...scenario.variants.keys()], seed) ?? scenario))
+export function showCase({ seed, delay, arrange }: ShownCase): void {
+  edit((before) => {
+    const { until, variants } = before
+    const scenario = { ...before, until: until === 'auto' ? until : Math.min(until + delay, limits.untilMs) }
+    return arrange(inputOf(scenario, 'seed')?.set(scenario, [...variants.keys()], seed) ?? scenario)
+  })
 }
 
 /** The variant that makes room for a new one at the limit: the last that is neither compared nor the original. */

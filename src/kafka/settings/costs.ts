@@ -19,7 +19,7 @@ export const costIfLower: Costs = {
   'min.insync.replicas': 'An acknowledged record can have fewer copies.',
   'replica.lag.time.max.ms': 'A follower that lags for this long can leave the ISR.',
   'socket.connection.setup.timeout.ms': 'A slower handshake is retried.',
-  'request.timeout.ms': 'More retries, and without idempotence, duplicates.',
+  'request.timeout.ms': 'Without idempotence, retries can duplicate records.',
   'reconnect.backoff.max.ms': 'A broker that is down gets more connection attempts.',
   'retry.backoff.ms': 'The brokers get more retries.',
   'connections.max.idle.ms': 'The client reconnects more often.',
