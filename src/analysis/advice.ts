@@ -114,7 +114,7 @@ function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
   if (options.length > 2 && !remedy.mayFail && !(yield* screens(options[options.length - 1]))) return undefined
   const fixed = yield* firstFix(own, options, { ...remedy, screens, confirms })
   const move = fixed?.moves.find(({ id }) => id === problem.id)
-  const verified = `Verified ${labOf(scenario).steps ? 'with these steps' : 'with a margin of 25%'}.`
+  const verified = `Verified ${labOf(scenario).steps ? 'with these steps' : 'also with faults and batches 25% longer'}.`
   return fixed && move && { ...adviceOf(fixed, move), verified }
 }
 

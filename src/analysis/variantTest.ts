@@ -5,7 +5,7 @@ import { measureOf, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
-import { Cases } from '../trials/cases.ts'
+import { Cases, seedsFor } from '../trials/cases.ts'
 import { Tester } from '../trials/tester.ts'
 import { adviceFor } from './advice.ts'
 import type { Finding } from './cause.ts'
@@ -18,7 +18,6 @@ import { subjectOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 800_000 }
-const SEEDS = 50
 /** The first reason rests on this many seeds, if a run has at most `SMALL_RUN` events. */
 const FIRST_SEEDS = 5
 const SMALL_RUN = 2000
@@ -70,7 +69,7 @@ export class VariantTest {
 
   /** Runs all seeds, unless that is done. */
   *trySeeds(): Experiment<void> {
-    if (!this.hasTriedSeeds) yield* this.addSeeds(SEEDS)
+    if (!this.hasTriedSeeds) yield* this.addSeeds(seedsFor(this.subject.cost))
     this.hasTriedSeeds = true
   }
 

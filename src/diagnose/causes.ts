@@ -24,7 +24,6 @@ export type Setup = {
   readonly workload?: object
   /** Settings that the cause needs. */
   readonly config?: object
-  readonly seed?: number
   /** It is only for a message that shows that min.insync.replicas matters. */
   readonly needsAcksAll?: true
   /** The producer's last record is sent at this time. */
@@ -98,11 +97,7 @@ export const causes = {
       requests: [
         { ...fault('wrong address'), sendAt: 0 },
         // The first metadata then lacks the topic. With rebootstrap, the seed decides whether more arrives.
-        ...[1, 2, 3, 4].map((seed) => ({
-          ...fault('wrong address'),
-          sendAt: 2000,
-          seed,
-        })),
+        { ...fault('wrong address'), sendAt: 2000 },
         { ...fault('wrong address', { resets: false }), sendAt: 0 },
       ],
     }),

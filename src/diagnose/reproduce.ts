@@ -10,6 +10,7 @@ import type { Run } from '../results/run.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { fromValue } from '../scenario/file.ts'
 import { limits, type Scenario } from '../scenario/scenario.ts'
+import { Cases } from '../trials/cases.ts'
 import type { Cause, Setup, Times } from './causes.ts'
 import type { Occurrence } from './readLog.ts'
 import { type Stage, situations } from './situations.ts'
@@ -32,18 +33,24 @@ const DELIVERY = 'delivery.timeout.ms'
 const USUAL_TIMEOUT = 20_000
 /** The run goes on for this long after the last timer or fault. */
 const AFTERWARDS = 10_000
+/** The seeds and fault times that are tried before a setup is said not to give a message. */
+const CASES = 4
 
 export async function reproduce(occurrence: Occurrence, cause: Cause, known: Known, run: Runner): Promise<Attempt> {
   let attempt: Attempt = 'not simulated'
   const { endsIn = [] } = occurrence.message.run ?? {}
-  for (const scenario of scenariosOf(occurrence, cause, known)) {
+  for (const given of scenariosOf(occurrence, cause, known)) {
     attempt = 'differs'
-    const { traces, model } = await run(scenario)
-    const row = firstRowWith(traces[0], endsIn)
-    if (row < 0) continue
-    const at = timeOfRow(traces[0], row)
-    const view = { playhead: at, selected: [0, row] as const }
-    return { scenario: { ...scenario, view }, at, sentence: model.events.sentence(traces[0], row) }
+    const first = await run(given)
+    const cases = new Cases(first.model, given)
+    for (const [n, each] of cases.first(CASES).entries()) {
+      const { scenario, traces, model } = n === 0 ? first : await run(cases.shown(each))
+      const row = firstRowWith(traces[0], endsIn)
+      if (row < 0) continue
+      const at = timeOfRow(traces[0], row)
+      const view = { playhead: at, selected: [0, row] as const }
+      return { scenario: { ...scenario, view }, at, sentence: model.events.sentence(traces[0], row) }
+    }
   }
   return attempt
 }
@@ -97,13 +104,12 @@ function releaseFor({ component }: Stage, kafka: string | undefined): string | u
 }
 
 function fileOf(stage: Stage, setup: Setup, { after }: Times, numberOf: (key: string) => number): object {
-  const { faults = [], sendAt = stage.runningAt, burst, seed = 1 } = setup
+  const { faults = [], sendAt = stage.runningAt, burst } = setup
   const ends = [after() + sendAt - stage.runningAt, ...faults.map(({ until = 0 }) => until)]
   const until = Math.min(Math.max(...ends) + AFTERWARDS, limits.untilMs)
   const { workload, ...world } = stage.world({ sendAt, until, numberOf, ...(burst && { burst }) })
   return {
     lab: stage.lab,
-    seed,
     until,
     world: { ...world, ...setup.world, faults, workload: { ...workload, ...setup.workload } },
   }

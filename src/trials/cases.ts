@@ -27,6 +27,9 @@ const GOLDEN_FRACTION = 0.618_033_988_75
 /** The periods of the lab's timers that the cases cover after its startup. */
 const PERIODS = 3
 
+/** The seeds behind a range and in a full test, by the events of one run. Small runs can afford more. */
+export const seedsFor = (events: number): number => (events <= 1000 ? 100 : 50)
+
 export class Cases {
   /** The indexes of the faults that can start later. One that is there from the start is usually part of the setup. */
   readonly movable: readonly number[]
@@ -92,6 +95,12 @@ export class Cases {
   arranged({ arrangement, delay }: Case, scenario: Scenario = this.scenario): Scenario {
     const arranged = this.arrangements[arrangement - 1]?.apply(scenario) ?? scenario
     return delay > 0 ? withFaultsLater(arranged, this.movable, delay) : arranged
+  }
+
+  /** The same with the case's seed, and longer by its delay. */
+  shown(each: Case, scenario: Scenario = this.scenario): Scenario {
+    const until = scenario.until === 'auto' ? 'auto' : Math.min(scenario.until + each.delay, limits.untilMs)
+    return { ...this.arranged(each, scenario), seed: each.seed, until }
   }
 
   /** It runs until the outcome is known. */

@@ -7,15 +7,13 @@ import type { Experiment, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
 import type { Case } from './cases.ts'
-import { Cases, MAX_RUN_EVENTS } from './cases.ts'
+import { Cases, MAX_RUN_EVENTS, seedsFor } from './cases.ts'
 import { withoutFaults } from './faults.ts'
 import { holds, type Requirement } from './requirement.ts'
 import type { Tally, TestedRun } from './tally.ts'
 import { merged, tallyOf } from './tally.ts'
 import { trialOf } from './tester.ts'
 
-/** A full test has this many seeds, and as many start times as the events allow in each arrangement. */
-const SEEDS = 50
 /** If the faults cannot move and the seed matters, their events go to more seeds. */
 const MORE_SEEDS = 500
 const SEED_EVENTS = 300_000
@@ -90,7 +88,7 @@ export class Check {
    * fewer. For the worst seed and those of `hints`, it tries other starts and narrows in on the worst.
    */
   *testFully(hints: readonly Case[]): Experiment<void> {
-    let seeds = this.cases.hasSeeds ? this.affordable(SEEDS, SEED_EVENTS, MIN_CASES) : 1
+    let seeds = this.cases.hasSeeds ? this.affordable(seedsFor(this.events / this.runs), SEED_EVENTS, MIN_CASES) : 1
     const step = Math.ceil(this.cases.period / this.affordable(this.cases.period, START_EVENTS, MIN_STARTS))
     yield* runJobs(this.sample(seeds, Infinity))
     if (

@@ -99,9 +99,8 @@ function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves
   // Variants cannot differ in the cluster or the workload, so such a change is shown alone.
   const isShared = changed.variants[0] === cases.scenario.variants[0]
   const scenario = {
-    ...cases.arranged(where, isShared ? changed : { ...cases.scenario, variants }),
+    ...cases.shown(where, isShared ? changed : { ...cases.scenario, variants }),
     title: 'The cost of a change',
-    seed: where.seed,
     measure,
   }
   return [

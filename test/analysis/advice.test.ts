@@ -77,7 +77,7 @@ test('a problem that only a later fault causes is stated, and the runs are not s
   })
   const { chance, variants } = reportOf(analyzed(runScenario(scenario)))
   expect(variants[0].measures.elections.value).toBe(0)
-  expect(chance).toMatch(/^Over 50 seeds and fault times.* in \d+ of 50/)
+  expect(chance).toMatch(/^Over 100 seeds and fault times.* in \d+ of 100/)
 })
 
 test('the checks cover every leader, and their margin accounts for the request timeout', () => {

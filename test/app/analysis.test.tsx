@@ -48,7 +48,7 @@ test('no cause is shown until it is tested, and an edit removes it', async () =>
   open('mute-broker')
   expect(reason()).toHaveTextContent(/^Testing the cause…$/)
   await tested()
-  expect(reason()).toHaveTextContent(/delivery.timeout.ms=120000 ends the wait.*50 random seeds give the same result/)
+  expect(reason()).toHaveTextContent(/delivery.timeout.ms=120000 ends the wait.*100 random seeds give the same result/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
   expect(reason()).toHaveTextContent(/^Testing the cause…$/)
   await tested()

@@ -7,7 +7,7 @@ import { test } from './sharedTab.ts'
 test('the start page names its cause, and its worst run opens with a click', async ({ page }) => {
   await openLab(page)
   await expect(await tested(page)).toContainText(
-    /drops all packets.*tcp_syn_retries=6.*setup\.timeout\.ms=10000.*Over 50 random seeds/,
+    /drops all packets.*tcp_syn_retries=6.*setup\.timeout\.ms=10000.*Over 100 random seeds/,
   )
   await page.getByRole('button', { name: 'Show the worst run' }).click()
   await expect(headline(page)).toContainText(/(393|at least \d+)\ss/)

@@ -4,7 +4,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { fromValue } from '../../src/scenario/file.ts'
-import { runOf } from '../support/run.ts'
+import { Cases, seedsFor } from '../../src/trials/cases.ts'
+import { modelOf, runOf } from '../support/run.ts'
 
 const read = (name) => JSON.parse(readFileSync(new URL(`scenarios/${name}`, import.meta.url), 'utf8'))
 
@@ -12,13 +13,15 @@ const read = (name) => JSON.parse(readFileSync(new URL(`scenarios/${name}`, impo
 const knownMisses = { 'silent-leader-shortest-deadline.json outage': [12_359, 12_296] }
 
 test.each(read('expected.json'))(
-  '$file: the range of $measure over 50 seeds has the real values',
+  '$file: the range of $measure has the real values',
   ({ file, measure, real, tolerance }) => {
     const { scenario } = fromValue(read(file))
     const values = []
     let outside = real
-    for (let seed = 1; seed <= 50 && outside.length > 0; seed++) {
-      values.push(runOf({ ...scenario, seed }).readings[0][measure].value)
+    const cases = new Cases(modelOf(scenario), scenario)
+    for (const each of cases.first(seedsFor(runOf(scenario).events[0]))) {
+      if (outside.length === 0) break
+      values.push(runOf(cases.shown(each)).readings[0][measure].value)
       outside = real.filter(
         (value) => value < Math.min(...values) - tolerance || value > Math.max(...values) + tolerance,
       )

@@ -22,7 +22,7 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
     expect(headline).toContain('elections = 0 holds from 1381 ms')
     expect(variants[0].margin).toBe(619)
     expect(variants[0].remarks[0]).toContain('At 1380 ms, elections = 0 fails at 2 of 580 start times.')
-    expect(tested).toMatch(/50 seeds.*each start of the faults within 580 ms.*not a proof/)
+    expect(tested).toMatch(/100 seeds.*each start of the faults within 580 ms.*not a proof/)
   })
 
   test('has the same bound if it starts at 0 s', () =>
@@ -279,12 +279,21 @@ test('a renamed setting that a variant sets is not listed among its defaults', (
   expect(recent).toMatch(/: acks=1, otherwise defaults \((?!.*acks)/)
 })
 
-const fromFile = (name) => sweep(parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8')))
+const fromFile = (name, question) =>
+  sweep(parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8')), question)
 
 test('a range also holds for a fault after the first UpdateRaftVoter, and leads with a round value', () => {
-  const { safe, suggested, headline } = fromFile('pause-between-voter-updates')
-  expect([safe[0].from, suggested]).toEqual([2601, 2800])
-  expect(headline).toMatch(/^Fetch timeout 2800 ms has a margin/)
+  const { safe, suggested, headline } = fromFile('pause-between-voter-updates', {
+    requirements: ['elections = 0 with fault 1'],
+  })
+  expect([safe[0].from, suggested]).toEqual([2601, 4000])
+  expect(headline).toMatch(/^Fetch timeout 4 s has a margin/)
+}, 120_000)
+
+test('a slow election in a few runs leaves no safe value, and the answer has the limit of each requirement', () => {
+  const report = fromFile('pause-between-voter-updates')
+  expect(report.safe).toEqual([])
+  expect(JSON.stringify(report)).toMatch(/holds from 2601 ms.*holds up to 2593 ms/)
 }, 120_000)
 
 test('luck creates no second range, and values that fail rarely have their rate', () => {

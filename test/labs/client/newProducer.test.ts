@@ -89,7 +89,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 0.006 s for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 drops all packets, and so does broker 2. With Kafka 3.9, the client tries broker 3 first, and socket.connection.setup.timeout.ms=10000 decides how long this takes. With Kafka 2.8, the client tries broker 2 first, and socket.connection.setup.timeout.ms=10000 ends the attempt. Chance decides the difference: the result is better with Kafka 3.9 in 32 of 50 runs, and with Kafka 2.8 in 6. The first record also needs the producer ID, which arrives after 10 s with Kafka 3.9.",
+      "Broker 1 drops all packets, and so does broker 2. With Kafka 3.9, the client tries broker 3 first, and socket.connection.setup.timeout.ms=10000 decides how long this takes. With Kafka 2.8, the client tries broker 2 first, and socket.connection.setup.timeout.ms=10000 ends the attempt. Chance decides the difference: the result is better with Kafka 3.9 in 62 of 100 runs, and with Kafka 2.8 in 10. The first record also needs the producer ID, which arrives after 10 s with Kafka 3.9.",
       "producer ID after 10 s",
       "send() succeeded",
       "The first metadata arrives. 1 other attempt is in progress. The first record also needs the producer ID, which arrives after 10.2 s",

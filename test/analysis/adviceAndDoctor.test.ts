@@ -1,0 +1,56 @@
+// What to set and the configuration check must not contradict each other.
+
+import { expect, test } from 'vitest'
+import { definitionOf } from '../../src/kafka/verdicts/definitions.ts'
+import { verdictOf } from '../../src/kafka/verdicts/verdict.ts'
+import { doctors } from '../../src/labs/doctors.ts'
+import { componentOf, labs } from '../../src/labs/index.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+import { configOf, examine } from '../support/doctor.ts'
+import { analyzedPreset } from '../support/presetRuns.ts'
+
+const checks = new Set(doctors.flatMap((doctor) => doctor.checks.map(({ id }) => id)))
+const processes = { producer: ['producer'], consumer: ['consumer'], admin: ['admin'], group: ['consumer', 'broker'] }
+
+/** The broken and risky findings in the files that have one of the keys. */
+async function objectionsTo({ world, variants }, variant, keys) {
+  const { kafka, config } = variants[variant]
+  const found = []
+  for (const process of processes[componentOf(world.workload)] ?? ['producer', 'broker']) {
+    const has = (key) => definitionOf(process, kafka, key)
+    if (!keys.some(has)) continue
+    const given = Object.values(config)
+      .flatMap(Object.entries)
+      .filter(([key]) => has(key))
+    const file = configOf(process, kafka, Object.fromEntries(given))
+    if (verdictOf(file).verdict === 'rejected') found.push('rejected')
+    else
+      for (const id of checks) {
+        const { severity } = (await examine(id, file)) ?? {}
+        if (['broken', 'risky'].includes(severity)) found.push(`${id} ${severity}`)
+      }
+  }
+  return found
+}
+
+test.each(labs)(
+  'no entry for a preset of $name adds a broken or risky finding',
+  { timeout: 120_000 },
+  async ({ name }) => {
+    const added = []
+    for (const { id, scenario } of allPresets.filter((preset) => preset.scenario.lab === name))
+      for (const [variant, { changes }] of analyzedPreset(scenario).analysis.details.variants.entries())
+        for (const { apply, settings, label } of changes) {
+          const keys = settings.map((setting) => setting.id)
+          const after = await objectionsTo(apply(scenario, variant), variant, keys)
+          if (after.length === 0) continue
+          // An old release is risky by default, which the check cannot show for a value that it does not simulate.
+          const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], config: {} }] }
+          const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
+          added.push(
+            ...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`),
+          )
+        }
+    expect(added).toEqual([])
+  },
+)
