@@ -115,7 +115,7 @@ await withBuiltPage(async (open) => {
   const played = {}
   for (const [name, link] of clusters) {
     const page = await open(link)
-    await page.locator('.reason[aria-busy=false]').waitFor()
+    await page.locator('.answer-table[aria-busy=false]').waitFor()
     await page.getByRole('button', { name: 'Play' }).click()
     const times = await page.evaluate(frameTimes, PLAY_MS)
     played[name] = {

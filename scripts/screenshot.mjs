@@ -8,7 +8,7 @@ const showExample = (page) => page.getByRole('button', { name: 'Log with a Timeo
 
 /** The name of each picture, its link, what shows that it is complete, and what to do first. */
 const pictures = [
-  ['first-screen', '', '.reason[aria-busy=false]'],
+  ['first-screen', '', '.answer-table[aria-busy=false]'],
   ['learn', 'learn/failover/5', '.lesson-text'],
   ['review', 'c1.sweep-fetch.1', '.sweep[aria-busy=false]'],
   ['diagnose', 'check', '.doctor-result[aria-busy=false] .doctor-causes', showExample],

@@ -8,6 +8,7 @@ import { declaredSetting, settingKeys, settingText } from '../src/kafka/settings
 import { labs } from '../src/labs/index.ts'
 import type { Lab } from '../src/labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../src/labs/modeled.ts'
+import { releaseNotesByLab } from '../src/labs/releaseNotes.ts'
 import { thingsToTry } from '../src/labs/thingsToTry.ts'
 import { headlineOf, headlineText } from '../src/results/headline.ts'
 import { chooseCompared, shortResultsOf } from '../src/results/measures.ts'
@@ -66,9 +67,9 @@ function findReplacedPhrases(texts: readonly Text[]): string[] {
 }
 
 function labTexts({ name: lab, notOffered = [], switches, faults, measures }: Lab): Text[] {
-  const { releaseNotes, events } = modelOf({ lab })
+  const { events } = modelOf({ lab })
   return [
-    ...Object.values(releaseNotes),
+    ...Object.values(releaseNotesByLab[lab]),
     ...notOffered.map(({ reason }) => reason),
     ...Object.entries(switches).flatMap(([name, { label }]) => [label, ...Object.values(allSwitchTexts[name])]),
     ...Object.values(faults).flatMap(({ label, help }) => [label, help]),

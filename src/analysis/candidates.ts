@@ -1,9 +1,11 @@
 // The inputs that may be the cause of a result. Those that its trace proposes come first.
 
+import { INJECTED_FAULT, rules } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { armedByOf, causeOf, ruleOf } from '../core/trace/trace.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import type { LabModel } from '../labs/model.ts'
+import { partsOf, sharesOf } from '../results/wait.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import type { Change } from './changes.ts'
 import {
@@ -11,6 +13,7 @@ import {
   defaultValues,
   factorsOf,
   idInForce,
+  isLimit,
   removesFault,
   scaledValues,
   weakensGuarantee,
@@ -20,6 +23,9 @@ import type { Subject } from './subject.ts'
 export type Candidates = {
   /** The ids that the lab's statements and the rules of the trace name. */
   readonly keys: readonly string[]
+  /** The settings that end a part of the wait, and whether the end of a fault ends most of it. */
+  readonly expired: readonly string[]
+  readonly waitsForFault: boolean
   /** The settings of Kafka and of the kernel for which the lab has words, the best first. */
   readonly described: readonly Input[]
   /** All inputs of `keys`, in that order. */
@@ -38,12 +44,17 @@ export type Candidates = {
 export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: Subject): Candidates {
   const inForce = (keys: readonly string[]): string[] => [...new Set(keys)].map((key) => idInForce(scenario, key))
   const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ about }) => about))
-  const keys = [...stated, ...inForce(keysInTrace(trace, base.readings[measure]?.row ?? -1))]
+  const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))
+  const expired = inForce(shares.flatMap(({ rule }) => rule.setting ?? []))
+  const keys = [...stated, ...expired, ...inForce(keysInTrace(trace, base.readings[measure]?.row ?? -1))]
   const placeOf = (input: Input): number => keys.indexOf(input.keyIn?.(scenario, 0) ?? input.id)
   const factors = factorsOf(scenario)
   const proposed = factors.filter((input) => placeOf(input) >= 0).sort((a, b) => placeOf(a) - placeOf(b))
   // A short idle timeout closes any connection that waits. That is a side effect, unless it expires in the run.
-  const others = factors.filter((input) => placeOf(input) < 0 && input.id !== 'connections.max.idle.ms')
+  // More nodes only give the faulty one less work.
+  const others = factors.filter(
+    (input) => placeOf(input) < 0 && !['connections.max.idle.ms', 'nodes'].includes(input.id),
+  )
   // With acks=0, for example, every record succeeds at once. That explains nothing, unless the lab can say how.
   const isFair = (change: Change): boolean =>
     (stated.includes(change.id) || !weakensGuarantee(scenario, change)) && !removesFault(scenario, change)
@@ -51,12 +62,18 @@ export function candidatesOf(model: LabModel, { scenario, measure, base, trace }
     inputs.flatMap((input) => changesTo(scenario, input, valuesOf(input))).filter(isFair)
   return {
     keys,
-    described: proposed.filter((input) => input.keyIn && placeOf(input) < stated.length),
+    expired,
+    waitsForFault: shares[0]?.rule === rules[INJECTED_FAULT],
+    described: proposed.filter((input) => isLimit(input) && placeOf(input) < stated.length),
     proposed,
     settings: others.filter(({ isFactor }) => !isFactor),
     inputs: others.filter(({ isFactor }) => isFactor),
     scaled: (inputs, by) => changesOf(inputs, (input) => scaledValues(scenario, input, by)),
-    shortened: (inputs, ms) => changesOf(inputs, (input) => (Number(input.get(scenario, 0)) > 2 * ms ? [ms] : [])),
+    shortened: (inputs, ms) =>
+      changesOf(inputs, (input) => (Number(input.get(scenario, 0)) > 2 * ms ? [ms] : [])).map((change) => ({
+        ...change,
+        isUnrelated: ![...stated, ...expired].includes(change.id),
+      })),
     reset: (inputs) => changesOf(inputs, (input) => defaultValues(scenario, input)),
   }
 }

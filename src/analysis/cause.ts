@@ -1,19 +1,18 @@
 // Finds the cause of a variant's result by changing one input at a time.
 
 import type { Reading } from '../core/measure.ts'
-import { labOf } from '../labs/index.ts'
 import type { Cause } from '../results/analysis.ts'
 import { differenceOf, isBad } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import { together } from '../results/trial.ts'
 import type { Input } from '../scenario/inputs/input.ts'
+import type { SwitchName } from '../scenario/scenario.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import type { Candidates } from './candidates.ts'
 import { candidatesOf } from './candidates.ts'
 import type { Change } from './changes.ts'
-import { faultId, scaledFaults } from './changes.ts'
-import { gainOf } from './gain.ts'
+import { faultId, isLimit, scaledFaults } from './changes.ts'
 import type { Sample } from './samples.ts'
 import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, Search, SMALL_GAIN } from './search.ts'
@@ -23,10 +22,14 @@ export type Finding = {
   readonly cause: Cause
   /** The effect that the cause is named after. Absent if the cause is a fault that does not end. */
   readonly main: Effect | undefined
-  /** If no setting changes the number of failures: the one that decides when they happen. */
+  /** The timeout that expires, if the cause is something else. */
   readonly limit: Effect | undefined
+  /** The effect of the timeout that the lab names first, if it has a large one. */
+  readonly timer?: Effect | undefined
   /** The indexes of the faults that the result needs. */
   readonly faults: readonly number[]
+  /** The switch whose value in the latest release avoids the problem. */
+  readonly behavior?: SwitchName | undefined
   /** Whether the budget allowed all trials. */
   readonly isComplete: boolean
   /** The keys that the trace names. */
@@ -59,38 +62,45 @@ export class CauseFinder {
     private readonly subject: Subject,
     private readonly tester: Tester,
   ) {
-    this.search = new Search(subject, tester)
     this.candidates = candidatesOf(tester.model, subject)
+    this.search = new Search(subject, tester, this.candidates.described)
     this.reading = subject.base.readings[subject.measure]
     this.enough = subject.repeats ? ENDLESS_GAIN : LARGE_GAIN
   }
 
-  /** Tests what the trace proposes first, which takes few runs. Undefined if that is not the cause. */
-  *begin(): Experiment<Finding | undefined> {
-    const { described, scaled, reset } = this.candidates
+  /** Tests what the trace proposes first, which takes few runs. */
+  *begin(): Experiment<void> {
+    if (this.isFine()) return
+    const { described, proposed, scaled, reset } = this.candidates
     const first = described.slice(0, MAX_LEADING)
     ;[this.faults] = yield* together([
       neededFaults(this.subject, this.tester),
       this.tryLeading(first.slice(0, 1), (input) => scaled([input], [0.5])),
     ])
-    if (this.isFine()) return this.conclude()
+    // The limit that makes something fail comes before whatever makes the wait long.
+    if (this.reading?.severity === 'failure')
+      yield* this.tryLeading(first.slice(0, 1), (input) => [...scaled([input], [10]), ...reset([input])], {
+        isFar: true,
+      })
     yield* this.tryLeading(first, (input) => scaled([input], NEAR))
     const both = this.leading || !isBad(this.reading) ? [] : scaled(first.filter(isDuration), [2])
     if (both.length === 2) yield* this.search.try([both])
     this.leading ??= this.search.best('pair', FULL_GAIN)
     yield* this.tryLeading(first, (input) => [...reset([input]), ...scaled([input], FAR)], { isFar: true })
+    if (!this.leading)
+      yield* this.search.tryEach(scaled(proposed.filter((input) => !isLimit(input)).slice(0, MAX_LEADING), NEAR))
     // A longer timeout shows whether it would only delay a failure.
     const { kind, input } = this.leading?.changes[0] ?? {}
     if (input && kind === 'setting' && this.reading?.severity === 'failure')
       yield* this.search.tryEach(scaled([input], NEAR))
-    return this.leading && this.conclude()
   }
 
-  /** Tests the other inputs too. A cause that `begin` has found stays. `samples` are those of `Search`. */
+  /** Tests the other inputs too. `samples` are those of `Search`. */
   *finish(samples: readonly Sample[]): Experiment<Finding> {
+    if (this.isFine()) return this.conclude()
     const { search, enough, reading } = this
     const { described, proposed, settings, inputs, scaled, reset, shortened } = this.candidates
-    const isFound = (): boolean => this.leading !== undefined || this.isFine() || search.bestLimit(enough) !== undefined
+    const isFound = (): boolean => this.leading !== undefined || search.bestLimit(enough) !== undefined
     search.samples = samples
     yield* search.confirmTried()
     yield* search.tryEach([...this.shorterFaults(0.5), ...scaled(proposed, NEAR)])
@@ -99,10 +109,10 @@ export class CauseFinder {
     if (isFound()) return this.conclude()
 
     if (!search.best('fault', LARGE_GAIN)) yield* search.tryEach(this.shorterFaults(0.2))
-    yield* search.tryEach(scaled(settings.filter(isDuration), NEAR))
+    yield* search.tryEach(scaled([...settings, ...inputs.filter(isLimit)].filter(isDuration), NEAR))
     // A timeout that is longer than the wait does not show in the trace, but a short one could end the wait.
-    const timeouts = [...proposed, ...settings].filter((input) => isDuration(input) && input.keyIn)
-    const third = isBad(reading) && reading?.noun === undefined ? Number(((reading?.value ?? 0) / 3).toPrecision(1)) : 0
+    const timeouts = [...proposed, ...settings, ...inputs].filter((input) => isDuration(input) && isLimit(input))
+    const third = isBad(reading) && this.subject.isTime ? Number(((reading?.value ?? 0) / 3).toPrecision(1)) : 0
     yield* search.tryEach([...scaled(proposed, FAR), ...(third >= 1 ? shortened(timeouts, third) : [])], {
       isFar: true,
     })
@@ -128,8 +138,8 @@ export class CauseFinder {
 
   /** Whether there is no problem and no time to explain. */
   private isFine(): boolean {
-    const { severity = 'none', noun } = this.reading ?? {}
-    return severity === 'none' || (severity === 'ordinary' && noun !== undefined)
+    const { severity = 'none' } = this.reading ?? {}
+    return severity === 'none' || (severity === 'ordinary' && !this.subject.isTime)
   }
 
   /** Tries one input after another, until one has a clear effect. */
@@ -139,7 +149,7 @@ export class CauseFinder {
     options?: { readonly isFar: boolean },
   ): Experiment<void> {
     for (const input of inputs) {
-      if (this.leading || this.isFine()) return
+      if (this.leading) return
       yield* this.search.tryEach(changesOf(input), options)
       this.leading = this.search.effects.find(
         ({ gain, changes, isFar }) =>
@@ -160,16 +170,28 @@ export class CauseFinder {
     // A latency of 1 ms cannot be halved, and half of a timeout may not be enough for the next step. Doubling shows both.
     // For a problem, this counts only for the timeout that the trace names first.
     const slowsDown = ({ changes: [{ kind, input, value }], gain }: Effect): boolean =>
-      (!isBad(reading) || (reading?.noun === undefined && input === this.candidates.described[0])) &&
+      (!isBad(reading) || (subject.isTime && input === this.candidates.described[0])) &&
       gain <= -LARGE_GAIN &&
       (kind === 'input' || value === 2 * Number(input?.get(subject.scenario, 0)))
     const isDueToFault =
-      this.faults.length > 0 &&
-      !subject.base.isSettled &&
-      (reading?.noun !== undefined || reading?.severity === 'failure')
+      this.faults.length > 0 && !subject.base.isSettled && (!subject.isTime || reading?.severity === 'failure')
+    const limit = this.leading ?? search.bestLimit(enough)
+    // A shorter timeout could end the wait, but one that does not expire decides nothing.
+    const isUnreached = ({ changes: [{ id, input, value }], gain }: Effect): boolean =>
+      id === limit?.changes[0].id &&
+      gain === 0 &&
+      input !== undefined &&
+      isDuration(input) &&
+      Number(value) > Number(input.get(subject.scenario, 0))
+    const followsFault =
+      subject.isTime &&
+      !reading?.fails &&
+      (this.candidates.waitsForFault ||
+        (!this.candidates.expired.includes(limit?.changes[0].id ?? '') && search.effects.some(isUnreached)))
+    if (followsFault && this.candidates.waitsForFault && this.faults.length > 0) return search.best('fault', enough)
     return (
-      this.leading ??
-      search.bestLimit(enough) ??
+      (followsFault ? search.best('fault', enough) : undefined) ??
+      limit ??
       search.best('fault', enough) ??
       search.best('pair', FULL_GAIN) ??
       search.best('input', enough) ??
@@ -190,9 +212,25 @@ export class CauseFinder {
       ? search.ranked(Math.max(LARGE_GAIN, main.gain / 2)).filter(({ changes }) => changes.length === 1)
       : []
     const ids = [main ?? [], also].flat().flatMap(({ changes }) => changes.map(({ id }) => id))
+    const [named] = this.candidates.described
+    // That a shorter timeout would make the wait fail does not show that this one expires.
+    const showsTimer = ({ changes: [{ input, value }, second], gain }: Effect): boolean =>
+      input === named &&
+      !second &&
+      (Number(value) < Number(named.get(subject.scenario, 0)) ? gain : Math.abs(gain)) >= LARGE_GAIN
+    const timer = named && isDuration(named) ? effects.find(showsTimer) : undefined
     const ofFaults = kind === 'fault' ? faults.map((index) => faultId(subject.scenario, index)) : []
-    const limit = kind === 'fault' && this.reading?.noun !== undefined ? limitOfFailures(subject, effects) : undefined
-    return { ...common, cause: { kind, inputs: [...new Set([...ids, ...ofFaults])] }, main, limit }
+    const limit =
+      !(main?.changes[0].input && isLimit(main.changes[0].input)) && kind !== 'none' && !subject.isTime
+        ? limitOfFailures(subject, effects, this.candidates.described)
+        : undefined
+    return {
+      ...common,
+      cause: { kind, inputs: [...new Set([...ids, ...ofFaults, ...(limit ? [limit.changes[0].id] : [])])] },
+      main,
+      timer,
+      limit: limit ?? (kind === 'setting' && main?.changes.every(({ input }) => input !== named) ? timer : undefined),
+    }
   }
 }
 
@@ -209,30 +247,33 @@ export function delaysFailure({ base, measure }: Subject, { changes, gain, after
  */
 export function preferring(finding: Finding, ids: readonly string[], isProven: boolean): Finding {
   const { cause, main, effects } = finding
-  const least = isProven && main?.isFar && main.gain < FULL_GAIN ? 0 : Math.max(LARGE_GAIN, (main?.gain ?? 0) / 2)
+  const toMatch = cause.kind === 'input' ? 0 : (main?.gain ?? 0) / 2
+  const least = isProven && main?.isFar && main.gain < FULL_GAIN ? 0 : Math.max(LARGE_GAIN, toMatch)
   const preferred = effects.find(
     ({ changes: [{ id, kind }, second], gain, isConfirmed }) =>
       isConfirmed && !second && kind === 'setting' && ids.includes(id) && gain >= least,
   )
-  if (!preferred || cause.kind === 'none') return finding
+  if (!preferred || cause.kind === 'none' || (cause.kind === 'fault' && !isProven)) return finding
   return {
     ...finding,
     main: preferred,
+    limit: preferred.changes[0].id === finding.timer?.changes[0].id ? undefined : finding.timer,
     cause: { kind: 'setting', inputs: [...new Set([preferred.changes[0].id, ...cause.inputs])] },
   }
 }
 
-function limitOfFailures({ scenario, base }: Subject, effects: readonly Effect[]): Effect | undefined {
-  const { measures } = labOf(scenario)
-  const time = Object.keys(measures).find(
-    (id) => measures[id].unit === 'ms' && base.readings[id]?.severity === 'failure',
+/** The timeout that the trace names for failures, if another value changes when they happen or how many there are. */
+function limitOfFailures(
+  { base, measure }: Subject,
+  effects: readonly Effect[],
+  [named]: readonly Input[],
+): Effect | undefined {
+  const failing = Object.entries(base.readings).filter(
+    ([id, reading]) => reading?.fails || (id === measure && reading?.severity === 'failure'),
   )
-  if (time === undefined) return undefined
   return effects.find(
-    ({ changes, after }) =>
-      changes[0].kind === 'setting' &&
-      changes[0].input?.bounds?.unit === 'ms' &&
-      gainOf(measures, time, base, after) >= LARGE_GAIN,
+    ({ changes: [{ input }, second], after }) =>
+      input && input === named && !second && failing.some(([id, was]) => differenceOf(was, after.readings[id]) > 0),
   )
 }
 

@@ -1,66 +1,68 @@
 // Says how much a result depends on the seed and on the start of the faults.
 
-import type { Reading, Readings } from '../core/measure.ts'
-import { capitalize } from '../core/text/grammar.ts'
-import { formatNumber } from '../core/text/number.ts'
+import { capitalize, lowerFirst } from '../core/text/grammar.ts'
+import type { RichTextParts } from '../core/text/richText.ts'
 import { toPlainText } from '../core/text/richText.ts'
 import { labOf } from '../labs/index.ts'
 import type { Analysis } from '../results/analysis.ts'
 import { withVariant } from '../results/headline.ts'
-import { amountOf, figureOf, isBad, measureOf, measuresBySeverity } from '../results/measures.ts'
+import { measureOf } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import { formatRange } from '../results/table.ts'
 import { readingGain } from './gain.ts'
 import type { Gap } from './gap.ts'
 import type { Sample } from './samples.ts'
-import { badRunsOf, isWide, spreadOf, worstOf } from './samples.ts'
+import { badRunsOf, spreadOf, spreadsOf, worstOf } from './samples.ts'
 import type { Subject } from './subject.ts'
 
 type Sampled = { readonly subject: Subject; readonly samples: readonly Sample[] }
 
 /** The seed decides a result if the largest value is this many times the smallest. */
 const DECIDING_RATIO = 2
+/** A bad run is typical if this fraction of the runs is like it. */
+const TYPICAL = 0.8
 
-/** How the seed changes a result. */
-export type Variation = {
-  /** `6 ms to 20 s (a failure in 12 of 50)`. */
-  readonly range: string
-  readonly worst: Sample
+/** The range of the headline's measure, and the worst run. Undefined if chance hardly matters. */
+function variationOf(run: Run, samples: readonly Sample[], main: string): { range: string; worst: Sample } | undefined {
+  const spread = spreadsOf(samples)[main]
+  const share = describeBadRuns(run, samples)
+  if (!spread || !(spread.isWide || share)) return undefined
+  const { measures } = labOf(run.scenario)
+  const range = formatRange(measures[main], spread)
+  return { range: share ? `${range} (${share})` : range, worst: worstOf(samples, measures, main) }
 }
 
-/** That of the main measure, or else of the other problem that a variant's band shows. Undefined if the seed hardly matters. */
-export function variationOf(scenario: Scenario, samples: readonly Sample[], main: string): Variation | undefined {
-  const { measures } = labOf(scenario)
-  const shown = samples[0].readings
-  const bad = badRunsOf(samples, main)
-  const second = measuresBySeverity({ scenario, readings: [shown] }).find((id) => id !== main)
-  const others = second !== undefined && isBad(shown[second]) && measures[second].unit === 'ms' ? [second] : []
-  const id = bad ? main : [main, ...others].find((each) => isWide(samples, each))
-  const sorted = samples.flatMap(({ readings }) => readings[id ?? ''] ?? []).sort((a, b) => a.value - b.value)
-  if (id === undefined || sorted.length === 0) return undefined
-  const ends = [sorted[0], sorted[sorted.length - 1]]
-  const [least, most] = ends.map((reading) => amountOf({ scenario, readings: [{ [id]: reading }] }, id, 0))
-  const isTime = measures[id].unit === 'ms'
-  const span = least === most ? most : `${isTime ? least : formatNumber(ends[0].value)} to ${most}`
-  const { figure } = ends[1]
-  const amount = (!isTime || id !== main) && figure.includes('#') ? figure.replace('#', span) : span
-  const worst = worstOf(samples, measures, id)
-  const runs = bad?.runs ?? (sorted.every(({ severity }) => severity === 'failure') ? samples : [])
-  const share = runs.length === samples.length ? 'all' : `${runs.length} of ${samples.length}`
-  const outcome = describeOutcome(scenario, worst.readings, bad?.id ?? id, id)
-  return { range: runs.length > 0 ? `${amount} (${outcome} in ${share})` : amount, worst }
+/** `a failure in 12 of 50 runs`. Undefined if all runs have the same kind of outcome. */
+function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefined {
+  const bad = badRunsOf(samples, measureOf(run))
+  if (!bad) return undefined
+  const { unit, column } = labOf(run.scenario).measures[bad.id]
+  const { fails, atLeast } = bad.runs[0].readings[bad.id] ?? {}
+  const what = unit === 'count' ? lowerFirst(column) : fails ? 'a failure' : atLeast ? 'unfinished' : 'a long wait'
+  return `${what} in ${bad.runs.length} of ${samples.length} runs`
 }
 
-/** What is bad about a run, in a few words. `bad` is the measure that shows it, and `ranged` the one whose range is stated. */
-function describeOutcome(scenario: Scenario, readings: Readings, bad: string, ranged: string): string {
-  const results = { scenario, readings: [readings] }
-  const { severity, figure } = readings[bad] as Reading
-  if (bad !== ranged) return figureOf(results, bad, 0)
-  if (severity !== 'failure') return labOf(scenario).measures[bad].unit === 'ms' ? 'delayed' : 'a problem'
-  // A bare time does not say what fails.
-  const other = measuresBySeverity(results).find((id) => id !== bad && readings[id]?.severity === 'failure')
-  return figure === '#' && other !== undefined ? figureOf(results, other, 0) : 'a failure'
+/** A phrase for a variant's row, if the run that is shown could mislead. */
+export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichTextParts[] {
+  const { runs = [] } = badRunsOf(samples, measureOf(run)) ?? {}
+  const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length
+  const share = !isTypical && describeBadRuns(run, samples)
+  return share ? [[`chance: ${share}`]] : isWorseByChance ? [['chance decides the difference']] : []
+}
+
+/** A sentence, unless the same variant does better in nearly all runs. */
+export function describeChanceIn(
+  { holds, tally: { wins, runs }, differences }: Gap,
+  variants: readonly ComparedVariant[],
+): string | undefined {
+  if (differences.at(0)?.id === 'seed')
+    return 'Chance decides the difference, because the variants have different seeds.'
+  if (holds === 'always') return undefined
+  const [a, b] = variants.map(({ name }) => withVariant(name))
+  return holds === 'chance'
+    ? `Chance decides the difference: better ${a} in ${wins[0]} of ${runs} runs, ${b} in ${wins[1]}.`
+    : `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
 }
 
 /** `variants` are the compared ones, and `sides` those of them that were tested. */
@@ -69,14 +71,14 @@ export function chanceOf(
   variants: readonly ComparedVariant[],
   sides: readonly Sampled[],
   gap: Gap | undefined,
-): Omit<NonNullable<Analysis['details']>, 'variants'> {
+): NonNullable<Analysis['tested']> {
   const { scenario, model } = run
   const { measures } = labOf(scenario)
   const main = measureOf(run)
   const runs = Math.min(...sides.map(({ samples }) => samples.length))
   const varying = sides.flatMap((side) => {
-    const variation = variationOf(scenario, side.samples, main)
-    return variation ? { ...side, ...variation } : []
+    const variation = variationOf(run, side.samples, main)
+    return variation ? { subject: side.subject, samples: side.samples, ...variation } : []
   })
   const chanceDecides =
     (gap !== undefined && gap.holds !== 'always') ||
@@ -86,6 +88,14 @@ export function chanceOf(
     })
   const isMoved = sides.some(({ samples }) => samples.some(({ delay }) => delay > 0))
   const varied = `${runs} ${isMoved ? 'seeds and fault times' : 'random seeds'}`
+  const limits = new Set(
+    sides.flatMap(({ subject: { trace, scenario: alone } }) =>
+      model
+        .statements(trace, alone, main)
+        .flatMap(({ about, text }) => (about.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
+    ),
+  )
+  const limit = limits.size === 1 ? [...limits][0] : ''
   if (varying.length === 0) {
     const isSame = sides.every(({ samples }) =>
       samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
@@ -93,9 +103,9 @@ export function chanceOf(
     // The seeds may agree on this measure, and still decide the difference in another.
     const chance =
       sides.length > 0 && runs > 1 && !chanceDecides
-        ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'}.`
+        ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'} for the ${lowerFirst(measures[main].label)}.`
         : ''
-    return { chance, chanceDecides, worst: undefined }
+    return { chance: chance + limit, chanceDecides, worst: undefined }
   }
   const nameOf = ({ index }: Subject): string =>
     variants.length > 1 ? ` ${withVariant(variants.find((each) => each.index === index)?.name ?? '')}` : ''
@@ -106,15 +116,8 @@ export function chanceOf(
   const [{ worst }] = varying.toSorted((a, b) =>
     readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
   )
-  const limits = new Set(
-    varying.flatMap(({ subject: { trace, scenario: alone } }) =>
-      model
-        .statements(trace, alone, main)
-        .flatMap(({ about, text }) => (about.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
-    ),
-  )
   return {
-    chance: `Over ${varied}: ${ranges.join(', and ')}.${limits.size === 1 ? [...limits][0] : ''}`,
+    chance: `${measures[main].column}, over ${varied}: ${ranges.join(', and ')}.${limit}`,
     chanceDecides,
     worst: worst.index === 0 ? undefined : worst,
   }

@@ -3,7 +3,7 @@
 import type { Reading } from '../core/measure.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import { labOf } from '../labs/index.ts'
-import { differenceOf } from '../results/measures.ts'
+import { differenceOf, endAlike } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
 import { inputsOf } from '../scenario/inputs/inputs.ts'
@@ -138,7 +138,7 @@ const KIND_DISTANCE = 3
 /** `KIND_DISTANCE` for another kind of result, plus the difference of the values in units of `scale`. */
 function distanceOf(a: Reading | undefined, b: Reading | undefined, scale: number): number {
   if (!a || !b) return Number(a !== b)
-  const isOtherKind = differenceOf(a, b) === 2 || (a.predicate !== b.predicate && (scale === 0 || a.value === b.value))
+  const isOtherKind = differenceOf(a, b) === 2 || (!endAlike(a, b) && (scale === 0 || a.value === b.value))
   return isOtherKind
     ? KIND_DISTANCE + Math.min(1, Math.abs(a.value - b.value) / (scale || 1))
     : (a.atLeast && b.atLeast) || scale === 0

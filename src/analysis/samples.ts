@@ -1,7 +1,7 @@
 // Repeats a variant in other cases, to show what is chance.
 
 import type { Measure, Measures, Reading, Readings } from '../core/measure.ts'
-import type { Spread } from '../results/analysis.ts'
+import type { Spread, VariantAnswer } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Experiment } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -53,8 +53,18 @@ export function isWide(samples: readonly Sample[], id: string): boolean {
   return max - min > NOTABLE_SPREAD * min
 }
 
-/** 0 if a run is fine, 1 if it has a problem, 2 for a failure. */
-const outcomeOf = (reading: Reading | undefined): number => Math.max(0, rankOf(reading) - 1)
+export function spreadsOf(samples: readonly Sample[]): VariantAnswer['spreads'] {
+  const all = Object.keys(samples[0].readings).map((id) => {
+    const spread = spreadOf(samples, id)
+    const open = samples.flatMap(({ readings: { [id]: reading } }) => (reading?.atLeast ? reading.value : []))
+    const occurs = samples.some(({ readings }) => rankOf(readings[id]) > 0) && open.length < samples.length
+    return [id, spread && { ...spread, isWide: occurs && isWide(samples, id), isOpen: open.includes(spread.max) }]
+  })
+  return Object.fromEntries(all)
+}
+
+/** 0 if a run is fine, 1 if it has a problem, 2 for a failure. Only the shown run knows what a longer one shows. */
+const outcomeOf = (reading: Reading | undefined): number => (reading?.isCutOff ? 2 : Math.max(0, rankOf(reading) - 1))
 
 /** If the seed changes the outcome: the measure that shows it, and the runs with the worst outcome. */
 export function badRunsOf(
@@ -62,8 +72,11 @@ export function badRunsOf(
   main: string,
 ): { id: string; runs: readonly Sample[] } | undefined {
   const overall = samples.map(({ readings }) => Math.max(...Object.values(readings).map(outcomeOf)))
-  const ids = new Set(overall).size > 1 ? [main, ...Object.keys(samples[0].readings)] : [main]
-  for (const id of ids) {
+  const ids = new Set(overall).size > 1 ? Object.keys(samples[0].readings) : [main]
+  // A count or an error says best what goes wrong.
+  const isClear = (id: string): number =>
+    Number(samples.some(({ readings }) => readings[id]?.value === 0 || readings[id]?.fails))
+  for (const id of [...ids].sort((a, b) => isClear(b) - isClear(a))) {
     const outcomes = samples.map(({ readings }) => outcomeOf(readings[id]))
     const worst = id === main ? Math.max(...outcomes) : Math.max(...overall)
     const runs = samples.filter((_, n) => outcomes[n] === worst)

@@ -3,10 +3,12 @@
 import { labOf } from '../labs/index.ts'
 import { isBad, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement } from '../results/trial.ts'
+import type { Input } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import type { Change } from './changes.ts'
+import { isLimit } from './changes.ts'
 import { gainOf } from './gain.ts'
 import { type Sample, variationIn } from './samples.ts'
 import type { Subject } from './subject.ts'
@@ -47,6 +49,8 @@ export class Search {
   constructor(
     private readonly subject: Subject,
     private readonly tester: Tester,
+    /** The inputs whose effect the lab can describe. */
+    private readonly described: readonly Input[],
   ) {}
 
   tryEach(changes: readonly Change[], options?: { readonly isFar: boolean }): Experiment<void> {
@@ -63,6 +67,11 @@ export class Search {
     const tried = results.flatMap((after, n): Effect[] => {
       if (!after) return []
       const { base, measure, repeats } = this.subject
+      if (
+        this.doesLess(after) &&
+        all[n].every(({ kind, input }) => kind === 'setting' && !this.described.some((each) => each === input))
+      )
+        return []
       // A much longer timeout makes a repeating problem much rarer, which does not make it the cause.
       const remains =
         isFar && isBad(after.readings[measure]) && rankOf(after.readings[measure]) >= rankOf(base.readings[measure])
@@ -80,6 +89,16 @@ export class Search {
     const found = yield* this.withoutEscapes(yield* this.withoutHarmful(tried))
     this.effects.push(...found)
     yield* this.confirmLargest(found)
+  }
+
+  /** A record that is refused neither waits nor is lost. That alone explains nothing. */
+  private doesLess({ readings }: Measurement): boolean {
+    const { scenario, base, measure } = this.subject
+    return Object.entries(labOf(scenario).measures).some(([id, { unit, better }]) => {
+      const added =
+        unit === 'count' && id !== measure ? Number(readings[id]?.value) - Number(base.readings[id]?.value) : 0
+      return better === 'more' ? added < 0 : added > 0 && readings[id]?.severity === 'failure'
+    })
   }
 
   /** Confirms the effects that were tried before there were seeds. */
@@ -101,6 +120,7 @@ export class Search {
     const followsFault = this.effects.some(({ changes, gain }) => changes[0].kind === 'fault' && gain >= LARGE_GAIN)
     const level = ({ gain, isFar }: Effect): number => (gain >= FULL_GAIN ? 3 : isFar ? 0 : gain >= CLEAR_GAIN ? 2 : 1)
     return this.effects
+      .filter(({ changes }) => !changes[0].isUnrelated)
       .filter((effect) => effect.isConfirmed && effect.gain >= least && (level(effect) > 0 || !followsFault))
       .sort((a, b) => level(b) - level(a))
   }
@@ -109,9 +129,11 @@ export class Search {
     return this.ranked(least).find(({ changes }) => (changes.length > 1 ? 'pair' : changes[0].kind) === kind)
   }
 
-  /** The best setting of Kafka or of the kernel. */
+  /** The best setting or timeout. */
   bestLimit(least: number): Effect | undefined {
-    return this.ranked(least).find(({ changes }) => changes.length === 1 && changes[0].input?.keyIn)
+    return this.ranked(least).find(
+      ({ changes }) => changes.length === 1 && changes[0].input && isLimit(changes[0].input),
+    )
   }
 
   /**
@@ -131,8 +153,8 @@ export class Search {
     const [hasProblem, ...harms] = results.map((result) => Object.values(result?.readings ?? {}).some(isBad))
     const firstFaultAt = Math.min(...faults.map((index) => scenario.world.faults[index].at))
     const isMisleading = ({ after }: Effect, n: number): boolean => {
-      const { value = 0, noun } = after.readings[measure] ?? {}
-      const isEarly = noun === undefined && value > 0 && value < firstFaultAt
+      const { value = 0 } = after.readings[measure] ?? {}
+      const isEarly = this.subject.isTime && value > 0 && value < firstFaultAt
       return (harms[n] && !hasProblem) || (isEarly && value === results[n + 1]?.readings[measure]?.value)
     }
     const misleading = shorter.filter(isMisleading)

@@ -1,13 +1,15 @@
 // The result of a variant that an analysis explains.
 
-import type { Readings } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import { differenceOf, isBad, isChosenMeasure, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
+import { labOf } from '../labs/index.ts'
+import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
+import { explainedIn } from '../results/table.ts'
 import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
+import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Length } from '../trials/tester.ts'
 import { trialOf, variantAlone } from '../trials/tester.ts'
 
@@ -17,6 +19,7 @@ export type Subject = {
   readonly scenario: Scenario
   /** The id of the measure to explain. */
   readonly measure: string
+  readonly isTime: boolean
   readonly base: Measurement
   readonly trace: Trace
   readonly length: Length
@@ -30,11 +33,15 @@ export type Subject = {
   readonly isCutOff: boolean
 }
 
-/** Undefined if the run reaches a limit or has more than `maxEvents` events. */
-export function* subjectOf(run: Run, index: number, maxEvents: number): Experiment<Subject | undefined> {
+/** By the id of each measure that gets a cause. Undefined if the run reaches a limit or has more than `maxEvents` events. */
+export function* subjectsOf(run: Run, index: number, maxEvents: number): Experiment<Map<string, Subject> | undefined> {
   if (run.events[index] > maxEvents || isStopped(run, index)) return undefined
-  const scenario = variantAlone(run.scenario, index)
-  const length = lengthOf(run, index)
+  const alone = variantAlone(run.scenario, index)
+  // A fault after the end of the run has no part in the problems that the run shows.
+  const hasProblem = Object.values(run.readings[index]).some(isBad)
+  const later = faultsOf(alone).filter((fault) => hasProblem && alone.world.faults[fault].at > run.until)
+  const scenario = withoutFaults(alone, later)
+  const length = later.length > 0 ? { until: run.until, extend: true } : lengthOf(run, index)
 
   const shown = { readings: run.readings[index], until: run.until, isSettled: 'settledAt' in run.progress[index] }
   const withTrace = length.until > run.until || (length.extend && !shown.isSettled)
@@ -42,24 +49,37 @@ export function* subjectOf(run: Run, index: number, maxEvents: number): Experime
     ? yield [trialOf(run.model, { scenario, withTrace }, length, maxEvents)]
     : [{ events: run.events[index], measured: shown }]
   if (!base) return undefined
-  const main = measureOf(run)
-  const [later, now] = [base.readings[main], run.readings[index][main]]
-  const isLonger = base.isSettled && differenceOf(later, now) > 0
-  const measure = measureToExplain(run, base.readings, isLonger)
-  const counted = base.readings[measure]
-  const laterCount = withTrace ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
-  return {
-    repeats: !base.isSettled && counted?.noun !== undefined && laterCount > counted.value,
-    index,
-    scenario,
-    measure,
-    base,
-    trace: base.trace ?? run.traces[index],
-    length,
-    cost: events,
-    isLonger,
-    isCutOff: run.longer !== undefined && !withTrace && !base.isSettled,
+  const [worst] = measuresBySeverity({ scenario, readings: [base.readings] })
+  const subjectFor = (id: string): Subject => {
+    // A pending record ends in another measure, and a single record's count says less than its time.
+    const isElsewhere =
+      rankOf(base.readings[id]) <= 0 &&
+      (isProblem(labOf(scenario).measures[id], shown.readings[id]) || isBad(base.readings[worst]))
+    const measure = isElsewhere ? worst : id
+    const isTime = labOf(scenario).measures[measure].unit === 'ms'
+    const laterCount = withTrace ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
+    const subject = {
+      ...{ index, scenario, measure, isTime, base, length },
+      trace: base.trace ?? run.traces[index],
+      cost: events,
+      repeats: !base.isSettled && !isTime && laterCount > (base.readings[measure]?.value ?? 0),
+      isLonger: base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
+      isCutOff: run.longer !== undefined && !withTrace && !base.isSettled,
+    }
+    // Later failures can have another cause than those in the table.
+    const now = shown.readings[measure]
+    const failsMore = !isTime && subject.isLonger && now?.severity === 'failure'
+    return failsMore
+      ? {
+          ...subject,
+          base: shown,
+          trace: run.traces[index],
+          length: { until: run.until, extend: false },
+          isLonger: false,
+        }
+      : subject
   }
+  return new Map(explainedIn(run, index).map((id) => [id, subjectFor(id)]))
 }
 
 /** A longer run that never settles is used if it has at most this many events. */
@@ -74,14 +94,4 @@ function lengthOf(run: Run, index: number): Length {
   if (longer && isDuringFault) return { until: longer.until, extend: false }
   const isWaiting = readings[index][measureOf(run)]?.atLeast === true
   return { until, extend: isWaiting && longer !== undefined && longer.events[index] <= SMALL_LONGER_RUN }
-}
-
-/** The measure of the headline, unless the variant is fine in that respect and has another problem, or a longer run is. */
-function measureToExplain(run: Run, readings: Readings, isLonger: boolean): string {
-  const { scenario } = run
-  const main = measureOf(run)
-  const [worst = main] = measuresBySeverity({ scenario, readings: [readings] })
-  if (isLonger && readings[main]?.severity === 'none') return worst
-  const isChosen = isChosenMeasure(scenario, main) && rankOf(readings[main]) > 0
-  return readings[main] && (isChosen || isBad(readings[main]) || !isBad(readings[worst])) ? main : worst
 }

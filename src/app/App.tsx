@@ -1,3 +1,4 @@
+import { sourcePresetOf } from '../scenario/findPreset.ts'
 import { Lazy } from './controls/Lazy.tsx'
 import { Computing } from './frame/Computing.tsx'
 import { Dialogs } from './frame/Dialogs.tsx'
@@ -9,11 +10,11 @@ import { type ScreenSize, usePrinting, useScreenSize } from './frame/screenSize.
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { startOffline } from './offline/register.ts'
 import { Answer } from './results/Answer.tsx'
-import { Reason } from './results/Reason.tsx'
+import { AnswerTable } from './results/AnswerTable.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/files.ts'
 import { openDialog, usePanels } from './state/panels.ts'
-import { useIsSweep } from './state/state.ts'
+import { useAppState, useIsSweep } from './state/state.ts'
 import { Timelines } from './timeline/Timelines.tsx'
 import './styles/theme.css'
 import './styles/header.css'
@@ -48,13 +49,19 @@ export function App() {
 /** The answer, then scenario, timeline and Why. With less room, the scenario becomes a tab or a sheet. */
 function LabScreen({ size }: { readonly size: ScreenSize }) {
   const isSweep = useIsSweep()
+  const run = useAppState((state) => (size === 'narrow' ? state.run : undefined))
+  // Until its run arrives, a scenario that was just opened stands above the result of another.
+  const isStale = useAppState(
+    ({ run: shown, draft }) =>
+      shown?.scenario.lab !== draft.scenario.lab || sourcePresetOf(shown.scenario) !== sourcePresetOf(draft.scenario),
+  )
   const printing = usePrinting()
   useEffect(() => listenForShortcuts(() => openDialog('help')), [])
   return (
     <>
-      <main id="result" tabIndex={-1}>
+      <main id="result" tabIndex={-1} className={isStale ? 'stale' : undefined}>
         <Notices />
-        <Answer hasReason={size !== 'narrow'} />
+        <Answer hasTable={size !== 'narrow'} />
         <div className="columns">
           {(size === 'wide' || printing) && (
             <div className="card scenario-card">
@@ -63,9 +70,9 @@ function LabScreen({ size }: { readonly size: ScreenSize }) {
           )}
           <Timelines />
           {/* On a phone, the picture needs the first screen. */}
-          {size === 'narrow' && !isSweep && (
+          {size === 'narrow' && !isSweep && run && (
             <div className="answer">
-              <Reason isEditable />
+              <AnswerTable key={run.scenario.lab} run={run} isEditable />
             </div>
           )}
           <SidePanel

@@ -13,10 +13,11 @@ import { toSvg } from '../image/svg.ts'
 import { convertedTo } from '../labs/conversions.ts'
 import { headlessLabs } from '../labs/headless.ts'
 import { labOf } from '../labs/index.ts'
+import { referralOf } from '../results/caveats.ts'
 import { comparedOf } from '../results/measures.ts'
-import { referralOf } from '../results/reason.ts'
 import type { Run } from '../results/run.ts'
 import { transcriptLines } from '../results/transcript.ts'
+import { withWaitLane } from '../results/waitLane.ts'
 import { encode } from '../scenario/link/link.ts'
 import { limits } from '../scenario/scenario.ts'
 import { choiceOf, choices, type OptionValues } from './arguments.ts'
@@ -116,7 +117,7 @@ function takeSnapshot(run: Run, base: string | undefined): Snapshot {
   const { scenario, model, traces } = run
   const variants = traces.map((trace, variant) => {
     const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, model.compile(scenario, variant))
-    return { group: buildLanes(builder), opens }
+    return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
   })
   const url = shareableUrlOf(checkedLink(run), base)
   return snapshotOf({ ...run, variants }, { url, date: today() })

@@ -2,6 +2,14 @@
 
 export type Measure = {
   readonly label: string
+  /** Its name in the answer's table. */
+  readonly column: string
+  /** From 1, if the table always has it. */
+  readonly place?: number | undefined
+  /** Its milliseconds matter. */
+  readonly isExact?: true
+  /** It is 1 or 0, for yes or no. */
+  readonly isFlag?: true
   readonly unit: 'ms' | 'count'
   readonly better: 'less' | 'more'
 }
@@ -23,13 +31,21 @@ export type Reading = {
   readonly atLeast?: boolean
   /** The wait ends in an error. */
   readonly fails?: boolean
+  /** Tells apart other ways to end, such as the name of an exception. */
+  readonly outcome?: string | undefined
+  /** It would be a failure, but only the end of the run keeps it from completing. */
+  readonly isCutOff?: boolean
+  /** It still goes on after all timers of the lab have had their time. */
+  readonly isEndless?: true
+  /** The predicate in that case: `never gets metadata`. */
+  readonly never?: string
   /** The event that shows it, or -1. */
   readonly row: number
   readonly severity: Severity
   /** A clause for a headline: `the quorum` `has no leader for #`. */
   readonly subject: string
   readonly predicate: string
-  /** A few words for a variant's band: `# without a leader`. */
+  /** A few words that stand alone: `# without a leader`. */
   readonly figure: string
   /** What a count counts, in the singular: `election`. It is part of the amount. */
   readonly noun?: string
@@ -49,6 +65,8 @@ export type Progress =
   | {
       /** What is still going on, as a clause. Undefined if nothing is, but a timer could still expire. */
       readonly ongoing: string | undefined
+      /** That is only the usual work, which any end of a run cuts off. */
+      readonly isRoutine?: boolean
       /** If the run has not settled by then, a longer one is not worth trying. */
       readonly tryUntil: number
     }
@@ -57,7 +75,7 @@ export type Progress =
 export const countReading = (
   rows: readonly number[],
   severity: Severity,
-  words: Pick<Reading, 'subject' | 'predicate' | 'noun'> & Partial<Pick<Reading, 'figure'>>,
+  words: Pick<Reading, 'subject' | 'predicate' | 'noun'> & Partial<Pick<Reading, 'figure' | 'never'>>,
 ): Reading => ({
   value: rows.length,
   row: rows[0] ?? -1,

@@ -1,10 +1,10 @@
 // Writes the result of a run as a Markdown card, for a pull request or a document.
 
 import { markdownLine, markdownLink, markdownTable } from '../core/text/markdown.ts'
-import { code, type RichTextPart, type RichTextParts, strong, toPlainText } from '../core/text/richText.ts'
-import { reasonOf } from '../results/reason.ts'
+import { code, type RichTextParts, toPlainText } from '../core/text/richText.ts'
+import { howTestedOf } from '../results/tableText.ts'
 import type { Snapshot } from './snapshot.ts'
-import { type Summary, summaryOf } from './summary.ts'
+import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
 import { version } from './version.ts'
 
 /** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
@@ -13,12 +13,12 @@ export function toMarkdownCard(snapshot: Snapshot): string {
   const summary = summaryOf(snapshot)
   const blocks = [
     `### ${line([summary.headline])}`,
-    line(reasonOf(snapshot, compared)),
-    line([summary.chance]),
-    line([summary.note]),
+    table(summary.table),
+    line(summary.caveats),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
     line([summary.setup.join(' ')]),
-    markdownTable(rowsOf(summary).map((row) => row.map((cell) => withoutAutolinks([cell])))),
+    summary.differences.length > 0 && table(differenceRowsOf(summary)),
+    line([howTestedOf(snapshot, compared).join(' ')]),
     cardFooter('Open this run', url, date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
@@ -30,16 +30,7 @@ export function cardFooter(label: string, url: string | undefined, date: string)
   return `${link} · Simulated with Timeout Lab ${version} on ${date}`
 }
 
-function rowsOf({ variants, differences }: Summary): RichTextPart[][] {
-  const outcomes = variants.map(({ outcome }) => outcome)
-  return [
-    ['Variant', ...variants.map(({ name }) => name)],
-    ['Result', ...variants.map(({ figure }) => figure && strong(figure))],
-    ...(outcomes.some(Boolean) ? [['Outcome', ...outcomes]] : []),
-    ...(variants.some(({ range }) => range) ? [['Other seeds', ...variants.map(({ range }) => range)]] : []),
-    ...differences.map(({ label, isKey, values }) => [isKey ? code(label) : label, ...values]),
-  ]
-}
+const table = (rows: Summary['table']): string => markdownTable(rows.map((row) => row.map(withoutAutolinks)))
 
 /** Text that is shown as it was typed. */
 export const line = (parts: RichTextParts): string => markdownLine(withoutAutolinks(parts)).trim()

@@ -5,12 +5,14 @@ import { toPlainText } from '../core/text/richText.ts'
 import { RUN_SUBJECT, ruleOf, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/index.ts'
 import { formatInstantIn } from '../results/instants.ts'
+import { measureOf, shortResultsOf } from '../results/measures.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
+import { tableOf } from '../results/table.ts'
 import { variantName } from '../results/variantNames.ts'
+import { shownTitle } from '../scenario/findPreset.ts'
 import { sequenceOf } from './sequence/fromLanes.ts'
 import { selectMessages, selectNotes, shareLimit } from './sequence/select.ts'
 import type { Snapshot } from './snapshot.ts'
-import { summaryOf } from './summary.ts'
 
 const MAX_MESSAGES = 60
 const MAX_NOTES = 30
@@ -29,7 +31,8 @@ type Section = Sequence & { readonly variant: number }
  * The details of the lab must be loaded.
  */
 export function toMermaid(snapshot: Snapshot): string {
-  const { title, variants } = summaryOf(snapshot)
+  const title = shownTitle(snapshot.scenario)
+  const [{ rows }, results] = [tableOf(snapshot), shortResultsOf(snapshot)]
   const all = snapshot.compared.flatMap((variant) => (variant === undefined ? [] : sectionOf(snapshot, variant)))
   const chosen = withinLimits(snapshot, all)
   const isCrowded = participantsOf(snapshot, chosen).length > MAX_PARTICIPANTS
@@ -41,7 +44,8 @@ export function toMermaid(snapshot: Snapshot): string {
     ...participants.map((id) => `participant p${id} as ${escapeText(snapshot.traces[0].subjects[id].name)}`),
     ...(title.trim() ? [banner(title)] : []),
     ...shown.flatMap((section) => {
-      const { name, figure, range } = variants[section.variant]
+      const [{ name, cells }, { figure }] = [rows[section.variant], results[section.variant]]
+      const range = cells.find(({ id }) => id === measureOf(snapshot))?.range ?? ''
       const body = [
         banner(`${name} (${figure})${range && `. Other seeds: ${range}`}`),
         ...linesOf(snapshot, section, banner),

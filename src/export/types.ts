@@ -8,8 +8,10 @@ export type RunReport<Scenario = unknown> = {
   readonly scenario: Scenario
   /** The answer in one sentence. */
   readonly headline: string
-  /** The tested cause. Without an analysis, it only names the faults. */
+  /** What decides each problem of the compared variants, in at most 50 words. Without an analysis, it only names the faults. */
   readonly reason: string
+  /** Sentences that change the meaning of the result. Absent if there are none. */
+  readonly caveats?: readonly string[]
   /** With an analysis: what other seeds show and, for a large scenario, how much was tested. May be empty. */
   readonly chance?: string
   /** With an analysis: whether the seed decides the outcome of a compared variant, or which of them does better. */
@@ -59,7 +61,16 @@ export type VariantReport = {
 
 /** By id (docs/labs.md). A measure that does not apply to the run is absent. `atLeast`: the run ended first. */
 export type MeasureReports = {
-  readonly [id: string]: { readonly value: number; readonly unit: 'ms' | 'count'; readonly atLeast?: true } | undefined
+  readonly [id: string]:
+    | {
+        readonly value: number
+        readonly unit: 'ms' | 'count'
+        readonly atLeast?: true
+        /** With an analysis: the values over seeds and fault times, and the cause of a problem. */
+        readonly range?: { readonly min: number; readonly median: number; readonly max: number }
+        readonly cause?: VariantReport['cause']
+      }
+    | undefined
 }
 
 export type ResultReport = {

@@ -16,7 +16,7 @@ import { element } from './xml.ts'
 
 const HEADER_HEIGHT = 36
 
-export function clusterBlock(snapshot: Snapshot, { variants }: Summary, sheet: Sheet): Block {
+export function clusterBlock(snapshot: Snapshot, { names }: Summary, sheet: Sheet): Block {
   const { scenario, model, traces, groups, cursor } = snapshot
   const { palette } = sheet
   const compared = snapshot.compared.filter((variant) => variant !== undefined)
@@ -27,7 +27,7 @@ export function clusterBlock(snapshot: Snapshot, { variants }: Summary, sheet: S
     const state = stateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL, scenario.view ?? {})
     const sentence = (row: number): string => model.events.sentence(traces[variant], row)
     const { shapes, height } = drawCluster(state, { width, palette, sentence, node: scenario.view?.node })
-    const [title] = wrapAtMost(`${variants[variant].name}: ${variants[variant].figure}`, style, width, 1)
+    const [title] = wrapAtMost(names[variant], style, width, 1)
     const content =
       textElement(title, 0, HEADER_HEIGHT / 2, style) + moved(shapesToXml(shapes), 0, HEADER_HEIGHT + MARGIN)
     return { xml: moved(content, n * column + MARGIN, 0), height: HEADER_HEIGHT + MARGIN + height }

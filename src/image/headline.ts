@@ -1,5 +1,6 @@
-// The title, the headline and the reason at the top of an image.
+// The title, the headline and the answer's table at the top of an image.
 
+import { toPlainText } from '../core/text/richText.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
@@ -7,21 +8,23 @@ import type { Headline } from '../results/result.ts'
 import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
 import { type Palette, TONE_COLORS } from './palette.ts'
 import type { Sheet } from './sheet.ts'
+import { tableBlock } from './table.ts'
 import { wrap } from './text.ts'
 import { element, escapeXml } from './xml.ts'
 
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(snapshot: Snapshot, { title, reason, chance, note }: Summary, sheet: Sheet): Block {
+export function headlineBlock(snapshot: Snapshot, { title, table, caveats }: Summary, sheet: Sheet): Block {
   const style = { size: 13, color: sheet.palette.ink2 }
   const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
   return stack([
     paragraph(title, style, sheet),
     gap(4),
     sentence,
+    tableBlock(table, sheet),
     gap(4),
-    paragraph([reason, chance, note].filter(Boolean).join(' '), style, sheet),
+    paragraph(toPlainText(caveats), style, sheet),
   ])
 }
 

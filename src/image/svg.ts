@@ -1,13 +1,13 @@
 // A run as a self-contained SVG image. It needs no DOM, so the page and the CLI write the same file.
 
 import type { Snapshot } from '../export/snapshot.ts'
-import { type Summary, summaryOf } from '../export/summary.ts'
+import { differenceRowsOf, type Summary, summaryOf } from '../export/summary.ts'
 import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
 import { clusterBlock } from './cluster.ts'
-import { differencesBlock } from './differences.ts'
 import { headlineBlock } from './headline.ts'
 import { type Sheet, sheetOf } from './sheet.ts'
+import { tableBlock } from './table.ts'
 import { timelineBlock } from './timeline.ts'
 import { element, escapeXml } from './xml.ts'
 
@@ -41,7 +41,7 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
       : [timelineBlock(snapshot, summary, sheet), gap(12), legendBlock(snapshot, sheet)]),
     gap(8),
     paragraph(summary.setup.join(' '), { size: 12, color: sheet.palette.ink2 }, sheet),
-    differencesBlock(summary, sheet),
+    tableBlock(differenceRowsOf(summary), sheet),
     gap(12),
     sourceBlock(snapshot, sheet),
   ])

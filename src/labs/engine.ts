@@ -30,10 +30,8 @@ export type LabEngine = {
   ): { readonly builder: LaneBuilder; readonly opens?: InitialView; readonly panelData?: unknown }
 }
 
-/** What to show first: an event and the time range around it. The variant with the highest `rank` is shown. */
+/** What to show first: an instant and the time range around it. The variant with the highest `rank` is shown. */
 export type InitialView = {
-  /** If absent, `LabModel.firstEvent` chooses the event. */
-  readonly row?: number
   readonly at: number
   readonly from: number
   readonly to: number

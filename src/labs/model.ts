@@ -8,6 +8,7 @@ import type { Statement } from '../results/analysis.ts'
 import type { RealRuns } from '../results/realRun.ts'
 import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResult } from '../results/result.ts'
 import type { Sequence } from '../results/sequence.ts'
+import type { Wait } from '../results/wait.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -23,13 +24,15 @@ export type LabModel = {
   settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
   /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
   faultRemarks?(scenario: Scenario): readonly FaultRemark[]
-  /** How each release differs from the previous one in the list. */
-  readonly releaseNotes: { readonly [id: string]: string }
   /** The result of a variant in full. */
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
+  /** The measured waits. Of several for a measure, the first is the one that it reports. Absent in a lab without time. */
+  waits?(trace: Trace, scenario: Scenario, variant: number): readonly Wait[]
+  /** Sentences about what these variants have that no recording of real Kafka has. */
+  coverage?(scenario: Scenario, variants: readonly number[]): readonly RichTextParts[]
   /** The lab's words for what happens to a measure in the run of a scenario with 1 variant. The best come first. */
   statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
-  /** Sentences about the compared variants that name no cause, such as a setting that has no effect. */
+  /** Caveats about the compared variants that name no cause, such as a setting that has no effect. */
   remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
   /** The name of a lab that simulates what a remark says that this one leaves out. `conversions.ts` leads there. */
   referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
@@ -37,8 +40,8 @@ export type LabModel = {
   verification?(scenario: Scenario): Verification
   /** What an operator can set in a scenario with 1 variant. Those that work for a fault of any length come first. */
   remedies(scenario: Scenario, now: Present): readonly Remedy[]
-  /** The event to show first. It belongs to one of the variants. */
-  firstEvent(run: RunTraces, measure: string, variants: readonly ComparedVariant[]): EventRef | undefined
+  /** The event that explains a measure, if it is neither that of its reading nor the end of its longest part. */
+  keyRow?(trace: Trace, scenario: Scenario, variant: number, measure: string): number | undefined
   readonly events: LabEvents
   /** The legend of the timeline: a tone, and its meaning in one or two words. */
   readonly legend: readonly (readonly [tone: Tone, meaning: string])[]

@@ -1,6 +1,7 @@
 // What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
 import type { RichTextParts } from '../core/text/richText.ts'
+import { code } from '../core/text/richText.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { formatInputValue, type Input } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -11,7 +12,7 @@ import type { Scenario } from '../scenario/scenario.ts'
  */
 export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
 
-/** The values of the main measure over seeds and fault times. */
+/** The values of a measure over seeds and fault times. */
 export type Spread = { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
 
 /** A sentence about what gets worse, the ids of those measures, and the run that shows it, if there is one. */
@@ -37,44 +38,67 @@ export type Advice = {
 export const describeStep = ({ input, from, to }: Advice['settings'][number]): string =>
   [from, to].map((value) => (input.bounds?.unit === 'ms' ? formatInputValue(input, value) : value)).join(' → ')
 
-export type VariantAnalysis = {
+/** What decides a result. With a `key`, it is a setting or a sysctl, and `text` is its value if that is a time. */
+export type Decider = {
+  readonly text: string
+  readonly key?: string
+  readonly value?: Value
+  readonly isKernel?: boolean
+}
+
+/** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the fault (75 s)`. */
+export const nameOf = ({ key, value, text, isKernel }: Decider): RichTextParts =>
+  key === undefined ? [text] : isKernel ? ['the kernel (', code(`${key}=${value}`), ')'] : [code(`${key}=${value}`)]
+
+/** The tested cause of one measure in one variant. */
+export type Explanation = {
   readonly cause: Cause
-  /** Absent if the main measure does not apply to the variant. */
-  readonly spread: Spread | undefined
-  /** The range and the share of bad runs, if the seed matters: `6 ms to 20 s (a failure in 12 of 50)`. */
-  readonly range: string | undefined
-  readonly changes: readonly Advice[]
+  readonly deciders: readonly Decider[]
+  readonly sentence: RichTextParts
+  /** A sentence about what does not help. */
+  readonly conclusion: string | undefined
+}
+
+/** What the runs add to a variant's row in the table. The keys are the ids of measures. */
+export type VariantAnswer = {
+  /** The main result comes first. Empty if the variant could not be tested. */
+  readonly explanations: { readonly [id: string]: Explanation }
+  /** `isWide`: chance matters. `isOpen`: the largest value is a lower bound. */
+  readonly spreads: {
+    readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
+  }
+  /** Short phrases about the release and about chance. */
+  readonly notes: readonly RichTextParts[]
 }
 
 /** Its faults start `delay` ms later, and its run is longer by as much. */
 export type ShownCase = { readonly seed: number; readonly delay: number; arrange(scenario: Scenario): Scenario }
 
+/** Its parts arrive in this order. Lists have one entry per variant. */
 export type Analysis = {
-  /** The cause in the compared variants, and what makes them differ. */
-  readonly reason: RichTextParts
-  /** The rest is absent until all runs are done. */
-  readonly details?: {
+  readonly answers: readonly VariantAnswer[]
+  /** A sentence if chance takes part in the difference between the compared variants. */
+  readonly difference?: string | undefined
+  readonly tested?: {
     /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
     readonly chance: string
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
     /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
     readonly worst: ShownCase | undefined
-    readonly variants: readonly VariantAnalysis[]
   }
+  readonly advice?: readonly (readonly Advice[])[]
 }
 
-/** What a lab can say about a run, as its trace shows it. A reason uses it only if runs confirm an input of `about`. */
+/** What a lab can say about a run, as its trace shows it. An explanation uses it only if runs confirm an input of `about`. */
 export type Statement = {
   /**
-   * The ids of inputs and the names of switches whose effect it describes. `faults` stands for the faults, `chance` for
-   * a random choice, and `seed` for the range over seeds. If it is empty, it says what happens and names no cause.
+   * The ids of inputs and the names of switches whose effect it describes. `faults` stands for the faults, `unbounded` for
+   * a wait without a timeout, and `seed` for the range over seeds. If it is empty, it says what happens and names no cause.
    */
   readonly about: readonly string[]
   /** A clause without a period. */
   readonly text: RichTextParts
-  /** It includes the fault, which then needs no sentence of its own. */
-  readonly namesFault?: true
 }
 
 /** A statement about the settings that its text names as code, and about `others`. */

@@ -2,14 +2,24 @@
 
 import type { Reading } from '../core/measure.ts'
 import { severities } from '../core/measure.ts'
-import { formatDuration } from '../core/text/duration.ts'
+import { formatResultDuration } from '../core/text/duration.ts'
 import { capitalize, formatCount } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
+import { labOf } from '../labs/index.ts'
 import { differsFromPreset, sourcePresetOf } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatStop } from './instants.ts'
 import type { Results } from './measures.ts'
-import { amountOf, differenceOf, isChosenMeasure, measureOf, measuresBySeverity, rankOf, toneOf } from './measures.ts'
+import {
+  amountOf,
+  differenceOf,
+  isChosenMeasure,
+  isExactIn,
+  measureOf,
+  measuresBySeverity,
+  rankOf,
+  toneOf,
+} from './measures.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -65,6 +75,8 @@ type Topics = {
   readonly isSame: boolean
 }
 
+const isNever = (reading: Reading | undefined): boolean => Boolean(reading?.isEndless && reading.never)
+
 /** Undefined if the variants have no measure in common. */
 export function topicsOf(results: Results, indexes: readonly number[]): Topics | undefined {
   const { scenario, readings } = results
@@ -78,19 +90,25 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   if (main === undefined) return undefined
   // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
   const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)
-  const details = others.filter((id) => worst(id) >= Math.min(Math.max(worst(main), ORDINARY), PROBLEM))
-  const same = (id: string): boolean => new Set(indexes.map((index) => amountOf(results, id, index))).size === 1
+  const details = others.filter(
+    (id) => worst(id) >= (worst(main) < PROBLEM && labOf(scenario).measures[id].place ? ORDINARY : PROBLEM),
+  )
+  const same = (id: string): boolean =>
+    new Set(indexes.map((index) => isNever(readings[index][id]) || amountOf(results, id, index))).size === 1
   const differs = (id: string): boolean =>
-    differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate)
+    isNever(ofA[id]) !== isNever(ofB[id]) ||
+    (differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate))
   const isSame = same(main)
-  const different = others.filter((id) => differs(id) && (isSame || details.includes(id)))
+  const different = others.filter(
+    (id) =>
+      differs(id) &&
+      (details.includes(id) ||
+        (isSame && (labOf(scenario).measures[id].place || differenceOf(ofA[id], ofB[id]) === 2))),
+  )
   const detail = details.find((id) => same(id) && !repeats(ofA[id], ofA[main]))
-  const contrasted =
-    differs(main) || (!isSame && isChosen)
-      ? main
-      : (different.find((id) => differenceOf(ofA[id], ofB[id]) === 2) ??
-        different.at(0) ??
-        (detail || isSame ? undefined : main))
+  const contrasted = differs(main)
+    ? main
+    : (different.find((id) => differenceOf(ofA[id], ofB[id]) === 2) ?? different.at(0))
   return { main, others, contrasted, detail, isSame }
 }
 
@@ -157,7 +175,7 @@ function clauseOf(results: Results, id: string, variant: number, { after, isRoun
   if (object === undefined) return [start, { text: predicate, tone }]
   const rounded = Number(value.toPrecision(2))
   const text = isRounded
-    ? `about ${noun ? formatCount(rounded, noun) : formatDuration(rounded)}`
+    ? `about ${noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isExactIn(results.scenario))}`
     : amountOf(results, id, variant)
   if (start !== '' || predicate !== after?.predicate || (value > 0 && noun !== after.noun))
     return [start + verb, { text, tone }, object]

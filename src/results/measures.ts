@@ -52,13 +52,15 @@ export function measureOf(results: Results): string {
 export const isChosenMeasure = (scenario: Scenario, id: string): boolean =>
   id === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
 
-/** How much two readings differ: 2 in kind, 1 in amount or wording, 0 hardly or not at all. */
+export const endAlike = (a: Reading, b: Reading): boolean => a.outcome === b.outcome && !a.fails === !b.fails
+
+/** How much two readings differ: 2 in kind, 1 in amount or in how they end, 0 hardly or not at all. */
 export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 | 1 | 2 {
   if (!a || !b) return 0
   if ((a.severity === 'none') !== (b.severity === 'none') || Boolean(a.atLeast) !== Boolean(b.atLeast)) return 2
   if (a.severity !== b.severity && [a, b].some(({ severity }) => severity === 'failure')) return 2
   const isNotable = Math.abs(a.value - b.value) > NOTABLE_FRACTION * Math.max(a.value, b.value)
-  return isNotable || a.predicate !== b.predicate ? 1 : 0
+  return isNotable || !endAlike(a, b) ? 1 : 0
 }
 
 /** The two variants that differ most, on the main measure if they can. Among equal choices, the preset's pair comes first. */
@@ -88,18 +90,18 @@ export function chooseCompared(results: Results): Compared {
   })
 }
 
-/** A lower bound must not be rounded up. */
-const shownTime = (reading: Reading | undefined): number | undefined =>
-  reading?.atLeast && reading.value >= 10_000 ? reading.value - (reading.value % 1000) : reading?.value
+/** Whether the lab's times are shown in milliseconds. */
+export const isExactIn = (scenario: Scenario): boolean =>
+  Object.values(labOf(scenario).measures).some(({ isExact }) => isExact)
 
-/** The amount of a measure in a variant: `2 elections`, `at least 25 s`. All variants get the same unit. */
+/** The amount of a measure in a variant: `2 elections`, `at least 25 s`. */
 export function amountOf({ scenario, readings }: Results, id: string, variant: number): string {
   const { value = 0, atLeast = false, noun = '' } = readings[variant][id] ?? {}
-  const all = readings.map((each) => shownTime(each[id]))
-  const amount =
-    labOf(scenario).measures[id].unit === 'ms'
-      ? formatResultDuration(all[variant] ?? 0, all)
-      : formatCount(value, noun).trim()
+  const { unit, isExact } = labOf(scenario).measures[id]
+  const isShort = isExact && readings.every((each) => (each[id]?.value ?? 0) < 10_000)
+  // A lower bound must not be rounded up.
+  const step = !atLeast || isShort || value < 1000 ? 1 : value < 10_000 ? 100 : 1000
+  const amount = unit === 'ms' ? formatResultDuration(value - (value % step), isShort) : formatCount(value, noun).trim()
   return atLeast && value > 0 ? `at least ${amount}` : amount
 }
 
@@ -108,17 +110,19 @@ export const figureOf = (results: Results, id: string, variant: number): string 
   results.readings[variant][id]?.figure.replace('#', amountOf(results, id, variant)) ?? ''
 
 /** A problem is neutral if another variant has twice as much of it. A good result is neutral next to a failure. */
-export function toneOf({ readings }: Results, id: string, variant: number): ResultTone {
+export function toneOf({ scenario, readings }: Results, id: string, variant: number): ResultTone {
   const reading = readings[variant][id]
   if (!reading) return 'plain'
   if (reading.tone) return reading.tone
+  const { better } = labOf(scenario).measures[id]
+  const occurs = reading.value > 0 && better === 'less' && reading.predicate.includes('#')
   const hasFailure = Object.values(readings[variant]).some((each) => each?.severity === 'failure')
-  if (reading.severity === 'none' || reading.severity === 'ordinary') return hasFailure ? 'plain' : 'good'
+  if (reading.severity === 'none' || reading.severity === 'ordinary') return hasFailure || occurs ? 'plain' : 'good'
   const isSmaller = readings.some((each) => (each[id]?.value ?? 0) >= 2 * reading.value && reading.value > 0)
   return reading.severity === 'problem' && isSmaller ? 'plain' : 'bad'
 }
 
-/** The result of each variant for its band: the main measure, and the most serious other one. */
+/** The result of each variant: the main measure, and the most serious other one. */
 export function shortResultsOf(run: Run): readonly ShortResult[] {
   const main = measureOf(run)
   return run.traces.map((trace, variant) => {
@@ -147,32 +151,6 @@ const stopReasons: { readonly [reason in RunEndReason]: string } = {
 export const formatMeasured = ({ unit }: Measure, value: number): string =>
   unit === 'ms' ? formatMillis(value) : formatNumber(value)
 
-/** How the main measure of the second variant differs from that of the first: `110,807 ms less`, `equal`. */
-export function describeDifference(run: Run, first: number, second: number): string {
-  const id = measureOf(run)
-  const [a, b] = [run.readings[first][id], run.readings[second][id]]
-  if (!a || !b || isStopped(run, first) || isStopped(run, second)) return 'not comparable'
-  const isEqualElsewhere = Object.entries(run.readings[first]).every(
-    ([other, reading]) => differenceOf(reading, run.readings[second][other]) === 0,
-  )
-  if (a.atLeast && b.atLeast) return 'open in both'
-  if (a.value === b.value && a.atLeast === b.atLeast && a.predicate === b.predicate)
-    return isEqualElsewhere ? 'equal' : 'equal on this measure'
-
-  const [low, high] = a.value < b.value ? [a, b] : [b, a]
-  // The time until a failure and the time until a success are different things.
-  const isOtherEnd =
-    [a, b].every(({ severity }) => severity !== 'none') &&
-    differenceOf(a, b) === 2 &&
-    a.predicate !== b.predicate &&
-    !high.atLeast
-  if (low.atLeast || isOtherEnd || a.value === b.value) return 'a different outcome'
-  const amount = high.noun
-    ? formatCount(high.value - low.value, high.noun)
-    : formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
-  return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : high.noun ? 'fewer' : 'less'}`
-}
-
 export const isBad = (reading: Reading | undefined): boolean => rankOf(reading) >= severities.indexOf('problem')
 
 /** The variants that a link or file compares: those of its view, or else the default. */
@@ -180,3 +158,7 @@ export function comparedOf(results: Results): Compared {
   const pair = results.scenario.view?.overlay ?? results.scenario.view?.compared
   return pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(results)
 }
+
+/** A single failed record has no severity of its own, because its time has it. */
+export const isProblem = ({ unit }: Measure, reading: Reading | undefined): boolean =>
+  isBad(reading) || (unit === 'count' && reading?.severity === 'none' && reading.value > 0)

@@ -21,12 +21,8 @@ export type VariantResult = {
   readonly word?: string
   /** The row at which the headline was reached, or -1 if it never was. */
   readonly row: number
-  /** A short summary of how the headline was reached. */
-  readonly sentence: RichTextParts
-  /** What the caller saw, such as `TimeoutException at 60 s`. Empty if no caller waited. */
-  readonly caller: RichTextParts
-  /** Undefined if the outcome is not known. */
-  readonly tone: 'good' | 'bad' | undefined
+  /** Sentences about counts and mechanisms that no measure has. An empty one is left out. */
+  readonly facts: readonly RichTextParts[]
 }
 
 /**

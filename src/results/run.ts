@@ -1,9 +1,12 @@
 // A finished run of all variants. Everything that is shown or exported is computed from it.
 
+import { memoize } from '../core/memoize.ts'
+import type { Trace } from '../core/trace/trace.ts'
 import type { LabModel } from '../labs/model.ts'
 import type { Outcome } from '../runs/outcome.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
+import type { Wait } from './wait.ts'
 
 export type Run = Outcome & {
   readonly model: LabModel
@@ -16,3 +19,9 @@ export type Run = Outcome & {
 /** Whether a variant's run ended early, at a limit or with an exception, before its outcome was known. */
 export const isStopped = ({ traces, progress }: Run, variant: number): boolean =>
   traces[variant].ended !== 'until' && !('settledAt' in progress[variant])
+
+const waitsOfTrace = memoize(
+  (trace: Trace, { model, scenario }: Run, variant: number) => model.waits?.(trace, scenario, variant) ?? [],
+)
+
+export const waitsIn = (run: Run, variant: number): readonly Wait[] => waitsOfTrace(run.traces[variant], run, variant)

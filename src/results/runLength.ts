@@ -1,9 +1,11 @@
 // Says when a run ends before its outcome is known, and what a longer run shows.
 
+import type { Readings } from '../core/measure.ts'
 import { formatDuration, formatPreciseDuration } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
 import type { Measured } from '../runs/outcome.ts'
 import { isSettled } from '../runs/outcome.ts'
+import { faultsEndOf } from '../scenario/compile.ts'
 import { limits } from '../scenario/scenario.ts'
 import { headlineText, sentenceOf } from './headline.ts'
 import { isBad, rankOf } from './measures.ts'
@@ -40,6 +42,30 @@ export function isOutcomeKnown(run: Run, variant: number): boolean {
 export const endsTooEarly = (run: Run): boolean =>
   run.longer !== undefined && run.traces.some((_, variant) => !isOutcomeKnown(run, variant))
 
+/** Whether a longer run has a more serious problem. */
+const worsensLater = ({ readings, longer }: Run): boolean =>
+  readings.some((now, variant) =>
+    Object.keys(now).some((id) => rankOf(longer?.readings[variant][id]) > Math.max(1, rankOf(now[id]))),
+  )
+
+/** Whether all that is open at the end never ends. The table says so, and a longer run adds nothing. */
+export function isEndless(run: Run): boolean {
+  const { progress, until } = run.longer ?? run
+  const isOverdue = progress.map((each) => 'tryUntil' in each && until >= each.tryUntil && each.tryUntil > 0)
+  const isTold = (readings: Readings, variant: number): boolean =>
+    Object.values(readings).some((each) => each?.isEndless) ||
+    (isOverdue[variant]
+      ? run.longer !== undefined && !changesResult(run, variant)
+      : 'settledAt' in progress[variant] && Object.values(readings).every((each) => !each?.atLeast))
+  return isOverdue.includes(true) && !worsensLater(run) && run.readings.every(isTold)
+}
+
+/** Whether only the last records of a stream are on their way, after all faults are over. */
+export const endsInStream = (run: Run): boolean =>
+  !worsensLater(run) &&
+  faultsEndOf(run.scenario) <= run.until &&
+  run.progress.every((each, variant) => isOutcomeKnown(run, variant) || ('isRoutine' in each && each.isRoutine))
+
 /** Sentences about an outcome that is open when the run ends. Undefined if it is known. */
 export function runLengthNote(run: Run, compared: Compared): string | undefined {
   const { scenario, longer, until } = run
@@ -59,11 +85,9 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const length = formatRunLength(longer.until)
   const stillOngoing = describeOngoing(run, longer)
   const later = headlineText({ sentence: sentenceOf({ scenario, readings: longer.readings }, compared) })
+  if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
   if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
-  const isNew = longer.readings.some((each, variant) =>
-    Object.keys(each).some((id) => rankOf(each[id]) > Math.max(1, rankOf(run.readings[variant][id]))),
-  )
-  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${isNew ? ` ${later}.` : ''}`
+  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${worsensLater(run) ? ` ${later}.` : ''}`
 }
 
 /** `45 s`, `15 min`, `2 h 10 min`. */

@@ -16,17 +16,18 @@ import { faultDetails } from '../scenario/faultTexts.ts'
 import { shownTitle } from '../scenario/findPreset.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
-import type { VariantAnalysis } from './analysis.ts'
 import { describeStep } from './analysis.ts'
+import { caveatsOf, lengthWarningOf } from './caveats.ts'
+import { describeDifference, detailsOf } from './details.ts'
 import { headlineOf, headlineText } from './headline.ts'
 import { formatInstantIn } from './instants.ts'
-import { comparedOf, describeDifference, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
+import { comparedOf, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
 import { notableRows } from './notableEvents.ts'
-import { reasonOf } from './reason.ts'
 import { describeReleaseBasis } from './releaseBasis.ts'
 import type { VariantResult } from './result.ts'
 import type { Run } from './run.ts'
-import { formatRunLength, runLengthNote } from './runLength.ts'
+import { formatRunLength } from './runLength.ts'
+import { howTestedOf, tableTextOf } from './tableText.ts'
 import { variantName } from './variantNames.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
@@ -38,7 +39,7 @@ export const transcript = (run: Run): string => [...transcriptLines(run, { event
 type TranscriptOptions = {
   /** Without them, each fault and variant has one line. */
   readonly events?: boolean
-  /** A line to follow the reason. */
+  /** A line to follow the caveats. */
   readonly referral?: string | undefined
 }
 
@@ -64,15 +65,23 @@ function* terminated(lines: readonly string[]): Iterable<string> {
 function headerLines(run: Run, referral: string | undefined): string[] {
   const { scenario } = run
   const compared = comparedOf(run)
-  const chance = run.analysis?.details?.chance
-  const headline = headlineOf(run, compared)
-  const note = runLengthNote(run, compared)
+  const rows = tableTextOf(run).map((row) => row.map(toPlainText))
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
+  const caveats = [...caveatsOf(run, compared).map(toPlainText), referral, lengthWarningOf(run, compared)].flatMap(
+    (text) => text ?? [],
+  )
+  const tested = howTestedOf(run, compared)
   return [
-    headlineText(headline),
-    toPlainText(reasonOf(run, compared)),
-    ...(referral ? [referral] : []),
-    ...(chance ? [chance] : []),
-    ...(note ? [note] : []),
+    headlineText(headlineOf(run, compared)),
+    '',
+    ...rows.map((row) =>
+      row
+        .map((cell, column) => cell.padEnd(widths[column]))
+        .join('   ')
+        .trimEnd(),
+    ),
+    ...(caveats.length > 0 ? ['', ...caveats] : []),
+    ...(tested.length > 0 ? ['', '== How this was tested', ...tested] : []),
     '',
     '== Scenario',
     ...describeScenario(run),
@@ -146,20 +155,20 @@ function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): strin
 }
 
 function resultLines(run: Run): string[] {
-  const { scenario, model, traces } = run
+  const { scenario, traces } = run
   const { measures } = labOf(scenario)
   const ids = Object.keys(measures)
   const main = measureOf(run)
-  const results = traces.flatMap((trace, variant) => {
+  const results = traces.flatMap((_, variant) => {
     const values = ids.flatMap((id) => {
       const reading = run.readings[variant][id]
       return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measures[id], reading.value)}` : []
     })
     return [
       `${variantName(scenario, variant)}: ${shortResultsOf(run)[variant].figure}`,
-      ...resultParagraphs(model.resultOf(trace, scenario, variant)).map((text) => `  ${text}`),
+      ...detailsOf(run, variant).map((text) => `  ${toPlainText(text)}`),
       `  Measures: ${values.join('; ')}`,
-      ...analysisLines(run.analysis?.details?.variants[variant]),
+      ...analysisLines(run, variant),
     ]
   })
   const differences = traces.slice(1).map((_, first) => {
@@ -174,12 +183,12 @@ function resultLines(run: Run): string[] {
   ]
 }
 
-function analysisLines(analysis: VariantAnalysis | undefined): string[] {
-  if (!analysis) return []
-  const { cause, range, changes } = analysis
+function analysisLines({ analysis }: Run, variant: number): string[] {
+  const [main] = Object.values(analysis?.answers[variant].explanations ?? {})
+  const changes = analysis?.advice?.[variant] ?? []
   return [
-    ...(cause.kind === 'none' ? [] : [`  Cause (${cause.kind}): ${cause.inputs.join(', ')}`]),
-    ...(range ? [`  Other runs: ${range}`] : []),
+    ...(main ? [`  Why: ${toPlainText(main.sentence)} ${main.conclusion ?? ''}`.trimEnd()] : []),
+    ...(main && main.cause.kind !== 'none' ? [`  Cause (${main.cause.kind}): ${main.cause.inputs.join(', ')}`] : []),
     ...(changes.length > 0 ? ['  What to set:'] : []),
     ...changes.flatMap(({ settings, result, verified, costs }) => [
       `    ${settings.map((each) => `${each.id} ${describeStep(each)}`).join(', ')}: ${result}.${verified ? ` ${verified}` : ''}`,
@@ -187,10 +196,6 @@ function analysisLines(analysis: VariantAnalysis | undefined): string[] {
     ]),
   ]
 }
-
-/** The paragraphs of a result as plain text. */
-export const resultParagraphs = ({ sentence, caller }: VariantResult): string[] =>
-  [sentence, caller].flatMap((text) => (text.length > 0 ? toPlainText(text).replace(/\.?$/, '.') : []))
 
 /** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
 export function formatFigure({ headline, unit, of = '', word }: VariantResult): string {

@@ -6,22 +6,35 @@ import { clipRange } from '../core/range.ts'
 import type { InitialView } from '../labs/engine.ts'
 import { labOf } from '../labs/index.ts'
 import { isFaultEnabledIn } from '../scenario/variantWorld.ts'
-import { nameCompared } from './headline.ts'
-import { measureOf } from './measures.ts'
+import { topicsOf } from './headline.ts'
+import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
+import { waitsIn } from './run.ts'
+import { explainedIn } from './table.ts'
+import { partsOf, sharesOf } from './wait.ts'
 
 /** The lanes of one variant, and what to show first. */
 export type ShownVariant = { readonly group: LaneGroup; readonly opens?: InitialView | undefined }
 
 export type ShownRun = Run & { readonly variants: readonly ShownVariant[] }
 
-/** The event that the user should see first. It belongs to one of the compared variants. */
-export function initialEvent(run: ShownRun, compared: Compared): EventRef {
-  const [top] = topRankedVariants(run, compared)
-  if (top?.opens.row !== undefined) return { variant: top.variant, row: top.opens.row }
-  const { variants } = nameCompared(run.scenario, compared)
-  return run.model.firstEvent(run, measureOf(run), variants) ?? { variant: compared[0], row: 0 }
+/** The event that explains a measure: the lab's choice, the end of the longest part of its wait, or its own event. */
+export function keyRowOf(run: Run, variant: number, id: string): number {
+  const { row = -1, fails } = run.readings[variant][id] ?? {}
+  const longest = fails ? undefined : sharesOf(partsOf(waitsIn(run, variant), id)).at(0)
+  return Math.max(0, run.model.keyRow?.(run.traces[variant], run.scenario, variant, id) ?? longest?.row ?? row)
+}
+
+/** The event that the user should see first: that of the headline's problem, in the compared variant that has more of it. */
+export function initialEvent(run: Run, [first, second = first]: Compared): EventRef {
+  const { main = measureOf(run), contrasted = main } = topicsOf(run, [first, second]) ?? {}
+  const [a, b] = [first, second].map((each) => run.readings[each][contrasted])
+  const variant =
+    (rankOf(b) - rankOf(a) || differenceOf(a, b) * ((b?.value ?? 0) - (a?.value ?? 0))) > 0 ? second : first
+  const explained = explainedIn(run, variant)
+  const id = isBad(run.readings[variant][main]) ? main : contrasted
+  return { variant, row: keyRowOf(run, variant, explained.includes(id) ? id : explained[0]) }
 }
 
 type RankedVariant = { readonly variant: number; readonly opens: InitialView }

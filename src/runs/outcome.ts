@@ -7,6 +7,7 @@ import type { Trace } from '../core/trace/trace.ts'
 import type { LabEngine, RunInput } from '../labs/engine.ts'
 import type { Plan } from '../scenario/compile.ts'
 import { limits } from '../scenario/scenario.ts'
+import { withLaterOutcome } from './laterOutcome.ts'
 
 /** What is measured in runs of one length. Lists have one entry per variant. */
 export type Measured = {
@@ -40,6 +41,11 @@ const GROWTH = 5
 const MAX_EXTENDED_ROWS = 60_000
 
 export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
+  const outcome = yield* runWithLonger(engine, plan)
+  return { ...outcome, readings: withLaterOutcome(outcome, outcome.longer ?? outcome) }
+}
+
+function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const { until, inputs, openInputs } = plan
   if (until === 'auto') return yield* runUntilSettled(engine, plan, inputs, SHORTEST_RUN_MS)
   const attempt = yield* runFor(engine, plan, inputs, until)

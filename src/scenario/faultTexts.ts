@@ -1,12 +1,13 @@
 // Describes faults in words.
 
+import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
-import { formatOrdinal, withArticle } from '../core/text/grammar.ts'
+import { formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
 import { labOf } from '../labs/index.ts'
 import { faultHasDuration, faultKindOf, faultLabel, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { messageLabel } from './faults.ts'
-import type { Node } from './scenario.ts'
+import type { Node, Scenario } from './scenario.ts'
 
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 
@@ -64,3 +65,23 @@ export function describeFault(fault: Fault, nodes: readonly Node[], lab: string)
 export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
   describeFault(fault, nodes, lab) +
   (formatFaultInterval(fault, lab) === '' && !faultWordingOf({ lab }, fault.kind) ? ' from 0 s' : '')
+
+const MAX_NAMED_FAULTS = 2
+
+/** A clause such as `broker 1 drops all packets, and so does broker 2`. Empty without faults. */
+export function describeFaults({ world, lab }: Scenario, indexes: readonly number[]): string {
+  const groups = groupBy(
+    indexes.map((index) => world.faults[index]),
+    (fault) => JSON.stringify({ ...fault, on: true, node: fault.kind === 'lose message' ? fault.node : 0 }),
+  )
+  const clauses = [...groups.values()].slice(0, MAX_NAMED_FAULTS).map(([first, ...others]) => {
+    const hosts = others.map(({ node }) => hostName(node, world.nodes, lab))
+    const who = hosts.length > 3 ? `${hosts.length} others` : formatList(hosts)
+    return (
+      describeFault(first, world.nodes, lab) +
+      (others.length > 0 ? `, and so ${others.length > 1 ? 'do' : 'does'} ${who}` : '')
+    )
+  })
+  const more = [...groups.values()].slice(MAX_NAMED_FAULTS).flat().length
+  return clauses.join(', and ') + (more > 0 ? `, with ${formatCount(more, 'more fault')}` : '')
+}

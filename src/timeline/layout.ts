@@ -52,7 +52,7 @@ export type LayoutOptions = {
 /** The margin to the right of the plot. */
 export const RIGHT_MARGIN = 16
 // The following sizes are in pixels at the default font size.
-const HEADER_HEIGHT = 44
+const HEADER_HEIGHT = 30
 const NARROW_LEFT_MARGIN = 16
 /** In an overlay, each name starts with a marker for its variant. */
 const MARKER_WIDTH = 16

@@ -3,7 +3,7 @@
 import type { Measure, Reading } from '../core/measure.ts'
 import { labOf } from '../labs/index.ts'
 import type { LabModel } from '../labs/model.ts'
-import { isBad, rankOf } from '../results/measures.ts'
+import { isProblem, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type Case, Cases } from './cases.ts'
@@ -26,10 +26,6 @@ const NOTABLE_MS = 250
 /** The events of the cases of one scenario. */
 const EVENTS = 50_000
 const MIN_CASES = 2
-
-/** A single failed record has no severity of its own, because its time has it. */
-export const isProblem = ({ unit }: Measure, reading: Reading | undefined): boolean =>
-  isBad(reading) || (unit === 'count' && reading?.severity === 'none' && reading.value > 0)
 
 /** A wait that succeeds is better than one that fails, however long it takes. One that does not end is the worst. */
 export const endingOf = (reading: Reading | undefined): number =>

@@ -31,10 +31,13 @@ export class Tester {
   /** The number of trials that were run to their end, and of those that the budget or a limit did not allow. */
   runs = 0
   skipped = 0
+  /** The searches for the causes of several measures try many of the same changes. */
+  private readonly known = new Map<string, Measurement | undefined>()
 
   constructor(
     readonly model: LabModel,
-    readonly length: Length,
+    /** That of the next trials. */
+    public length: Length,
     /** The events of the variant's own run. */
     readonly cost: number,
     private budget: number,
@@ -47,6 +50,14 @@ export class Tester {
 
   /** A measurement is undefined if the budget is used up, or if its run reaches a limit. */
   *measure(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
+    const keys = cases.map((each) => JSON.stringify([each, this.length]))
+    const missing = [...keys.keys()].filter((n) => !this.known.has(keys[n]))
+    const results = yield* this.run(missing.map((n) => cases[n]))
+    for (const [n, index] of missing.entries()) this.known.set(keys[index], results[n])
+    return keys.map((key) => this.known.get(key))
+  }
+
+  private *run(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
     const found: (Measurement | undefined)[] = []
     const maxEvents = Math.max(TRIAL_FACTOR * this.cost, MIN_TRIAL_EVENTS)
     while (found.length < cases.length && this.allows(1)) {
@@ -60,7 +71,7 @@ export class Tester {
     const finished = found.filter(Boolean).length
     this.runs += finished
     this.skipped += cases.length - finished
-    return cases.map((_, n) => found[n])
+    return found
   }
 }
 

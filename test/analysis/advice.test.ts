@@ -64,7 +64,7 @@ test.each([
   ['controller-crash', { [FETCH]: 1500 }, false, /If the leader pauses for 1.4 s.*election/],
   ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
 ])('the first entry for %s is %j', { timeout: 60_000 }, (name, set, avoids, cost) => {
-  const scenario = parse(readFileSync(new URL(`advice/${name}.json`, import.meta.url), 'utf8'))
+  const scenario = parse(readFileSync(new URL(`answers/${name}.json`, import.meta.url), 'utf8'))
   const [first] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect([first.set, 'advice' in first]).toEqual([set, avoids])
   expect(first.cost ?? '').toMatch(cost)
@@ -77,7 +77,7 @@ test('a problem that only a later fault causes is stated, and the runs are not s
   })
   const { chance, variants } = reportOf(analyzed(runScenario(scenario)))
   expect(variants[0].measures.elections.value).toBe(0)
-  expect(chance).toMatch(/^Over 100 seeds and fault times.* in \d+ of 100/)
+  expect(chance).toMatch(/over 100 seeds and fault times.* in \d+ of 100/)
 })
 
 test('the checks cover every leader, and their margin accounts for the request timeout', () => {
@@ -147,6 +147,6 @@ test('with jitter, a halved setting is confirmed although larger changes of othe
 })
 
 test('a producer that cannot keep up gets more throughput, not more time', () => {
-  const [{ changes }] = analyzed(runOf(presetScenario('fast-producer'))).analysis.details.variants
+  const [changes] = analyzed(runOf(presetScenario('fast-producer'))).analysis.advice
   expect(changes.map(({ settings }) => settings[0].id)).toEqual(['batch.size'])
 })

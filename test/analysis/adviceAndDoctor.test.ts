@@ -39,7 +39,7 @@ test.each(labs)(
   async ({ name }) => {
     const added = []
     for (const { id, scenario } of allPresets.filter((preset) => preset.scenario.lab === name))
-      for (const [variant, { changes }] of analyzedPreset(scenario).analysis.details.variants.entries())
+      for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())
         for (const { apply, settings, label } of changes) {
           const keys = settings.map((setting) => setting.id)
           const after = await objectionsTo(apply(scenario, variant), variant, keys)

@@ -10,7 +10,7 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 
 test.each([
-  ['majority-down', /to 31 s.*1 of 3 voters.*majority.*No timeout helps/],
+  ['majority-down', /to 31 s.*1 of 3 voters.*majority.*No timeout shortens/],
   ['backoff-blamed-for-outage', /stops from 1 s to 61 s.*length of the fault/],
   ['timeout-blamed-for-pause', /pauses from 500 ms to 40 s.*length of the fault/],
 ])('the length of a fault decides: %s', (name, facts) => {
@@ -45,15 +45,15 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /^A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\. The result is about the same without a fault\.$/,
+    /A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.$/,
   ],
   [
     'not-enough-replicas',
     0,
     'delivery.timeout.ms',
-    /^The broker rejects every attempt with NOT_ENOUGH_REPLICAS until delivery.timeout.ms.*only delays/,
+    /The broker rejects every attempt with NOT_ENOUGH_REPLICAS until delivery.timeout.ms.*only delays/,
   ],
-  ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*depends on chance.* \d+ of 100/],
+  ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {
   const { reason, variants } = analyze(scenarioOf(name))
   expect(variants[variant].cause.kind).toBe('setting')
@@ -62,8 +62,8 @@ test.each([
 })
 
 test.each([
-  ['lucky-first-broker', /Kafka 2.6, the client tries broker 3 first.*better with Kafka 2.6 in \d+ of 100/],
-  ['one-dead-server', /Kafka 2.3, the client tries broker 3 first.*Kafka 2.7, the client tries broker 1 first/],
+  ['lucky-first-broker', /Kafka 2.6: .*latency.*better with Kafka 2.6 in \d+ of 100/],
+  ['one-dead-server', /Kafka 2.3: .*latency.*Kafka 2.7: .*setup.timeout.ms/],
   ['pre-vote-blamed-for-chance', /with Kafka 4.4 in 48\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
@@ -81,9 +81,7 @@ test('the spread is that of plain runs with the seeds 1 to 100', () => {
     (_, n) => run({ ...scenario, seed: n + 1 }).variants[1].measures.metadata.value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[49], max: values[99] })
-  expect(chance).toMatch(
-    /6 ms to at least 150 s \(send\(\) failed after 60 s in \d+ of 100\) with Kafka 2.6, and 6 ms to 20 s/,
-  )
+  expect(chance).toMatch(/6 ms to over 150 s \(a failure in \d+ of 100 runs\) with Kafka 2.6, and 6 ms to 20 s/)
 })
 
 test('with the same first broker, the release decides', () => {
@@ -94,9 +92,9 @@ test('with the same first broker, the release decides', () => {
 })
 
 test.each([
-  ['unrelated-setting-hides-pre-vote', /Kafka 4.4.*pre-vote prevents an election/],
-  ['changed-default-not-named', /The default of linger.ms makes the difference: 0 with Kafka 3.9 and 5 with Kafka 4.0/],
-  ['rebalance-waits', /With Dynamic, .*wait for consumer 1 to finish its batch/],
+  ['unrelated-setting-hides-pre-vote', /Kafka 4.4.*pre-vote prevents an election/i],
+  ['changed-default-not-named', /Kafka 4.0: .*New default linger.ms=5/],
+  ['rebalance-waits', /Dynamic: .*group.instance.id=none/],
 ])('the difference that explains the gap is named: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(reason).toMatch(facts)
@@ -112,16 +110,17 @@ test('two timeouts that only help together are both named', () => {
     variants: [{ kafka: '3.9.1', config }],
   })
   expect(variants[0].cause.inputs.slice(0, 2).sort()).toEqual([FETCH, REQUEST])
-  expect(reason).toMatch(/matter together/)
+  expect(reason).toMatch(/fetch.timeout.ms=500 and .*request.timeout.ms=500/)
 })
 
 test('the range and the worst case of a failure are stated', () => {
-  const { chance } = analyze(
+  const { chance, variants } = analyze(
     fromLink(
       '#c1.e.dead.1&title=My+records&until=90000&partitions=3&topicKnown=no&c1.count=3&faults=2&f1=black-hole,1,0-25000&f2=black-hole,1,0&variants=2&v1.kafka=4.4&v1.delivery.timeout.ms=55000&v1.faults=2-off&v2.kafka=4.4&v2.delivery.timeout.ms=55000&v2.faults=1-off&selected=1,214.301d56f9',
     ),
   )
-  expect(chance).toMatch(/55 s to 65 s.*worst case.*115 s/)
+  expect(chance).toMatch(/worst case.*115 s/)
+  expect(variants[1].measures.slowest.range.max).toBeGreaterThan(64_000)
 })
 
 test('a large scenario says how much was tested', () => {
@@ -149,5 +148,5 @@ test('a setting that only moves a record into a fault is not its cause', () => {
     ),
   )
   expect(variants[0].cause.inputs).not.toContain('linger.ms')
-  expect(reason).toContain('With Kafka 2.8, the result comes before the fault starts.')
+  expect(reason).toMatch(/Kafka 2.8: .*latency/)
 })

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
 import { reportOf } from '../../src/export/report.ts'
 import { labOf } from '../../src/labs/index.ts'
 import { parse } from '../../src/library/index.ts'
@@ -113,9 +112,9 @@ const NUM_RUNS = Number(process.env.ANALYSIS_RUNS ?? 8)
 
 function analysisIn(scenario: Scenario) {
   const run = analyzed(runScenario(scenario))
-  expect(toPlainText(run.analysis.reason)).toMatch(/^\S.+[^. ]\.$/)
+  expect(reportOf(run).reason).toMatch(/^\S.+[^. ]\.$/)
   expect(JSON.stringify(reportOf(run))).not.toMatch(/undefined|NaN|Infinity|\[object/)
-  return { run, ...run.analysis.details.variants[0] }
+  return { run, cause: reportOf(run).variants[0].cause, changes: run.analysis.advice[0] }
 }
 
 const valuesOf = ({ readings }: Run) =>

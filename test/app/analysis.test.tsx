@@ -1,4 +1,4 @@
-// The tested reason, the spread and the changes on the page.
+// The tested table, the spread and the changes on the page.
 
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -12,6 +12,7 @@ import { toJson } from '../../src/export/json.ts'
 import { toMarkdownCard } from '../../src/export/markdown.ts'
 import { toMermaid } from '../../src/export/mermaid.ts'
 import { toSvg } from '../../src/image/svg.ts'
+import { tableOf } from '../../src/results/table.ts'
 import { transcript } from '../../src/results/transcript.ts'
 import { variantNamesOf } from '../../src/results/variantNames.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
@@ -41,18 +42,18 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const reason = () => document.querySelector('.reason')
-const tested = () => waitForWorker(() => expect(reason()).toHaveAttribute('aria-busy', 'false'))
+const table = () => document.querySelector('.answer-table')
+const tested = () => waitForWorker(() => expect(table()).toHaveAttribute('aria-busy', 'false'))
 
 test('no cause is shown until it is tested, and an edit removes it', async () => {
   open('mute-broker')
-  expect(reason()).toHaveTextContent(/^Testing the cause…$/)
+  expect(table()).toHaveTextContent(/Testing…$/)
   await tested()
-  expect(reason()).toHaveTextContent(/delivery.timeout.ms=120000 ends the wait.*100 random seeds give the same result/)
+  expect(table()).toHaveTextContent(/no timeout in this release.*delivery.timeout.ms 120 s/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
-  expect(reason()).toHaveTextContent(/^Testing the cause…$/)
+  expect(table()).toHaveTextContent(/Testing…$/)
   await tested()
-  expect(reason()).toHaveTextContent('delivery.timeout.ms=60000')
+  expect(table()).toHaveTextContent('delivery.timeout.ms 60 s')
 })
 
 test('the worst run opens with a click', async () => {
@@ -61,12 +62,13 @@ test('the worst run opens with a click', async () => {
   const worst = Math.max(
     ...useAnalysis
       .getState()
-      .analysis.details.variants.slice(0, 2)
-      .map(({ spread }) => spread.max),
+      .analysis.answers.slice(0, 2)
+      .map(({ spreads }) => spreads.leaderless.max),
   )
   const timeAfterFault = () => currentScenario().until - currentScenario().world.faults[0].at
   const before = timeAfterFault()
-  fireEvent.click(screen.getByRole('button', { name: 'Show the worst run' }))
+  fireEvent.click(screen.getByText('How this was tested'))
+  fireEvent.click(await screen.findByText('Show the worst run'))
   expect(timeAfterFault() - before).toBe(0)
   expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
 })
@@ -82,6 +84,7 @@ test('an entry becomes a variant, in place of one that is not compared', async (
   open('thousand-at-200')
   const names = variantNamesOf(currentScenario())
   await click('Compare')
+  await act(() => vi.dynamicImportSettled())
   expect(variantNamesOf(currentScenario())).toEqual([
     names[0],
     `${names[1]}, fetch timeout 1 s`,
@@ -103,7 +106,8 @@ test('exports have the range over seeds', async () => {
   open('leader-cut-off')
   await tested()
   const snapshot = currentSnapshot()
-  const { range } = snapshot.analysis.details.variants[0]
+  const { range } = tableOf(snapshot).rows[snapshot.compared[0]].cells[0]
+  expect(range).toMatch(/^\d+ to \d+ ms$/)
   const plain = (text: string) => text.replace(/<br\/?>|<[^>]+>|\s+/g, ' ').replace(/ +/g, ' ')
   for (const text of [
     toMarkdownCard(snapshot),
@@ -114,4 +118,24 @@ test('exports have the range over seeds', async () => {
   ])
     expect(plain(text)).toContain(plain(range))
   expect([...toCsv(snapshot, {})][0]).toContain('cause,cause_inputs,runs,min,median,max,chance_decides')
+})
+
+test('Why opens on the headline’s problem, and a cell opens its own cause', async () => {
+  open('two-dead-of-three')
+  await tested()
+  const why = () => screen.getByRole('heading', { level: 2 })
+  expect(why()).toHaveTextContent('tcp_syn_retries=6')
+  fireEvent.click(screen.getByText('fails after 60 s'))
+  expect(why()).toHaveTextContent('max.block.ms=60000')
+  expect(document.querySelector('.why-when')).toHaveTextContent('Kafka 2.6 · 60 s')
+})
+
+test('the keyboard makes a column the measure of the headline, and another measure can be added', () => {
+  open('killed-or-frozen')
+  fireEvent.keyDown(screen.getByText('Writes stop'), { key: 'ArrowRight' })
+  fireEvent.keyDown(document.activeElement, { key: 'Enter' })
+  expect(currentScenario().measure).toBe('failed')
+  fireEvent.click(screen.getByLabelText('Add a column'))
+  fireEvent.click(screen.getByText('Broker sessions that expire'))
+  expect(screen.getByRole('columnheader', { name: 'Expired sessions' })).toBeVisible()
 })

@@ -4,6 +4,7 @@ import { act, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import Announcements from '../../src/app/frame/Announcements.tsx'
 import { describeEdit } from '../../src/app/frame/describeEdit.ts'
+import { Answer } from '../../src/app/results/Answer.tsx'
 import { changesOf } from '../../src/app/results/changes.ts'
 import { Faults } from '../../src/app/scenario/Faults.tsx'
 import { type Change, edit, endGesture } from '../../src/app/state/edits.ts'
@@ -11,7 +12,6 @@ import { variantResultsOf } from '../../src/app/state/results.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { redo, undo } from '../../src/app/state/undo.ts'
-import { VariantBand } from '../../src/app/timeline/VariantBand.tsx'
 import {
   addFault,
   addVariant,
@@ -110,12 +110,11 @@ test('adding or removing a variant does not change the others', () => {
   expect(changes()?.results).toEqual(['no change', 'no change'])
 })
 
-test('the effect is shown in the bands and at the fault, and is announced', async () => {
+test('the effect is shown in the table and at the fault, and is announced', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   render(
     <>
-      <VariantBand run={shown()} variant={0} />
-      <VariantBand run={shown()} variant={1} />
+      <Answer />
       <Faults />
       <Announcements />
     </>,

@@ -4,6 +4,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { Events } from '../../src/app/events/Events.tsx'
 import { lineAt, listEvents, matchingLines, noFilter } from '../../src/app/events/eventList.ts'
 import { edit } from '../../src/app/state/edits.ts'
+import { explainCell } from '../../src/app/state/explained.ts'
 import { appState, type Run } from '../../src/app/state/state.ts'
 import { editIntoLab } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
@@ -117,6 +118,7 @@ test('the arrow keys select events and move the cursor', async () => {
 })
 
 test('the list follows the cursor', () => {
+  explainCell(appState().run, 1, 'metadata')
   render(<Events />)
   act(() => seek(10_047))
   expect(chosen()).toHaveTextContent(/10.047/)

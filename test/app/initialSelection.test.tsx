@@ -21,10 +21,10 @@ function opensOn(id: string): [string | undefined, number] | undefined {
 }
 
 test.each<[string, string, string, number]>([
-  ['the record that expires without a response', 'mute-broker', 'CALLBACK', 120_000],
+  ['the request that never gets a response', 'mute-broker', 'SEND', 2],
   ['the record that expires unsent', 'delivery-budget', 'CALLBACK', 5001],
   ['the record that fails when the leader changes', 'leader-moves', 'CALLBACK', 10_100],
-  ['the first send() that fails on a full buffer', 'buffer-full', 'CALLBACK', 3100],
+  ['the first send() that blocks on a full buffer', 'buffer-full', 'AWAITS_MEMORY', 1100],
   ['the duplicate write', 'duplicates', 'APPENDED', 5002],
 ])('a run opens on %s', (_, id, kind, at) => {
   expect(opensOn(id)).toEqual([kind, at])
@@ -55,7 +55,7 @@ test.each<[id: string, opens: string]>([
   ['kip-279-fast-failover', 'A 14 ACKED_LOST'],
   ['stale-watermark-join', 'A 10 ACKED_LOST'],
   ['last-replica-standing', 'C 9 ACKED_LOST'],
-  ['eligible-leader-replicas', 'D 5 ELECTED'],
+  ['eligible-leader-replicas', 'C 4 WRITES_BLOCKED'],
   ['rolling-crashes', 'B 7 WRITES_BLOCKED'],
   ['elr-tolerance', 'B 10 ACKED_LOST'],
   ['unclean-two-failures', 'A 10 ACKED_LOST'],

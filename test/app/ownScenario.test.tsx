@@ -24,7 +24,7 @@ test('a producer delivers its records after a broker outage of 25 s, in 4 steps'
   await type('Until', '25 s')
   expect(shown().readings[0].failed.value).toBe(0)
   expect(headline()).toHaveTextContent('25 s')
-  expect(note()).toBeNull()
+  expect(note()).not.toHaveTextContent('run')
 })
 
 test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 5 steps', async () => {
@@ -35,7 +35,7 @@ test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 5 
   expect(headline()).toHaveTextContent(/27,9\d\d records/)
   expect(shown().readings[0].removals.value).toBeGreaterThan(0)
   expect(testedReason(shown())).toMatch(/\b480\b.*\b15\b/)
-  expect(note()).toHaveTextContent('does not settle')
+  expect(screen.getByRole('grid')).toHaveTextContent('so far')
 })
 
 test('a link that ends too early says what a longer run shows, and opens it', async () => {

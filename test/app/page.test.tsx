@@ -5,6 +5,7 @@ import { Header } from '../../src/app/frame/Header.tsx'
 import Help from '../../src/app/frame/Help.tsx'
 import { listenForShortcuts } from '../../src/app/frame/shortcuts.ts'
 import { edit } from '../../src/app/state/edits.ts'
+import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { describeCursor } from '../../src/app/timeline/cursor/cursorText.ts'
@@ -72,6 +73,7 @@ test('Space on a button does not also start playback', () => {
 })
 
 test('the cursor is described by its time and the last event', () => {
+  explainCell(appState().run, 1, 'metadata')
   seek(10_060)
   expect(cursorTime(appState())).toBe(10_060)
   expect(describeCursor(10_060)).toMatch(/^10\.1 s\. Kafka 2\.7, 13 ms earlier: \w/)

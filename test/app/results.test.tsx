@@ -6,8 +6,8 @@ import { Notices } from '../../src/app/frame/Notices.tsx'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
 import Results from '../../src/app/sections/Results.tsx'
-
 import { edit } from '../../src/app/state/edits.ts'
+import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { compareVariants } from '../../src/app/state/view/compared.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
@@ -30,11 +30,11 @@ const headline = () => screen.getByRole('heading', { level: 1 })
 const article = (name: string) => screen.getByRole('article', { name })
 const causes = () => within(screen.getByRole('list', { name: 'Causes' })).getAllByRole('listitem')
 
-test('the headline highlights both results, and the next line names no cause without a test', () => {
+test('the headline highlights both results, and the table names no cause without a test', () => {
   render(<Answer />)
   expect(headline()).toHaveTextContent(/^The client waits 131 s .*Kafka 2\.6, and 20 s with Kafka 2\.7$/)
   expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
-  expect(headline().nextElementSibling).toHaveTextContent(/broker 2\. The cause was not tested\.$/)
+  expect(headline().nextElementSibling).toHaveTextContent(/Kafka 2\.7 20 s 20 s 2 –$/)
 })
 
 test('an edit updates the headline and marks the title', () => {
@@ -47,7 +47,7 @@ test('an edit updates the headline and marks the title', () => {
 
 test('the detailed result of a variant has its time and what the caller saw', () => {
   render(<Results />)
-  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*TimeoutException after 60 s/)
+  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*send\(\) fails after 60 s/)
   expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
 })
 
@@ -59,7 +59,7 @@ test('the difference has an exact size', () => {
 test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
   render(<Results />)
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(article('Kafka 2.6')).toHaveTextContent('No metadata arrives within 25 s')
+  expect(article('Kafka 2.6')).toHaveTextContent('waits at least 25 s for metadata')
   expect(article('Difference')).toHaveTextContent('at least 4698 ms less')
   act(() => edit((scenario) => setUntil(scenario, 5000)))
   expect(article('Difference')).toHaveTextContent('open in both')
@@ -92,11 +92,12 @@ test('a number and its unit stay on one line', () => {
 test('a band selects the event behind its result', async () => {
   render(<VariantBand run={shown()} variant={1} />)
   await user().click(screen.getByRole('button'))
-  expect(cursorTime(appState())).toBeGreaterThan(20_000)
+  expect(cursorTime(appState())).toBe(10_047)
   expect(appState().selected?.variant).toBe(1)
 })
 
 test('Why shows the event, the deciding setting and the causes back to the fault', async () => {
+  explainCell(shown(), 1, 'metadata')
   render(<Why />)
   expect(screen.getByRole('heading')).toHaveTextContent(/setup timeout/)
   expect(document.querySelector('.deciding')).toHaveTextContent(
@@ -135,6 +136,7 @@ test('the time of a cause selects its event', async () => {
 })
 
 test('the selection stays on its event after an edit', () => {
+  explainCell(shown(), 1, 'metadata')
   render(<Why />)
   act(() => seek(10_047))
   const sentence = screen.getByRole('heading').textContent

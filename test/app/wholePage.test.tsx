@@ -51,12 +51,12 @@ describe('Connections', () => {
 
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
-    expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
+    expect(part('.deciding.by-kernel')).toHaveTextContent('tcp_syn_retries=6')
     await click(/more causes/)
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
     await click('Results in detail')
-    await click(/^2\sattempts/, within(await screen.findByRole('article', { name: 'Kafka 2.6' })))
-    expect(part('.deciding.by-kernel')).toHaveTextContent('tcp_syn_retries=6')
+    await click(/^2\sfailed attempts/, within(await screen.findByRole('article', { name: 'Kafka 2.7' })))
+    expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
   })
 
   test('disabling the faults removes the wait, and at most 4 variants can be added', async () => {
@@ -112,10 +112,10 @@ describe('Requests', () => {
   test('a behavior switch changes the result and is stored in the link', async () => {
     await click('Behavior of variant 3', await openForm())
     await choose('Batch expiry, variant 3', 'none')
-    expect(figures()[2]).toContain('pending')
+    expect(figures()[2]).toContain('never ends')
     await linkHas('v3.knob.producer.batchExpiry=none')
     await reload()
-    expect(figures()[2]).toContain('pending')
+    expect(figures()[2]).toContain('never ends')
     await click(/^Reset: Batch expiry/, await openAllSettings())
     expect(figures()[2]).toContain('120 s')
   })
@@ -163,12 +163,12 @@ describe('Replication', () => {
   async function openPartition(): Promise<void> {
     await openPage('c1.elr.1')
     if (!part('#partition .section-body:not(:empty)')) await click('Partition')
-    await waitFor(() => expect(part('.where')).toHaveTextContent('step 5 of 9'))
+    await waitFor(() => expect(part('.where')).toHaveTextContent('step 4 of 9'))
   }
 
   test('a step added by keyboard replaces the steps after the cursor', async () => {
     await openPartition()
-    for (let i = 0; i < 4; i++) await click('Previous step')
+    for (let i = 0; i < 3; i++) await click('Previous step')
     screen.getByRole('button', { name: 'B: fetch' }).focus()
     await userEvent.keyboard('{ArrowUp}')
     expect(screen.getByRole('button', { name: 'A: fetch' })).toHaveFocus()

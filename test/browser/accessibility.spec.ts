@@ -54,7 +54,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await page.getByRole('tab', { name: 'Events' }).click()
   for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
-  await expect(page.getByText('In other runs').first()).toBeVisible()
+  await expect(page.getByText('The wait ').first()).toBeVisible()
   await inBothThemes(page, () => expectAccessible(page, '.scenario-card', '.side-card', '.sections'))
 })
 

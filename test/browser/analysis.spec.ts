@@ -7,8 +7,9 @@ import { test } from './sharedTab.ts'
 test('the start page names its cause, and its worst run opens with a click', async ({ page }) => {
   await openLab(page)
   await expect(await tested(page)).toContainText(
-    /drops all packets.*tcp_syn_retries=6.*setup\.timeout\.ms=10000.*Over 100 random seeds/,
+    /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s10\ss.*KIP-601/,
   )
+  await page.getByRole('button', { name: 'How this was tested' }).click()
   await page.getByRole('button', { name: 'Show the worst run' }).click()
   await expect(headline(page)).toContainText(/(393|at least \d+)\ss/)
 })
@@ -28,7 +29,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
 
 test('an entry opens the sweep of its setting', async ({ page }) => {
   await openLab(page)
-  await page.getByRole('button', { name: 'Find the safe range' }).click()
+  await page.getByRole('button', { name: 'Find the safe range' }).last().click()
   await expect(headline(page)).toContainText(/holds/)
   await expect(page.locator('.sweep-form').first()).toBeVisible()
 })

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
+import { expectAccessible, figure, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -10,12 +10,13 @@ test('a broker that is stopped in the picture is a fault in the link, and the em
   page,
 }) => {
   await openLab(page)
+  await figure(page, 'Kafka 2.7').click()
   await page.getByRole('tab', { name: 'Cluster' }).click()
   await cluster(page, 'Kafka 2.7').getByRole('button', { name: 'Broker 3: not tried' }).click()
   await expectAccessible(page, '.timelines')
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await pictured(page)
-  await expect(headline(page)).toContainText('at least')
+  await expect(headline(page)).toContainText('never')
   await expect.poll(() => page.url()).toMatch(/stop,3,1004\d.*tab=cluster/)
 
   await page.goto(page.url().replace('#', '?embed#'))

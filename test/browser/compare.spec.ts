@@ -66,9 +66,9 @@ test('Enter goes to the first difference from the View menu, and to a result fro
   await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
   await band(page, NEW).getByRole('button').press('Enter')
-  await expect(clock(page)).toHaveText('20.302 s')
+  await expect(clock(page)).toHaveText('10.047 s')
   await band(page, OLD).getByRole('button').press('Enter')
-  await expect(clock(page)).toHaveText('262.208 s')
+  await expect(clock(page)).toHaveText('131 s')
 })
 
 test('an overlay draws both variants in one group, and a mark selects its own variant', async ({ page }) => {

@@ -7,7 +7,7 @@ test.beforeEach(holdTrials)
 test('a slow batch shows its consumer, and a longer poll interval keeps it in the group', async ({ page }) => {
   await openLab(page, 'c1.slow-batch.1')
   const names = page.locator('.timeline-group').first().locator('.timeline-name')
-  await expect(headline(page)).toContainText(/3357\sms/)
+  await expect(headline(page)).toContainText(/3\.4\ss/)
   await expect(names.filter({ hasText: 'Consumer' })).toHaveText(['Consumer 2'])
   await expectAccessible(page, '.timeline')
 

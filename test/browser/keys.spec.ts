@@ -88,7 +88,7 @@ test('Space plays and pauses, and the playhead describes its position', async ({
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /\d\sm?s\. Kafka 2\.7/)
+  await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuetext', /\d\sm?s\. Kafka 2\.6/)
 })
 
 test('the search key opens the Events tab, and arrow keys switch tabs', async ({ page }) => {
@@ -140,7 +140,7 @@ test('the first Tab reaches the skip link, and Enter follows a link in the resul
   await page.keyboard.press('Tab')
   await expect(page.locator('.answer').getByRole('button').first()).toBeFocused()
   const results = await openSection(page, 'Results in detail')
-  await results.getByRole('button', { name: '2 attempts' }).first().press('Enter')
+  await results.getByRole('button', { name: '2 failed attempts' }).first().press('Enter')
   await expect(page.locator(clock)).toContainText('131')
 })
 

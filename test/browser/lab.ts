@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
+import { capitalize } from '../../src/core/text/grammar.ts'
 
 /** Opens a link and waits until the timeline is drawn. */
 export async function openLab(page: Page, link = ''): Promise<void> {
@@ -46,15 +47,15 @@ export async function holdTrials({ page }: { page: Page }): Promise<void> {
 
 export const releaseTrials = (page: Page) => page.evaluate(() => globalThis.releaseTrials?.())
 
-/** Waits until the result is tested, and returns its reason. */
+/** Waits until the result is tested, and returns its table. */
 export async function tested(page: Page): Promise<Locator> {
   await releaseTrials(page)
-  const reason = page.locator('.reason[aria-busy=false]')
-  await reason.waitFor()
-  return reason
+  const table = page.locator('.answer-table[aria-busy=false]')
+  await table.waitFor()
+  return table
 }
 
-/** Waits until the lanes stay where they are. The tested reason can take more lines, which moves them. */
+/** Waits until the lanes stay where they are. Many causes can take more lines, which moves them. */
 export async function settled(page: Page): Promise<void> {
   await pictured(page)
   if (!(await page.evaluate(() => Boolean(globalThis.releaseTrials)))) await tested(page)
@@ -70,8 +71,11 @@ export const headline = (page: Page) => page.locator('h1')
 export const band = (page: Page, variant: string) =>
   page.locator('.band', { has: page.getByText(variant, { exact: true }) })
 
-/** The result in a variant's band. It has non-breaking spaces, so a regular expression needs `\s`. */
-export const figure = (page: Page, variant: string) => band(page, variant).locator('.band-result > strong')
+/** The value of the headline's measure in a variant. */
+export const figure = (page: Page, variant: string) =>
+  page
+    .locator('.answer-table tr', { has: page.getByText(capitalize(variant), { exact: true }) })
+    .locator('.main > :first-child')
 
 /** Clicks an entry of the main menu. */
 export async function chooseFromMenu(page: Page, name: string): Promise<void> {

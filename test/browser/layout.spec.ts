@@ -113,10 +113,10 @@ for (const viewport of [
       }
     })
 
-    test('a band has room for the previous result after an edit', async ({ page }) => {
+    test('the table has the previous result after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.band small').first()).toContainText('before: no elections')
+      await expect(page.locator('.answer-table th small').first()).toContainText('before: no elections')
       await expectBandsFit(page)
     })
 
@@ -221,7 +221,7 @@ test.describe('on a phone', () => {
       await expectBandsFit(page)
       await expectNoHorizontalScroll(page)
     }
-    await expect(page.locator('.band strong').first()).toHaveText(/^1\s.*lost/)
+    await expect(page.locator('.answer-table .main').first()).toHaveText('1')
   })
 
   test('nothing scrolls sideways at 320 px after an edit, or with all sections open', async ({ page }) => {

@@ -49,7 +49,7 @@ for (const [link, ownPanel] of [
           document.documentElement.dataset.missing = panels.filter((panel) => !document.querySelector(panel)).join()
         }).observe(document, { childList: true, subtree: true })
       },
-      ['h1 em', '.band strong', '.scenario input', '.chain li', '.timeline canvas', ownPanel],
+      ['h1 em', '.answer-table .main', '.scenario input', '.chain li', '.timeline canvas', ownPanel],
     )
     await openLab(page, link)
     await expect(page.locator('html')).toHaveAttribute('data-missing', '')

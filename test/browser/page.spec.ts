@@ -30,7 +30,7 @@ test('the first screen shows the results, and the sections show their difference
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
   await expect(gap).toContainText(/241,906\sms less/)
-  await expect(page.getByText('In other runs')).toHaveText([/131\ss to/, /10\ss to 20\ss/])
+  await expect(page.locator('.answer-table .main small')).toHaveText([/131\ss to/, /10 to 20\ss/])
 })
 
 test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {

@@ -16,7 +16,7 @@ async function reportOf(name: string) {
 test('a quorum without a majority has no leader and no margin, in every format', async () => {
   const { variants, reason, measure } = await reportOf('majority-lost')
   expect(measure).toBe('leaderless')
-  expect(reason).toMatch(/1 of 3 voters.*no timeout helps/i)
+  expect(reason).toMatch(/1 of 3 voters.*no timeout shortens/i)
   for (const { result, measures } of variants) {
     expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
     expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
@@ -29,7 +29,7 @@ test('a group that is too slow falls behind', async () => {
   const { headline, reason, note, variants } = await reportOf('never-catches-up')
   expect(headline).toMatch(/^The group falls behind by 570 records per minute/)
   // The 300th record is being processed when the run ends.
-  expect(reason).toContain('processes 299 of 6000 records')
+  expect(reason).toContain('receives 10 records per second and can process 0.50')
   expect(note).toContain('the lag keeps growing')
   expect(variants[0].settled).toBe(false)
 })

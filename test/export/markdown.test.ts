@@ -24,9 +24,10 @@ test('a card has the headline, results, differences, link, version and date', ()
     `<a href="${snapshot.url}">Open this run</a> · Simulated with Timeout Lab ${version} on 2026-01-02`,
   )
   expect(tableOf(snapshot)).toEqual([
-    ['Variant', 'Kafka 2.6', 'Kafka 2.7'],
-    ['Result', '131 s', '20 s'],
-    ['Outcome', 'send() failed after 60 s', 'send() succeeded'],
+    ['Variant', 'Metadata wait', 'send() blocks', 'Failed attempts'],
+    ['Kafka 2.6', '131 s', 'fails after 60 s', '1'],
+    ['Kafka 2.7', '20 s', '20 s', '2'],
+    ['Differences', 'Kafka 2.6', 'Kafka 2.7'],
     ['Release', 'Kafka 2.6', 'Kafka 2.7'],
     ['socket.connection.setup.timeout.ms', 'not available', '10000'],
     ['socket.connection.setup.timeout.max.ms', 'not available', '127000'],
@@ -73,7 +74,8 @@ test.each(['=1+1|<b>x</b>', 'a\\|b `c` _d_ ~e~ &amp;', '![a](b) <!--', '@a\\|b w
   (name) => {
     const snapshot = runNamed(name)
     const asHtml = name.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
-    expect(tableOf(snapshot)[0]).toEqual(['Variant', asHtml, 'Kafka 2.7'])
+    expect(tableOf(snapshot)[1][0]).toBe(asHtml)
+    expect(tableOf(snapshot)[3]).toEqual(['Differences', asHtml, 'Kafka 2.7'])
     expect(render({ ...snapshot, url: undefined })).not.toMatch(/<(a |b>|em|del|img|!)/)
   },
 )

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { summaryOf } from '../../src/export/summary.ts'
 import { version } from '../../src/export/version.ts'
@@ -21,10 +22,10 @@ const drawn = (changes: Partial<Snapshot>): Document => parsed({ ...twoDead, ...
 for (const { name, presets } of labs) {
   test(`the image of the ${name} lab has its results, lanes, legend, differences and link as text`, () => {
     const snapshot = shownRun(presets[0].id)
-    const { title, headline, variants, differences } = summaryOf(snapshot)
+    const { title, headline, table, differences } = summaryOf(snapshot)
     const expected = [
       [title, headline, snapshot.url, `Timeout Lab ${version} on ${snapshot.date}`],
-      variants.flatMap((variant) => [variant.name, variant.figure]),
+      table.flat().map(toPlainText),
       differences.flatMap(({ label, values }) => [label, ...values]),
       snapshot.shown.flatMap(({ lanes }) => lanes.map((lane) => lane.name)),
       legendOf(snapshot.model, snapshot.shown).map(([, meaning]) => meaning),

@@ -109,15 +109,13 @@ test.each([
 })
 
 test.each([
-  [[3000, 9000], '3 s, 9 s'],
-  [[1005, 3000], '1005 ms, 3000 ms'],
-  [[1005, 10_000], '1 s, 10 s'],
-  [[20_302, 20_302, undefined], '20 s, 20 s'],
-  [[20_000, 20_302], '20 s, 20.3 s'],
-  [[20_302, 20_306], '20.302 s, 20.306 s'],
-  [[6, 131_112], '0.006 s, 131 s'],
-])('the durations %j have one unit: %s', (times, expected) =>
-  expect(times.flatMap((ms) => (ms === undefined ? [] : formatResultDuration(ms, times))).join(', ')).toBe(expected),
+  [6, '6 ms', '6 ms'],
+  [3000, '3 s', '3000 ms'],
+  [9156, '9.2 s', '9156 ms'],
+  [9990, '10 s', '9990 ms'],
+  [131_112, '131 s', '131 s'],
+])('%i ms are %s, or %s where milliseconds matter', (ms, ...texts) =>
+  expect([formatResultDuration(ms), formatResultDuration(ms, true)]).toEqual(texts),
 )
 
 test('a preset’s text is hidden when an edit removes its premise, and exports mark the edit', () => {

@@ -1,12 +1,14 @@
 // The wording of results and events, on the presets. test/stories has their data.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
+import { countWords, toPlainText } from '../../src/core/text/richText.ts'
 import { declarationOf, ruleOf } from '../../src/core/trace/trace.ts'
+import { reportOf } from '../../src/export/report.ts'
 import { labs } from '../../src/labs/index.ts'
 import { headlineOf, headlineText } from '../../src/results/headline.ts'
 import { comparedOf } from '../../src/results/measures.ts'
 import { notableRows } from '../../src/results/notableEvents.ts'
+import { tableTextOf } from '../../src/results/tableText.ts'
 import { normalizeSpaces, transcript } from '../../src/results/transcript.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
@@ -16,11 +18,22 @@ const presetsOf = (lab: string) => allPresets.filter(({ scenario }) => scenario.
 const expectLines = (lines: string[], file: string) =>
   expect(`${normalizeSpaces(lines.join('\n'))}\n`).toMatchFileSnapshot(`texts/${file}.txt`)
 
-test.each(labs)('the headlines and reasons of $name', { timeout }, async ({ name }) => {
+test.each(labs)('the headlines and tables of $name', { timeout }, async ({ name }) => {
   const lines = presetsOf(name).flatMap(({ id, scenario }) => {
     const run = analyzedPreset(scenario)
     expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
-    return [id, `  ${headlineText(headlineOf(run, comparedOf(run)))}`, `  ${toPlainText(run.analysis.reason)}`]
+    expect(countWords([reportOf(run).reason]), id).toBeLessThanOrEqual(50)
+    for (const { sentence, deciders } of run.analysis.answers.flatMap(({ explanations }) =>
+      Object.values(explanations),
+    )) {
+      expect(countWords(sentence), id).toBeLessThanOrEqual(25)
+      for (const { key = '' } of deciders) expect(toPlainText(sentence), id).toContain(key)
+    }
+    return [
+      id,
+      `  ${headlineText(headlineOf(run, comparedOf(run)))}`,
+      ...tableTextOf(run).map((row) => `  ${row.map(toPlainText).join(' | ')}`),
+    ]
   })
   await expectLines(lines, `${name}.answers`)
 })

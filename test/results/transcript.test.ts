@@ -15,7 +15,7 @@ test('repeated polls are collapsed, even with network events between them', () =
   expect(lines).toContain('10,047 ms  client    The client polled 197 times for up to 50 ms each.')
 })
 
-test('the headline and its reason come before the details', () => {
+test('the headline and its table come before the details', () => {
   const scenario = presetScenario('two-dead-of-three')
   expect(
     transcript(analyzed(runOf(scenario)))
@@ -25,10 +25,10 @@ test('the headline and its reason come before the details', () => {
     scenario.title,
     '',
     expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
-    expect.stringContaining('socket.connection.setup.timeout.ms'),
-    expect.stringMatching(/^Over 50 random seeds/),
     '',
-    '== Scenario',
+    expect.stringMatching(/^Variant +Metadata wait .* Decided by$/),
+    expect.stringMatching(/^Kafka 2.6 +131 s .*tcp_syn_retries=6/),
+    expect.stringMatching(/^Kafka 2.7 +20 s .*setup.timeout.ms 10 s/),
   ])
 })
 

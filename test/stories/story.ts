@@ -29,7 +29,7 @@ export function storyOf(run: Run): string {
     ...analysisLines(run, variant),
     ...eventLines(trace, run.readings[variant][measureOf(run)]?.row ?? -1, Math.floor(MAX_EVENTS / run.traces.length)),
   ])
-  const chance = run.analysis.details.chanceDecides ? ', chance decides' : ''
+  const chance = run.analysis.tested.chanceDecides ? ', chance decides' : ''
   return [`until ${run.until}, compares ${compared.join(' and ')} on ${measureOf(run)}${chance}`, ...variants, ''].join(
     '\n',
   )
@@ -47,14 +47,17 @@ function resultLines({ model, scenario, traces, readings }: Run, variant: number
   ]
 }
 
-function analysisLines({ analysis }: Run, variant: number): string[] {
-  const { cause, spread, changes } = analysis.details.variants[variant]
+function analysisLines(run: Run, variant: number): string[] {
+  const { explanations, spreads } = run.analysis.answers[variant]
+  const [spread, changes] = [spreads[measureOf(run)], run.analysis.advice[variant]]
   const describeChange = ({ settings, measure, verified, costs }) => {
     const worse = [...new Set(costs.flatMap(({ measures }) => measures))].map((id) => `, costs ${id}`).join('')
     return `set       ${settings.map(({ id, to }) => `${id}=${to}`).join(' ')}: ${verified ? 'avoids' : 'reduces'} ${measure}${worse}`
   }
   return [
-    `cause     ${[cause.kind, ...cause.inputs].join(' ')}`,
+    ...Object.entries(explanations).map(
+      ([id, { cause }]) => `cause     ${id}: ${[cause.kind, ...cause.inputs].join(' ')}`,
+    ),
     ...(spread ? [`spread    ${spread.min} to ${spread.max}, median ${spread.median}, ${spread.runs} runs`] : []),
     ...changes.map(describeChange),
   ]

@@ -5,25 +5,24 @@ import { analysisOf } from '../../src/analysis/analyze.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
+import { reasonOf } from '../../src/export/reason.ts'
 import type { Analysis } from '../../src/results/analysis.ts'
-import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
-import {
-  chooseCompared,
-  comparedOf,
-  measureOf,
-  measuresBySeverity,
-  shortResultsOf,
-} from '../../src/results/measures.ts'
-import { reasonOf } from '../../src/results/reason.ts'
+import { detailsOf } from '../../src/results/details.ts'
+import { headlineOf, headlineText } from '../../src/results/headline.ts'
+import { chooseCompared, comparedOf, measuresBySeverity, shortResultsOf } from '../../src/results/measures.ts'
 import type { Compared } from '../../src/results/result.ts'
 import type { Run } from '../../src/results/run.ts'
+import { initialEvent } from '../../src/results/view.ts'
 import { perform, runScenario, runTrialsHere } from '../../src/runs/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { variantAlone } from '../../src/trials/tester.ts'
-import { engineFor, modelOf } from './run.ts'
+import { engineFor, modelOf, runOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>
   modelOf(scenario).resultOf(trace, scenario, variant)
+
+export const detailsText = (scenario: Scenario, variant = 0) =>
+  detailsOf(runOf(scenario), variant).map(toPlainText).join(' ')
 
 /** The run with its analysis. */
 export const analyzed = (run: Run, compared: Compared = comparedOf(run)): Run => ({
@@ -31,15 +30,17 @@ export const analyzed = (run: Run, compared: Compared = comparedOf(run)): Run =>
   analysis: perform(analysisOf(run, compared)),
 })
 
-/** The tested reason. It stops the analysis as soon as that is final. */
-export function testedReason(run: Run, compared: Compared = chooseCompared(run)): string {
+export const testedReason = (run: Run, compared = chooseCompared(run)) => reasonOf(withTable(run, compared), compared)
+
+/** The run with its analysis, but without the advice. */
+export function withTable(run: Run, compared: Compared = chooseCompared(run)): Run {
   let analysis: Analysis | undefined
-  const experiment = analysisOf(run, compared, (found, isFinal) => {
-    if (isFinal) analysis = found
+  const experiment = analysisOf(run, compared, (found) => {
+    if (found.tested) analysis = found
   })
   let step = experiment.next([])
   while (!step.done && !analysis) step = experiment.next(runTrialsHere(step.value))
-  return toPlainText(reasonOf({ ...run, analysis }, compared))
+  return { ...run, analysis }
 }
 
 /** The headline of a scenario and its reason, as plain text. */
@@ -64,8 +65,7 @@ export const bandsLine = (run: Run) =>
     .map(({ figure, outcome }) => [figure, outcome].filter(Boolean).join(', '))
     .join(' | ')
 
-export const firstEventOf = (run: Run, compared: Compared = chooseCompared(run)) =>
-  run.model.firstEvent(run, measureOf(run), nameCompared(run.scenario, compared).variants)
+export const firstEventOf = (run: Run, compared: Compared = chooseCompared(run)) => initialEvent(run, compared)
 
 /** Checks the headline, the words for reasons and the first event of each variant and each pair, on each measure. */
 export function expectCompleteTexts(given: Run): void {
@@ -73,7 +73,8 @@ export function expectCompleteTexts(given: Run): void {
     [b],
     ...given.traces.slice(0, b).map((_, a): Compared => [a, b]),
   ])
-  const broken = /undefined|NaN|Infinity|object|#|\bever\b|−| {2}| [,.]|(?<![\d.,])1 (records|writes|replicas|times)/
+  const broken =
+    /undefined|NaN|Infinity|object|#|\bever\b(?! reads)|−| {2}| [,.]|(?<![\d.,])1 (records|writes|replicas|times)/
   for (const measure of [undefined, ...measuresBySeverity(given)]) {
     const run = { ...given, scenario: { ...given.scenario, measure } }
     expect(bandsLine(run)).not.toMatch(broken)
@@ -84,7 +85,7 @@ export function expectCompleteTexts(given: Run): void {
       const headline = headlineOf(run, pair)
       expect(`${headlineText(headline)}.`).toMatch(/^\S.+[^. ]\.$/)
       expect(headlineText(headline)).not.toMatch(broken)
-      expect(toPlainText(reasonOf(run, pair))).toMatch(/^\S.+[^. ]\.$/)
+      expect(reasonOf(run, pair)).toMatch(/^\S.+[^. ]\.$/)
       const event = firstEventOf(run, pair)
       if (!event) continue
       expect(pair).toContain(event.variant)

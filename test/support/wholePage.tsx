@@ -51,9 +51,11 @@ export const type = async (name: string, text: string) => enter(await screen.fin
 
 export const headline = () => document.querySelector('h1')
 
-/** The result in each variant's band. */
+/** The value of the headline's measure in each variant. */
 export const figures = () =>
-  [...document.querySelectorAll('.band-result > strong')].map(({ textContent }) => textContent.replace(/\s/g, ' '))
+  [...document.querySelectorAll('.answer-table .main > :first-child')].map(({ textContent }) =>
+    textContent.replace(/\s/g, ' '),
+  )
 
 /** Returns the queries of the dialog. */
 export async function openAllSettings() {

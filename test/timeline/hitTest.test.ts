@@ -52,7 +52,7 @@ describe('a point', () => {
   test('finds its mark among very many', () => {
     const busy = [busyLaneGroup(1, 100_000, 20)]
     const wide = axisOf(axisLayoutOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
-    const found = hitTest(busy, layoutOf(busy), wide, 505, 60)
+    const found = hitTest(busy, layoutOf(busy), wide, 505, 46)
     expect(found?.index).toBe(50_025)
   })
 })

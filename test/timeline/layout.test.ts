@@ -107,7 +107,7 @@ test('a name that wraps on a phone gets a second line', () => {
 
 test('sizes follow the font size', () => {
   const { header, groups } = layoutOf([laneGroupOf(broker)], { scale: 1.5 })
-  expect([header, groups[0].lanes[0].states.height]).toEqual([66, 36])
+  expect([header, groups[0].lanes[0].states.height]).toEqual([45, 36])
 })
 
 test('the lane of the faults is above the groups', () => {
@@ -134,7 +134,7 @@ describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) =>
 
   test('cover the same area, below both headers', () => {
     expect([first.top, first.height]).toEqual([second.top, second.height])
-    expect(first.lanes[0].top).toBeGreaterThanOrEqual(2 * 44)
+    expect(first.lanes[0].top).toBeGreaterThanOrEqual(2 * 30)
   })
 
   test('have the lanes of one name right above each other, and each other lane once', () => {

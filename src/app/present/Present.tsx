@@ -60,7 +60,7 @@ function Steps({ run }: { readonly run: Run }) {
         {own ? (
           <h1 className="unseen">{shownTitle(run.scenario) || 'Untitled scenario'}</h1>
         ) : (
-          <Answer top={null} hasReason={false} />
+          <Answer top={null} hasTable={false} />
         )}
         <p className={own ? 'present-text' : undefined} role="status">
           {withNonBreakingSpaces(steps[index].text)}

@@ -1,20 +1,25 @@
 import type { ReactNode } from 'react'
-import { runLengthNote } from '../../results/runLength.ts'
+import { useMemo } from 'react'
+import { joinRichText } from '../../core/text/richText.ts'
+import { caveatsOf, lengthWarningOf } from '../../results/caveats.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
-import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
+import type { Run } from '../state/state.ts'
 import { useAppState, useIsSweep } from '../state/state.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
+import { AnswerTable } from './AnswerTable.tsx'
 import { HeadlineView } from './HeadlineView.tsx'
-import { Reason } from './Reason.tsx'
+import { Referral } from './Referral.tsx'
 import { ScenarioBar } from './ScenarioBar.tsx'
 import { useHeadline } from './useHeadline.ts'
 import './answer.css'
 
-/** The top of the page: the scenario's title, the headline of the run, and what decides. */
-export function Answer({ top, hasReason = true }: { readonly top?: ReactNode; readonly hasReason?: boolean }) {
+/** The top of the page: the scenario's title, the headline of the run, and its table. */
+export function Answer({ top, hasTable = true }: { readonly top?: ReactNode; readonly hasTable?: boolean }) {
   const headline = useHeadline()
+  const run = useAppState((state) => state.run)
   return (
     <div className="answer">
       {top === undefined ? <ScenarioBar /> : top}
@@ -23,24 +28,25 @@ export function Answer({ top, hasReason = true }: { readonly top?: ReactNode; re
       ) : (
         <>
           <HeadlineView sentence={headline?.sentence ?? ['No result']} />
-          {hasReason && <Reason isEditable={top === undefined} />}
-          <RunLengthNote isEditable={top === undefined} />
+          {run && hasTable && <AnswerTable key={run.scenario.lab} run={run} isEditable={top === undefined} />}
+          {run && <Caveats run={run} isEditable={top === undefined} />}
         </>
       )}
     </div>
   )
 }
 
-/** Says that the outcome is open when the run ends, and offers the longer run that it describes. */
-function RunLengthNote({ isEditable }: { readonly isEditable: boolean }) {
-  const run = useAppState((state) => state.run)
-  const compared = useAppState((state) => state.compared)
-  const note = run && runLengthNote(run, comparedIn(run, compared))
-  if (!note) return null
+/** What changes the meaning of the result, such as an outcome that is open when the run ends. */
+function Caveats({ run, isEditable }: { readonly run: Run; readonly isEditable: boolean }) {
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const caveats = useMemo(() => caveatsOf(run, compared), [run, compared])
+  const note = lengthWarningOf(run, compared)
+  if (!note && caveats.length === 0) return null
   return (
     <p className="run-note">
-      {withNonBreakingSpaces(note)}{' '}
-      {isEditable && run.longer && (
+      <RichTextView richText={joinRichText(caveats, ' ')} />
+      {isEditable && <Referral run={run} />} {note && withNonBreakingSpaces(note)}{' '}
+      {note && isEditable && run.longer && (
         <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, 'auto'))}>
           Show the longer run
         </button>

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { labOf } from '../../labs/index.ts'
-import { referralOf } from '../../results/reason.ts'
+import { referralOf } from '../../results/caveats.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { comparedIn } from '../state/results.ts'

@@ -8,13 +8,12 @@ import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
-import { addChange } from '../state/suggestedEdits.ts'
 
 type Props = { readonly run: Run; readonly variant: number }
 
 /** The tested advice for a variant. */
 export function WhatToSet({ run, variant }: Props) {
-  const changes = useAnalysis(({ analysis }) => analysis?.details?.variants[variant]?.changes)
+  const changes = useAnalysis(({ analysis }) => analysis?.advice?.[variant])
   const isCurrent = useAppState((state) => state.run === run && state.draft.scenario === run.scenario)
   if (!isCurrent || !changes?.length) return null
   return (
@@ -66,7 +65,7 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
           type="button"
           className="link"
           title={run.traces.length < limits.variants ? undefined : 'Replaces a variant that is not compared'}
-          onClick={() => addChange(run, variant, advice)}
+          onClick={async () => (await import('../state/suggestedEdits.ts')).addChange(run, variant, advice)}
         >
           {advice.settings[0].input.isShared ? 'Apply' : 'Compare'}
         </button>

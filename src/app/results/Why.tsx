@@ -1,4 +1,10 @@
 import { formatCount } from '../../core/text/grammar.ts'
+import { toPlainText } from '../../core/text/richText.ts'
+import { isExactIn } from '../../results/measures.ts'
+import { waitsIn } from '../../results/run.ts'
+import { describeParts, partsOf } from '../../results/wait.ts'
+import { useAnalysis } from '../state/analysis.ts'
+import { measureAt, useClickedMeasure } from '../state/explained.ts'
 import { WhatToSet } from './WhatToSet.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
@@ -25,6 +31,8 @@ export function Why() {
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const playing = useAppState((state) => state.playing)
   const isChosen = useAppState((state) => state.selected !== undefined)
+  const clicked = useClickedMeasure(({ id }) => id)
+  const { analysis, isTesting } = useAnalysis()
   const [detailed, setDetailed] = useState(false)
   const trace = place && run?.traces[place.variant]
   if (!run || !place || !trace || place.row >= trace.rows)
@@ -32,9 +40,14 @@ export function Why() {
   const { scenario } = run
   const { variant, row } = place
   const { events } = run.model
+  const measure = measureAt(run, place, isChosen ? clicked : undefined)
+  const explanation = measure === undefined ? undefined : analysis?.answers[variant]?.explanations[measure]
+  // The event of a result has the tested cause of the table, and any other event the timer that led to it.
+  const isResult = measure !== undefined && (explanation !== undefined || (isTesting && !analysis))
+  const parts = isResult ? describeParts(partsOf(waitsIn(run, variant), measure), isExactIn(scenario)) : []
   const factor = events.decided(trace, row, scenario, variant)
   const rule = events.ruleText(trace, row)
-  const causes = events.causes(trace, row, scenario, variant).filter((cause) => cause.row !== row)
+  const causes = events.causes(trace, row, scenario, variant).filter((cause) => isResult || cause.row !== row)
   // The last cause of the first event is the fault, which the page shows anyway.
   const shown = causes.filter((_, n) => detailed || n < MAX_CAUSES - 1 || (isChosen && n === causes.length - 1))
   const hidden = causes.length - shown.length
@@ -46,12 +59,29 @@ export function Why() {
       <p className="why-when">
         {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
       </p>
-      <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
-      <DecidingSetting
-        factor={factor}
-        label={{ kernel: 'The kernel decides', setting: 'A setting decides', ...events.deciders }[factor.owner]}
-      />
-      {note && (
+      {isResult ? (
+        <h2 className="tested">
+          {explanation ? (
+            <RichTextView richText={explanation.sentence} />
+          ) : (
+            <span className="quiet">Testing the cause…</span>
+          )}
+        </h2>
+      ) : (
+        <>
+          <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
+          <DecidingSetting
+            factor={factor}
+            label={{ kernel: 'The kernel decides', setting: 'A setting decides', ...events.deciders }[factor.owner]}
+          />
+        </>
+      )}
+      {detailed && isResult && (
+        <p>
+          <RichTextView richText={parts} onRow={onRow} /> {explanation?.conclusion}
+        </p>
+      )}
+      {note && toPlainText(note) !== toPlainText(parts) && (
         <p>
           <RichTextView richText={note} onRow={onRow} />
         </p>

@@ -11,6 +11,7 @@ import { changedSwitches, switchesOf, switchNamed } from '../../scenario/switche
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
+import { useReleaseNotes } from './useReleaseNotes.ts'
 import { VersionField } from './VersionField.tsx'
 
 export type VariantProps = { readonly variant: Variant; readonly index: number }
@@ -39,7 +40,7 @@ const rename = (index: number, name: string): void =>
 export function ReleasePicker({ variant, index }: VariantProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const { releases, notOffered = [] } = labOf({ lab })
-  const { releaseNotes } = useAppState((state) => state.draft.page.model)
+  const releaseNotes = useReleaseNotes()
   const listed = listedRelease(releases, variant.kafka)
   return (
     <select

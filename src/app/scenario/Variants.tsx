@@ -16,6 +16,7 @@ import { Menu } from '../controls/Menu.tsx'
 import { Row } from '../controls/Row.tsx'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
+import { useReleaseNotes } from './useReleaseNotes.ts'
 import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
 import { VersionField } from './VersionField.tsx'
 
@@ -64,7 +65,7 @@ function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
 
 function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
   const lab = useAppState(({ draft }) => labOf(draft.scenario))
-  const { releaseNotes } = useAppState((state) => state.draft.page.model)
+  const releaseNotes = useReleaseNotes()
   return (
     <>
       <VersionField

@@ -1,12 +1,10 @@
-import type { RichTextParts } from '../../core/text/richText.ts'
-import { toPlainText } from '../../core/text/richText.ts'
 import { labOf } from '../../labs/index.ts'
-import { describeDifference, formatMeasured } from '../../results/measures.ts'
+import { describeDifference, detailsOf } from '../../results/details.ts'
+import { formatMeasured } from '../../results/measures.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
-import { useAnalysis } from '../state/analysis.ts'
 import { showTab } from '../state/panels.ts'
-import { bandResultsOf, comparedIn, variantResultsOf } from '../state/results.ts'
+import { bandResultsOf, comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
@@ -15,7 +13,6 @@ import { selectEvent } from '../state/view/view.ts'
 export default function Results() {
   const run = useAppState((state) => state.run)
   const chosen = useAppState((state) => state.compared)
-  const ranges = useAnalysis(({ analysis }) => analysis?.details?.variants)
   if (!run) return null
   const { scenario } = run
   const [first, second] = comparedIn(run, chosen)
@@ -26,21 +23,16 @@ export default function Results() {
   return (
     <div className="prose">
       <MeasureTable run={run} />
-      {variantResultsOf(run).map(({ sentence, caller }, index) => (
+      {run.traces.map((_, index) => (
         <article key={index} aria-label={variantName(scenario, index)}>
           <h3>
             {variantName(scenario, index)}: {bandResultsOf(run)[index].figure}
           </h3>
-          {ranges?.[index].range && <p>In other runs: {ranges[index].range}.</p>}
-          {[sentence, caller].map(
-            (text, n) =>
-              text.length > 0 && (
-                <p key={n}>
-                  <RichTextView richText={text} onRow={(row) => show(index, row)} />
-                  {lacksPeriod(text) && '.'}
-                </p>
-              ),
-          )}
+          {detailsOf(run, index).map((text, n) => (
+            <p key={n}>
+              <RichTextView richText={text} onRow={(row) => show(index, row)} />
+            </p>
+          ))}
         </article>
       ))}
       {second !== undefined && (
@@ -54,8 +46,6 @@ export default function Results() {
     </div>
   )
 }
-
-const lacksPeriod = (text: RichTextParts): boolean => /[^.:?\s]$/.test(toPlainText(text))
 
 function MeasureTable({ run }: { readonly run: Run }) {
   const measures = Object.entries(labOf(run.scenario).measures).filter(([id]) => run.readings.some((each) => each[id]))

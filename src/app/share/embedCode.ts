@@ -7,7 +7,9 @@ import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { urlOf } from './link.ts'
 
 /** The room for title, headline, legend, axis and zoom history in a frame that is 800 px wide, in pixels. */
-const HEIGHT_AROUND_LANES = 250
+const HEIGHT_AROUND_LANES = 230
+/** The room for a row of the answer's table. */
+const HEIGHT_OF_ROW = 56
 /** The bands above the cluster, and the lanes below it. */
 const HEIGHT_OF_STRIP = 150
 
@@ -19,6 +21,7 @@ export function embedCode(state: AppState, link: string): string {
   const picture = state.tab ? document.querySelector('.cluster-picture, .sweep')?.clientHeight : undefined
   const height =
     HEIGHT_AROUND_LANES +
+    HEIGHT_OF_ROW * state.draft.scenario.variants.length +
     (picture ? picture + HEIGHT_OF_STRIP : layoutOf(visibleLaneGroups({ ...state, room: undefined }), options).height)
   return `<iframe src="${src}" title="${title}" width="100%" height="${height}" style="border:0" loading="lazy"></iframe>`
 }

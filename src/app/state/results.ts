@@ -5,6 +5,7 @@ import { memoize } from '../../core/memoize.ts'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { chooseCompared, shortResultsOf } from '../../results/measures.ts'
 import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
+import { withWaitLane } from '../../results/waitLane.ts'
 import type { Run } from './state.ts'
 
 /** The result of each variant. */
@@ -23,9 +24,11 @@ export const headlineTimes = (run: Run): (number | undefined)[] =>
   })
 
 /** The lanes of each variant, including those that the worker has left out. */
-export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoize(({ model, variants, traces, scenario }: Run) =>
-  variants.map(({ group }, variant) =>
-    group.isPartial && model.allLanes ? model.allLanes(traces[variant], model.compile(scenario, variant)) : group,
+export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoize((run: Run) =>
+  run.variants.map(({ group }, variant) =>
+    group.isPartial && run.model.allLanes
+      ? withWaitLane(run, variant, run.model.allLanes(run.traces[variant], run.model.compile(run.scenario, variant)))
+      : group,
   ),
 )
 

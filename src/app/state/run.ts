@@ -3,6 +3,7 @@
 
 import { endsTooEarly } from '../../results/runLength.ts'
 import { initialRange } from '../../results/view.ts'
+import { withWaitLane } from '../../results/waitLane.ts'
 import { planOf } from '../../scenario/compile.ts'
 import { configRejectionsOf } from '../../scenario/configRejections.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
@@ -91,7 +92,9 @@ function receive(reply: WorkerResponse): void {
   pending = pending.filter(({ id }) => id >= reply.id)
   const { scenario, page, edits } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
-  const run: Run = { ...reply.outcome, variants: reply.variants, model: page.model, scenario, edits }
+  const result = { ...reply.outcome, model: page.model, scenario, edits }
+  const variants = reply.variants.map((each, n) => ({ ...each, group: withWaitLane(result, n, each.group) }))
+  const run: Run = { ...result, variants }
   const { draft, selected, notice, run: last, opens, range } = appState()
   if (request.isEdit && draft.scenario === scenario && hasPresetLength(scenario) && endsTooEarly(run)) {
     setAppState({ draft: { ...draft, scenario: setUntil(scenario, 'auto') } })

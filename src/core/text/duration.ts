@@ -33,20 +33,10 @@ export const formatSecondsOrMillis = (ms: number): string =>
   ms >= 1000 && ms % 1000 === 0 ? formatDuration(ms) : formatMillis(ms)
 
 /**
- * Formats a duration for a headline or a band: `1250 ms`, `5 s`, `131 s`. It and `others` get the same unit, and the
- * fewest decimals that tell different values apart and round none to 0.
+ * The one rule for measured times: `480 ms`, `9.2 s`, `131 s`. With `isExact`, a time below 10 s stays in
+ * milliseconds, for a lab in which they matter.
  */
-export function formatResultDuration(ms: number, others: readonly (number | undefined)[] = []): string {
-  const values = [...new Set([ms, ...others])].filter((value) => value !== undefined)
-  if (values.every((value) => value < 10_000)) {
-    const isWhole = values.every((value) => value % 1000 === 0) && values.some((value) => value > 0)
-    return isWhole ? `${ms / 1000} s` : formatMillis(ms)
-  }
-  const seconds = (value: number, least: number): string => {
-    const decimals = Math.max(least, value < 100 ? 3 : value < 1000 ? 2 : value < 10_000 ? 1 : 0)
-    return `${trimTrailingZeros(formatNumber(value / 1000, decimals))} s`
-  }
-  const isDistinct = (decimals: number): boolean =>
-    new Set(values.map((value) => seconds(value, decimals))).size === values.length
-  return seconds(ms, [0, 1].find(isDistinct) ?? 3)
-}
+export const formatResultDuration = (ms: number, isExact = false): string =>
+  ms < (isExact ? 10_000 : 1000)
+    ? formatMillis(ms)
+    : `${trimTrailingZeros(formatNumber(ms / 1000, Number(ms < 10_000)))} s`

@@ -41,3 +41,5 @@ export function joinWithAnd(parts: readonly RichTextParts[]): RichTextPart[] {
   const last = parts.at(-1) ?? []
   return parts.length < 2 ? [...last] : [...joinRichText(parts.slice(0, -1), ', '), ' and ', ...last]
 }
+
+export const countWords = (text: RichTextParts): number => toPlainText(text).match(/\S+/g)?.length ?? 0

@@ -1,8 +1,8 @@
 // The release notes of a lab that concern a configuration.
 
 import { listedRelease } from '../../kafka/releases.ts'
-import { releaseNotesByLab } from '../../labs/doctors.ts'
 import { labOf } from '../../labs/index.ts'
+import { releaseNotesByLab } from '../../labs/releaseNotes.ts'
 import type { Configuration, Setup } from '../check.ts'
 import { isNewer } from './releases.ts'
 

@@ -2,23 +2,35 @@
 
 import type { Measure, Measures } from '../../core/measure.ts'
 
-const time = (label: string): Measure => ({ label, unit: 'ms', better: 'less' })
-const count = (label: string): Measure => ({ label, unit: 'count', better: 'less' })
+const time = (label: string, column: string, place?: number): Measure => ({
+  label,
+  column,
+  place,
+  unit: 'ms',
+  better: 'less',
+})
+const count = (label: string, column: string, place?: number): Measure => ({
+  label,
+  column,
+  place,
+  unit: 'count',
+  better: 'less',
+})
 
 export const connectionMeasures = {
-  metadata: time('Time until metadata arrives'),
-  leader: time('Time until the connection to the leader opens or fails'),
-  blocked: time('Time that send() blocks'),
-  producerId: time('Time until the producer has its ID'),
-  attempts: count('Failed connection attempts'),
+  metadata: time('Time until metadata arrives', 'Metadata wait', 1),
+  leader: time('Time until the connection to the leader opens or fails', 'Leader connection', 1),
+  blocked: time('Time that send() blocks', 'send() blocks', 2),
+  producerId: time('Time until the producer has its ID', 'Producer ID wait'),
+  attempts: count('Failed connection attempts', 'Failed attempts', 3),
 } as const satisfies Measures
 
 export const requestMeasures = {
-  failed: count('Failed records'),
-  unwritten: count('Records that succeed but are not in the log'),
-  pending: count('Records that are pending at the end'),
-  duplicated: count('Duplicated records'),
-  slowest: time('Time of the slowest record'),
-  blocked: time('Longest time that the caller is blocked'),
-  attempts: count('Attempts of the call'),
+  failed: count('Failed records', 'Failed', 2),
+  unwritten: count('Records that succeed but are not in the log', 'Lost', 3),
+  pending: count('Records that are pending at the end', 'Pending'),
+  duplicated: count('Duplicated records', 'Duplicated', 4),
+  slowest: time('Time of the slowest record', 'Slowest record', 1),
+  blocked: time('Longest time that the caller is blocked', 'Caller blocks', 5),
+  attempts: count('Attempts of the call', 'Attempts', 6),
 } as const satisfies Measures

@@ -11,12 +11,11 @@ import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import type { LabEvents, LabModel } from '../model.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { remedies } from './remedies.ts'
+import { analyzeRun } from './results/analysis.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
-import { keyEvent } from './results/keyEvent.ts'
-import { remarks, statements } from './results/statements.ts'
+import { statements } from './results/statements.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 
 const events: LabEvents = {
@@ -44,11 +43,9 @@ export const model: LabModel = {
   compile: compileConnections,
   describe,
   faultRemarks: clientFaultRemarks,
-  releaseNotes,
   remedies,
   resultOf: connectionResult,
   statements,
-  remarks,
   verification: ({ world: { workload } }) => ({
     // The default of reconnect.backoff.max.ms.
     period: 1000,
@@ -61,8 +58,10 @@ export const model: LabModel = {
       },
     ],
   }),
-  firstEvent: ({ scenario, traces }, _, [first, second = first]) =>
-    keyEvent(scenario, traces, [first.index, second.index]),
+  waits(trace, scenario, variant) {
+    const { goal, parts } = analyzeRun(trace, scenario, variant)
+    return [{ measure: goal === 'metadata' ? goal : 'leader', parts }]
+  },
   events,
   legend: [
     ['kernel', 'kernel decides'],

@@ -1,21 +1,18 @@
-// Builds the lanes of a failover: the writes, the parts of each outage, the leader, the records and the brokers.
+// Builds the lanes of a failover: the writes, the leader, the records and the brokers.
 
 import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
-import type { Lane, LaneGroup, Tone } from '../../core/lanes/lane.ts'
+import type { Lane, LaneGroup } from '../../core/lanes/lane.ts'
 import { formatDuration } from '../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../core/text/grammar.ts'
-import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import { timeOfRow, wordAt } from '../../core/trace/trace.ts'
 import type { InitialView } from '../engine.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
-import type { Part } from './results/outages.ts'
-import { formatLength, joinPeriods, lengthOf, type Period } from './results/periods.ts'
+import { expiredRequestsOf } from './results/failoverRun.ts'
+import { formatLength, joinPeriods, lengthOf } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
-import { partName } from './results/result.ts'
-import { keys } from './scenario/settingKeys.ts'
-import { NO_LEADER, PARTITION, SESSION } from './trace/events.ts'
+import { NO_LEADER } from './trace/events.ts'
 import { brokerName } from './trace/rows.ts'
-import { FOLLOWER_LAGS } from './trace/rules.ts'
 
 type Tracks = { readonly spans: TrackColumns; readonly timers: TrackColumns }
 
@@ -44,7 +41,6 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
     toScale: true,
     lanes: [
       writesLane(run, partition, { id: 'writes', name: 'Writes', about, role: 'summary', measures: ['outage'] }),
-      partsLane(run),
       leaderLane(run),
       recordsLane(run),
       ...input.brokers.map((broker) => brokerLane(run, broker)),
@@ -70,67 +66,11 @@ const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeo
     if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)
   })
 
-const partTones: { readonly [kind in Part['kind']]?: Tone } = {
-  'leader failed': 'setting',
-  'follower failed': 'setting',
-  'producer waits': 'setting',
-  election: 'seeks',
-  backoff: 'backoff',
-  request: 'pending',
-}
-
-function partsLane(run: FailoverRun): Lane {
-  const { trace } = run
-  const outages = outagesIn(run, run.partition)
-  const about = {
-    id: 'outage',
-    name: 'Parts',
-    ...(outages.length === 0 && ({ role: 'detail', placeholder: 'no outage' } as const)),
-  }
-  return lane(run, about, ({ spans, timers }) => {
-    for (const part of outages.flatMap(run.partsOf)) {
-      const row = part.endRow < 0 ? part.startRow : part.endRow
-      spans.push(part.from, part.to, partTones[part.kind] ?? 'plain', partLabel(run, part), row)
-      if (part.kind === 'follower failed') addDetectionTimer(run, timers, part)
-      if (!part.wait) continue
-      const { key, armedAt, deadline } = timerOf(trace, part.wait)
-      timers.setEnd(timers.push(armedAt, deadline, 'setting', timerLabel(key, deadline - armedAt), row), part.wait.to)
-    }
-  })
-}
-
-function partLabel({ trace }: FailoverRun, part: Part): string {
-  const broker = brokerName(trace, part.broker)
-  if (part.kind === 'producer waits') return `producer waits for ${broker}`
-  if (part.kind === 'follower failed') return `leader waits for ${broker}`
-  return part.kind === 'leader failed' && !hasKind(trace, part.endRow, PARTITION) ? 'not detected' : partName(part)
-}
-
-const timerLabel = (key: string, length: number): string => `${key} ${formatDuration(length)}`
-
-/** The session or the lag time that ends a period, if one does. */
-function addDetectionTimer(
-  { trace, input: { config } }: FailoverRun,
-  timers: TrackColumns,
-  { from, to, endRow }: Pick<Period, 'from' | 'to' | 'endRow'>,
-): void {
-  if (!hasKind(trace, endRow, PARTITION)) return
-  const add = (start: number, length: number, key: string, row: number): void =>
-    timers.setEnd(timers.push(start, start + length, 'setting', timerLabel(key, length), row), to)
-  if (hasRule(trace, endRow, FOLLOWER_LAGS))
-    return add(Math.min(from, to - config.lagTime), config.lagTime, keys.lagTime, endRow)
-  const fenced = causeOf(trace, endRow)
-  const { setting } = ruleOf(trace, fenced)
-  const contact = armedByOf(trace, fenced)
-  if (setting && hasKind(trace, fenced, SESSION))
-    add(contact < 0 ? 0 : timeOfRow(trace, contact), config.sessionTimeout, setting, fenced)
-}
-
 function leaderLane(run: FailoverRun): Lane {
   const periods = joinPeriods(run.periods[run.partition], ({ leader, state, broker }) =>
     leader === NO_LEADER ? `${state} ${broker}` : leader,
   )
-  return lane(run, { id: 'leader', name: 'Leader', measures: ['leaderless'] }, ({ spans, timers }) => {
+  return lane(run, { id: 'leader', name: 'Leader', measures: ['leaderless'] }, ({ spans }) => {
     for (const period of periods) {
       const { from, to, leader, state, broker, startRow, endRow } = period
       const row = endRow < 0 ? startRow : endRow
@@ -138,7 +78,6 @@ function leaderLane(run: FailoverRun): Lane {
       else if (state === 'leader failed')
         spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
       else spans.push(from, to, state === 'election' ? 'seeks' : 'failed', state, row)
-      if (state === 'leader failed') addDetectionTimer(run, timers, period)
     }
   })
 }
@@ -177,7 +116,11 @@ function recordsLane(run: FailoverRun): Lane {
         row: what === 'lost' ? lossRow : hasFailed ? record.ended : copy,
       })
   }
-  return lane(run, about, ({ spans }) => {
+  return lane(run, about, ({ spans, timers }) => {
+    for (const wait of duplicates.length > 0 ? expiredRequestsOf(run) : []) {
+      const { key, armedAt, deadline } = timerOf(trace, wait)
+      timers.push(armedAt, deadline, 'setting', `${key} ${formatDuration(deadline - armedAt)}`, wait.endRow)
+    }
     for (const { from, to, count, what, row } of series)
       spans.push(
         from,

@@ -3,11 +3,28 @@
 import type { Measures } from '../../core/measure.ts'
 
 export const failoverMeasures = {
-  lost: { label: 'Acknowledged records that are lost', unit: 'count', better: 'less' },
-  outage: { label: 'Longest time without an acknowledgment', unit: 'ms', better: 'less' },
-  failed: { label: 'Records that fail', unit: 'count', better: 'less' },
-  duplicates: { label: 'Extra copies of records in the log', unit: 'count', better: 'less' },
-  failedButWritten: { label: 'Records that fail but are in the log', unit: 'count', better: 'less' },
-  leaderless: { label: 'Longest time without a working leader', unit: 'ms', better: 'less' },
-  expired: { label: 'Broker sessions that expire', unit: 'count', better: 'less' },
+  lost: { label: 'Acknowledged records that are lost', column: 'Lost', place: 3, unit: 'count', better: 'less' },
+  outage: {
+    label: 'Longest time without an acknowledgment',
+    column: 'Writes stop',
+    place: 1,
+    unit: 'ms',
+    better: 'less',
+  },
+  failed: { label: 'Records that fail', column: 'Failed', place: 2, unit: 'count', better: 'less' },
+  duplicates: {
+    label: 'Extra copies of records in the log',
+    column: 'Duplicated',
+    place: 4,
+    unit: 'count',
+    better: 'less',
+  },
+  failedButWritten: {
+    label: 'Records that fail but are in the log',
+    column: 'Failed but written',
+    unit: 'count',
+    better: 'less',
+  },
+  leaderless: { label: 'Longest time without a working leader', column: 'No leader', unit: 'ms', better: 'less' },
+  expired: { label: 'Broker sessions that expire', column: 'Expired sessions', unit: 'count', better: 'less' },
 } as const satisfies Measures

@@ -6,13 +6,12 @@ import { lasting } from '../../trials/remedy.ts'
 import type { LabModel } from '../model.ts'
 import { events } from './explain/events.ts'
 import { realRuns } from './realRuns.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { remedies } from './remedies.ts'
 import { coverageRemarks } from './results/coverage.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
-import { readingsOf } from './results/readings.ts'
 import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
+import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
 import { describe, faultRemarks, settingMarks } from './scenario/remarks.ts'
 
@@ -24,7 +23,6 @@ export const model: LabModel = {
   describe,
   settingMarks,
   faultRemarks,
-  releaseNotes,
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
@@ -34,7 +32,7 @@ export const model: LabModel = {
     const adjusted = indexes.flatMap((variant) =>
       settingMarks(scenario, variant).flatMap(({ text, isUnused }) => (isUnused ? [] : text)),
     )
-    return [...[...new Set(adjusted)].map((text) => [text]), ...coverageRemarks(scenario, indexes)]
+    return [...new Set(adjusted)].map((text) => [text])
   },
   verification(scenario) {
     const { config, faults, workload } = compile(scenario, 0)
@@ -54,17 +52,8 @@ export const model: LabModel = {
       ],
     }
   },
-  firstEvent({ scenario, traces }, measure, variants) {
-    const shown = variants.map(({ index: variant }) => {
-      const run = runOf(traces[variant], scenario, variant)
-      const readings: { readonly [id: string]: { value: number; row: number } | undefined } = readingsOf(run)
-      const { value = 0, row = -1 } = readings[measure] ?? {}
-      const blockedBy = run.longest && run.partsOf(run.longest).at(-1)?.startRow
-      return { variant, value, row: row < 0 ? (blockedBy ?? 0) : row }
-    })
-    const { variant, row } = shown.reduce((a, b) => (b.value > a.value ? b : a))
-    return { variant, row: Math.max(row, 0) }
-  },
+  waits: (trace, scenario, variant) => waitsOf(runOf(trace, scenario, variant)),
+  coverage: coverageRemarks,
   events,
   legend: [
     ['healthy', 'working'],

@@ -145,7 +145,6 @@ const firstRevisions: readonly Preset[] = [
     question: 'The leader pauses for 6 s. What does a shorter session change?',
     background:
       'A shorter session replaces a paused leader sooner. That does not help a producer whose requests wait at the paused broker, unless request.timeout.ms is shorter too. It also causes elections for pauses that would have passed.',
-    measure: 'leaderless',
     problem: WRITES_STOP,
     keywords: [...fencingLogs, 'garbage collection', 'GC pause'],
     inputs: [keys.session, keys.heartbeat, REQUEST, 'acks'],

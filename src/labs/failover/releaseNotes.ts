@@ -1,7 +1,6 @@
 // What changed for a failover in each release.
 
 import { clusterReleases, notesOf } from '../../kafka/releases.ts'
-import type { LabModel } from '../model.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
   '2.5': 'Brokers have ZooKeeper sessions of 18 s (KIP-537). The producer’s default is acks=1.',
@@ -22,4 +21,4 @@ const changes: { readonly [id: string]: string | undefined } = {
 }
 
 /** The changes since the previous release in the list. */
-export const releaseNotes: LabModel['releaseNotes'] = notesOf(clusterReleases, changes, 'cluster')
+export const releaseNotes: { readonly [id: string]: string } = notesOf(clusterReleases, changes, 'cluster')

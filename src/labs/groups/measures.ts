@@ -3,13 +3,25 @@
 import type { Measures } from '../../core/measure.ts'
 
 export const groupMeasures = {
-  lagGrowth: { label: 'Growth of the lag per minute', unit: 'count', better: 'less' },
-  unread: { label: 'Longest time that a partition is not read', unit: 'ms', better: 'less' },
-  removals: { label: 'Removals of a consumer by a timeout', unit: 'count', better: 'less' },
-  duplicates: { label: 'Records processed twice', unit: 'count', better: 'less' },
-  rebalances: { label: 'Rebalances', unit: 'count', better: 'less' },
-  stopped: { label: 'Time that other consumers stop', unit: 'ms', better: 'less' },
-  lag: { label: 'Lag at the end', unit: 'count', better: 'less' },
+  lagGrowth: { label: 'Growth of the lag per minute', column: 'Lag per minute', unit: 'count', better: 'less' },
+  unread: {
+    label: 'Longest time that a partition is not read',
+    column: 'Unread',
+    place: 1,
+    unit: 'ms',
+    better: 'less',
+  },
+  removals: {
+    label: 'Removals of a consumer by a timeout',
+    column: 'Timeouts',
+    place: 2,
+    unit: 'count',
+    better: 'less',
+  },
+  duplicates: { label: 'Records processed twice', column: 'Duplicates', place: 3, unit: 'count', better: 'less' },
+  rebalances: { label: 'Rebalances', column: 'Rebalances', place: 4, unit: 'count', better: 'less' },
+  stopped: { label: 'Time that other consumers stop', column: 'Others stop', unit: 'ms', better: 'less' },
+  lag: { label: 'Lag at the end', column: 'Lag', unit: 'count', better: 'less' },
 } as const satisfies Measures
 
 export type GroupMeasure = keyof typeof groupMeasures

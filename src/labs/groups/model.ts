@@ -9,12 +9,12 @@ import { remedies } from './advice/remedies.ts'
 import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { describe } from './results/describe.ts'
-import { firstEvent, statements } from './results/reason.ts'
+import { keyRow, statements } from './results/reason.ts'
 import { remarks } from './results/remarks.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
+import { waitsOf } from './results/waits.ts'
 import { groupWorldOf } from './scenario/compile.ts'
 import type { GroupWorld } from './scenario/world.ts'
 
@@ -27,7 +27,6 @@ export const model: LabModel = {
   describe,
   settingMarks,
   faultRemarks,
-  releaseNotes,
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
@@ -46,8 +45,8 @@ export const model: LabModel = {
       ],
     }
   },
-
-  firstEvent,
+  waits: (trace, scenario, variant) => waitsOf(variantRun(trace, scenario, variant)),
+  keyRow,
   events,
   allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),
   legend: [

@@ -1,7 +1,6 @@
 // What changed for consumer groups in each release.
 
 import { type ClientReleaseId, notesOf } from '../../kafka/releases.ts'
-import type { LabModel } from '../model.ts'
 import { groupReleases } from './behavior/releases.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
@@ -32,4 +31,4 @@ const changes: { readonly [id: string]: string | undefined } = {
 } satisfies { readonly [id in ClientReleaseId]?: string }
 
 /** The changes since the previous release in the list. */
-export const releaseNotes: LabModel['releaseNotes'] = notesOf(groupReleases, changes, 'group')
+export const releaseNotes: { readonly [id: string]: string } = notesOf(groupReleases, changes, 'group')

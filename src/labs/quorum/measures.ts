@@ -3,10 +3,30 @@
 import type { Measures } from '../../core/measure.ts'
 
 export const quorumMeasures = {
-  elections: { label: 'Elections', unit: 'count', better: 'less' },
-  leaderless: { label: 'Time without a working leader', unit: 'ms', better: 'less' },
-  timeouts: { label: 'Fetch timeouts', unit: 'count', better: 'less' },
-  margin: { label: 'Smallest margin of a fetch timer', unit: 'ms', better: 'more' },
-  busyLoop: { label: 'Time in a busy loop', unit: 'ms', better: 'less' },
-  observer: { label: 'Time until an observer finds the new leader', unit: 'ms', better: 'less' },
+  elections: { label: 'Elections', column: 'Elections', place: 2, unit: 'count', better: 'less' },
+  leaderless: {
+    label: 'Time without a working leader',
+    column: 'No leader',
+    place: 1,
+    isExact: true,
+    unit: 'ms',
+    better: 'less',
+  },
+  timeouts: { label: 'Fetch timeouts', column: 'Fetch timeouts', place: 3, unit: 'count', better: 'less' },
+  margin: {
+    label: 'Smallest margin of a fetch timer',
+    column: 'Margin',
+    place: 4,
+    isExact: true,
+    unit: 'ms',
+    better: 'more',
+  },
+  busyLoop: { label: 'Time in a busy loop', column: 'Busy loop', isExact: true, unit: 'ms', better: 'less' },
+  observer: {
+    label: 'Time until an observer finds the new leader',
+    column: 'Observer follows',
+    isExact: true,
+    unit: 'ms',
+    better: 'less',
+  },
 } as const satisfies Measures

@@ -11,13 +11,13 @@ import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { causes, decided } from './explain/why.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
 import { remarks, statements } from './results/statements.ts'
 import { quorumWorldOf } from './results/variantWorlds.ts'
+import { waitsOf } from './results/waits.ts'
 import { proposedBoundMarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
 import { quorumFaultRemarks } from './scenario/faultRemarks.ts'
@@ -69,16 +69,16 @@ export const model: LabModel = {
   describe,
   settingMarks: proposedBoundMarks,
   faultRemarks: quorumFaultRemarks,
-  releaseNotes,
   remedies,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
   statements,
   remarks,
   verification,
-  // Each run suggests its own first event, so this is only needed for a single variant.
-  firstEvent({ scenario, traces }, _, [{ index }]) {
-    return { variant: index, row: openingViewOf(traces[index], quorumWorldOf(scenario, index)).row }
-  },
+  waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
+  keyRow: (trace, scenario, variant, measure) =>
+    measure === 'elections' || measure === 'leaderless'
+      ? openingViewOf(trace, quorumWorldOf(scenario, variant)).row
+      : undefined,
   events,
   legend: [
     ['leads', 'leader'],

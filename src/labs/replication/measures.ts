@@ -2,17 +2,23 @@
 
 import type { Measure, Measures } from '../../core/measure.ts'
 
-const count = (label: string): Measure => ({ label, unit: 'count', better: 'less' })
+const count = (label: string, column: string, place?: number): Measure => ({
+  label,
+  column,
+  place,
+  unit: 'count',
+  better: 'less',
+})
 
 export const partitionMeasures = {
-  lost: count('Acknowledged records that are lost'),
-  blocked: count('Writes are blocked at the end (1) or not (0)'),
-  visible: count('Readable records that are lost'),
-  rejected: count('Rejected writes'),
-  failed: count('Writes that fail after the append'),
-  paused: count('Writes are blocked for a while (1) or not (0)'),
-  leaderless: count('Writes that find no leader'),
-  acked: { label: 'Acknowledged records', unit: 'count', better: 'more' },
+  lost: count('Acknowledged records that are lost', 'Lost', 2),
+  blocked: { ...count('Writes are blocked at the end (1) or not (0)', 'Stays blocked', 4), isFlag: true },
+  visible: count('Readable records that are lost', 'Readable, lost'),
+  rejected: count('Rejected writes', 'Rejected', 3),
+  failed: count('Writes that fail after the append', 'Failed'),
+  paused: { ...count('Writes are blocked for a while (1) or not (0)', 'Blocked for a while'), isFlag: true },
+  leaderless: count('Writes that find no leader', 'Sent to no leader'),
+  acked: { label: 'Acknowledged records', column: 'Succeeded', place: 1, unit: 'count', better: 'more' },
 } as const satisfies Measures
 
 export type PartitionMeasure = keyof typeof partitionMeasures

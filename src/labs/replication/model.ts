@@ -5,12 +5,10 @@ import { kindOf, subjectAt, timeOfRow } from '../../core/trace/trace.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import type { LabEvents, LabModel } from '../model.ts'
-import { firstEvent } from './headline/firstEvent.ts'
 import { remarks, statements } from './headline/statements.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
-import { effectiveRule } from './results/history.ts'
+import { effectiveRule, lastRowOfKind } from './results/history.ts'
 import { mainEventOfStep } from './results/mainEvent.ts'
 import { partitionResult } from './results/result.ts'
 import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
@@ -20,6 +18,7 @@ import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { scheduleInWords } from './scenario/scheduleText.ts'
 import { stepOfInstant } from './scenario/world.ts'
+import { ELECTED, STAYS_OUT } from './trace/events.ts'
 import { partitionRuleText } from './trace/rules.ts'
 
 const events: LabEvents = {
@@ -58,13 +57,15 @@ export const model: LabModel = {
       `Schedule: ${scheduleInWords(schedule) || 'no steps'}.`,
     ]
   },
-  releaseNotes,
   remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   statements,
   remarks,
-
-  firstEvent,
+  // Without a failure, it is the event that put the records at risk.
+  keyRow: (trace, _, __, measure) =>
+    measure === 'acked'
+      ? [STAYS_OUT, ELECTED].map((kind) => lastRowOfKind(trace, kind)).find((row) => row >= 0)
+      : undefined,
   events,
   legend: [
     ['leads', 'leader'],

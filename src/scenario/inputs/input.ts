@@ -25,6 +25,8 @@ export type Input = {
   readonly isImplied?: true
   /** It is a property of the network or the workload that can cause a result, so an analysis varies it. */
   readonly isFactor?: true
+  /** The call whose timeout argument it is, such as `close()`. */
+  readonly timeoutOf?: string
   /** The values that a number may have. An input without bounds has `choices`. */
   readonly bounds?: Bounds
   /** The typical values of a number, for a slider. */
@@ -71,7 +73,7 @@ export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value
 
 type SharedInput<Stored> = Pick<
   Input,
-  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'isFactor' | 'parse'
+  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'isFactor' | 'timeoutOf' | 'parse'
 > & {
   readonly path: string
   readonly choices?: readonly Choice[]

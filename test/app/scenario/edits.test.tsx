@@ -1,6 +1,7 @@
 import { act } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import { cancelGesture, edit, endGesture } from '../../../src/app/state/edits.ts'
+import { explainCell } from '../../../src/app/state/explained.ts'
 import { reportDrawn } from '../../../src/app/state/run.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { applyFieldInput } from '../../../src/app/state/typing.ts'
@@ -92,15 +93,11 @@ test('removing a variant discards its invalid text', () => {
   expect(appState().draft.invalidInputs).toEqual({})
 })
 
-test('the first selection is the first closed connection of the last variant', () => {
-  const place = selectedEvent(appState())
-  const trace = shown().traces[1]
-  expect(place?.variant).toBe(1)
-  expect(trace && kindOf(trace, place?.row ?? 0)).toBe(CLOSE)
-  expect(cursorTime(appState())).toBe(trace && timeOfRow(trace, place?.row ?? 0))
-})
+test('the first selection ends the longest part of the longer wait', () =>
+  expect([selectedEvent(appState()).variant, cursorTime(appState())]).toEqual([0, 131_000]))
 
 test('the selection follows the cursor to the last event before it', () => {
+  explainCell(appState().run, 1, 'metadata')
   seek(15_000)
   const trace = shown().traces[1]
   const place = selectedEvent(appState())
@@ -111,6 +108,7 @@ test('the selection follows the cursor to the last event before it', () => {
 })
 
 test('a selected event stays selected where an edit moves it', () => {
+  explainCell(appState().run, 1, 'metadata')
   const place = selectedEvent(appState())
   if (place) selectEvent(place.variant, place.row)
   latency(40)

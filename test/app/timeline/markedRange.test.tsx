@@ -143,7 +143,7 @@ test('Enter zooms in and then steps, and Escape clears the range', () => {
   expect(appState().selected).toBeDefined()
   press('Escape')
   expect(brush()).toBeUndefined()
-  expect(appState().range).toEqual({ from: 10_000, to: 14_000 })
+  expect(appState().range.to - appState().range.from).toBe(4000)
 })
 
 test('the summary has the duration and the events of each variant', () => {

@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { lineAt, lineOf, listEvents, noFilter } from '../../../src/app/events/eventList.ts'
+import { explainCell } from '../../../src/app/state/explained.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { stepBy } from '../../../src/app/timeline/cursor/stepping.ts'
@@ -81,6 +82,7 @@ test('from an instant between two events, steps lead to the ones before and afte
 })
 
 test('with shift, steps keep to the variant and the broker of the selected event', () => {
+  explainCell(appState().run, 1, 'metadata')
   const first = here()
   const along = [...walk(-1, true).reverse(), first, ...walk(1, true)]
   expect(along.length).toBeGreaterThan(8)

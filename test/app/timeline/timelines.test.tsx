@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { navigateToScenario } from '../../../src/app/state/addressBar.ts'
 import { edit } from '../../../src/app/state/edits.ts'
-import { variantResultsOf } from '../../../src/app/state/results.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { compareVariants, toggleOverlay } from '../../../src/app/state/view/compared.ts'
 import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView.ts'
@@ -15,7 +14,8 @@ import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
 import { liveView } from '../../../src/app/timeline/liveView.ts'
 import { Timelines } from '../../../src/app/timeline/Timelines.tsx'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import { copyVariant, removeFault, removeVariant } from '../../../src/scenario/edit/edit.ts'
+import { keyRowOf } from '../../../src/results/view.ts'
+import { copyVariant, removeVariant } from '../../../src/scenario/edit/edit.ts'
 import { decode } from '../../../src/scenario/link/link.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { markOfRow } from '../../../src/timeline/hitTest.ts'
@@ -60,15 +60,11 @@ async function openLink(link: string) {
   await act(() => navigateToScenario(decoded.scenario))
 }
 
-test('a band shows the result, and the previous one after an edit', () => {
-  expect(band(1)).toHaveTextContent(/^Kafka 2\.7 .* 20(\.\d+)? s$/)
-  act(() => edit((scenario) => removeFault(scenario, 1)))
-  expect(band(0)).toHaveTextContent(/before: 131(\.1)? s$/)
-})
+test('a band has only the name of its variant', () => expect(band(1)).toHaveTextContent(/^Kafka 2\.7$/))
 
 test('an open band selects the event of its result, and its causes are the chain', () => {
   fireEvent.click(band(0))
-  const { row } = variantResultsOf(shown())[0]
+  const row = keyRowOf(shown(), 0, 'metadata')
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().selected).toEqual({ variant: 0, row })
   expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })

@@ -1,13 +1,12 @@
 // Headline figures and the sentences that say what decided them, derived from the run of any scenario.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
-import { describeDifference } from '../../../src/results/measures.ts'
+import { describeDifference } from '../../../src/results/details.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { headlineTextsOf } from '../../support/results.ts'
+import { detailsText, headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf, traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
@@ -17,43 +16,36 @@ const leader = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(2, until, variants, { faults: [fault(1, 'black hole')], workload: { kind: 'leader', node: 0 } })
 
 describe('the headline of send() is the first metadata', () => {
-  test.each<
-    readonly [name: string, scenario: Scenario, headline: number | undefined, sentence: string, caller: string]
-  >([
+  test.each<readonly [name: string, scenario: Scenario, headline: number | undefined, sentence: string]>([
     [
       'a healthy cluster',
       clientScenario(1, 100, [['3.9']]),
       6,
-      'The first metadata arrives from the first broker tried',
-      'send() continues after 6 ms',
+      'The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 1 broker: 1 open.',
     ],
     [
       'a path that heals between two SYNs',
       clientScenario(1, 9_000, [['2.6']], { faults: [fault(1, 'black hole', 0, 5_500)] }),
       7_006,
-      'The first metadata arrives from the first broker tried. 6 SYNs are lost',
-      'send() continues after 7006 ms',
+      'The client waits 7 s for metadata. The wait is 7 s for a SYN retry, 4 ms for the network and 2 ms for a response. send() succeeds after 7 s. Connections to 1 broker: 1 open. 6 SYNs are lost.',
     ],
     [
       'an unreachable broker in 2.6',
       dark(140_000, ['2.6']),
       undefined,
-      'No metadata arrives within 140 s. The client tries 1 broker without success, in 2 attempts. 1 attempt times out in the kernel. 1 attempt is in progress. 18 SYNs are lost',
-      'send() fails with a TimeoutException after 60 s',
+      'The client waits at least 140 s for metadata. The wait is 140 s for a connection (tcp_syn_retries, 2 times) and 101 ms for a backoff (retry.backoff.ms). send() fails after 60 s. The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel and 1 open. 18 SYNs are lost.',
     ],
     [
       'an unreachable broker in 2.7, whose timeout grows',
       dark(31_000, ['2.7']),
       undefined,
-      'No metadata arrives within 31 s. The client tries 1 broker without success, in 3 attempts. 2 attempts exceed the setup timeout of 10 s to 20 s. 1 attempt is in progress. 17 SYNs are lost',
-      'send() is still blocked at the end of the run',
+      'The client waits at least 31 s for metadata. The wait is 31 s for a connection (socket.connection.setup.timeout.ms, 3 times), 202 ms for a backoff (retry.backoff.ms, 2 times) and 90 ms for the timeout check (reconnect.backoff.ms, 2 times). send() blocks for at least 31 s. The client has 2 failed attempts. Connections to 1 broker: 2 ended by the setup timeout and 1 open. 17 SYNs are lost.',
     ],
     [
       'a closed port that opens',
       clientScenario(1, 1_000, [['3.9']], { faults: [fault(1, 'refuse', 0, 50)] }),
       109,
-      'The first metadata arrives. Before that, the client tries 1 broker without success. 1 connection is refused',
-      'send() continues after 109 ms',
+      'The client waits 109 ms for metadata. The wait is 101 ms for a backoff (retry.backoff.ms), 6 ms for the network and 2 ms for a response. send() succeeds after 109 ms. The client has 1 failed attempt. Connections to 1 broker: 1 refused and 1 open.',
     ],
     [
       'a client of 4.0 that rebootstraps',
@@ -61,26 +53,22 @@ describe('the headline of send() is the first metadata', () => {
         faults: [fault(1, 'black hole', 0, 4_000), fault(2, 'black hole', 0, 4_000)],
       }),
       4_116,
-      'The first metadata arrives. Before that, the client tries 1 broker without success. 1 connection is closed to rebootstrap. 4 SYNs are lost',
-      'send() continues after 4116 ms',
+      'The client waits 4.1 s for metadata. The wait includes 3 s for a connection (metadata.recovery.rebootstrap.trigger.ms), 1 s for a SYN retry, 101 ms for a backoff (retry.backoff.ms) and 4 ms for the network. send() succeeds after 4.1 s. The client has 1 failed attempt. Connections to 2 brokers: 1 closed to rebootstrap and 1 open. 5 SYNs are lost.',
     ],
-  ])('%s', (_, scenario, headline, sentence, caller) => {
+  ])('%s', (_, scenario, headline, sentence) => {
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result.headline).toBe(headline)
-    expect(toPlainText(result.sentence)).toBe(sentence)
-    expect(toPlainText(result.caller)).toBe(caller)
-    expect(result.tone).toBe(headline === undefined ? 'bad' : 'good')
+    expect(detailsText(scenario)).toBe(sentence)
   })
 
   test('metadata that comes after max.block.ms is a bad result', () => {
     const scenario = clientScenario(1, 20_000, [['2.6', { 'max.block.ms': 1_000 }]], {
       faults: [fault(1, 'black hole', 0, 5_500)],
     })
-    const { headline, tone, caller } = connectionResult(traceOf(scenario), scenario)
+    const { headline } = connectionResult(traceOf(scenario), scenario)
     expect(headline).toBe(7_006)
-    expect(tone).toBe('bad')
-    expect(toPlainText(caller)).toBe(
-      'send() fails with a TimeoutException after 1 s. The metadata arrives 6006 ms later',
+    expect(detailsText(scenario)).toBe(
+      'The client waits 7 s for metadata. The wait is 7 s for a SYN retry, 4 ms for the network and 2 ms for a response. send() fails after 1 s. Connections to 1 broker: 1 open. 6 SYNs are lost.',
     )
   })
 })
@@ -91,38 +79,37 @@ describe('the result for a leader is when the first attempt fails', () => {
       '2.6: the kernel',
       ['2.6'],
       131_000,
-      'The connection to broker 1 fails. 1 attempt times out in the kernel. 11 SYNs are lost',
+      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
     ],
     [
       'the draft: the kernel too',
       ['kip-601-draft'],
       131_000,
-      'The connection to broker 1 fails. 1 attempt times out in the kernel. 11 SYNs are lost',
+      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
     ],
     [
       '2.7: detected late',
       ['2.7'],
       30_001,
-      'The connection to broker 1 fails. 1 attempt exceeds the setup timeout of 10 s. The client detects this 20 s late. 9 SYNs are lost',
+      'The client detects the failed connection after 30 s. The wait is 20 s for the timeout check (request.timeout.ms) and 10 s for a connection (socket.connection.setup.timeout.ms). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 9 SYNs are lost.',
     ],
     [
       'a setup timeout below zero',
       ['3.9', { 'socket.connection.setup.timeout.ms': -5, 'socket.connection.setup.timeout.max.ms': -5 }],
       1,
-      'The connection to broker 1 fails. 1 attempt exceeds the setup timeout of −5 ms at the first poll. 1 SYN is lost',
+      'The client detects the failed connection after 1 ms. The wait is 1 ms for the timeout check. The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 1 SYN is lost.',
     ],
     [
       '3.9: detected immediately',
       ['3.9'],
       10_001,
-      'The connection to broker 1 fails. 1 attempt exceeds the setup timeout of 10 s. 7 SYNs are lost',
+      'The client detects the failed connection after 10 s. The wait is 10 s for a connection (socket.connection.setup.timeout.ms) and 1 ms for the timeout check (socket.connection.setup.timeout.ms). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 7 SYNs are lost.',
     ],
   ])('%s', (_, asked, headline, sentence) => {
     const scenario = leader(140_000, asked)
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result.headline).toBe(headline)
-    expect(toPlainText(result.sentence)).toBe(sentence)
-    expect(result.caller).toEqual([])
+    expect(detailsText(scenario)).toBe(sentence)
   })
 
   test.each<readonly [name: string, fault: Fault, headline: number | undefined, sentence: string]>([
@@ -130,28 +117,26 @@ describe('the result for a leader is when the first attempt fails', () => {
       'refused attempts are skipped until one succeeds',
       { ...fault(1, 'refuse', 0, 1_000) },
       1_569,
-      'The client connects to broker 1. 5 connections are refused',
+      'The client stays connected to its leader from 1.6 s. The wait is 1.3 s for a backoff (retry.backoff.ms, 4 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 18 ms for the network and 8 ms for a response. The client has 5 failed attempts. Connections to 2 brokers: 5 refused and 2 open.',
     ],
     [
       'no attempt succeeds',
       { ...fault(1, 'unreachable') },
       undefined,
-      'The client does not connect to broker 1 within 2 s. The client tries 1 broker without success, in 6 attempts. 6 attempts fail because the host is unreachable. 6 SYNs are lost',
+      'The client has no connection to its leader for at least 2 s. The wait includes 1.7 s for a backoff (retry.backoff.ms, 5 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 12 ms for a connection and 8 ms for a response. The client has 6 failed attempts. Connections to 2 brokers: 6 unreachable and 1 open. 6 SYNs are lost.',
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
     const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
     const result = connectionResult(traceOf(scenario), scenario)
-    expect(toPlainText(result.sentence)).toBe(sentence)
+    expect(detailsText(scenario)).toBe(sentence)
     expect(result.headline).toBe(headline)
   })
 
   test('not within the run', () => {
     const scenario = leader(5_000, ['3.9'])
     const result = connectionResult(traceOf(scenario), scenario)
-    expect(result).toMatchObject({ headline: undefined, row: -1, tone: 'bad' })
-    expect(toPlainText(result.sentence)).toMatch(
-      /^The client does not connect to broker 1 within 5 s\. The client tries 1 broker without success\. 1 attempt is in progress/,
-    )
+    expect(result).toMatchObject({ headline: undefined, row: -1 })
+    expect(detailsText(scenario)).toMatch(/no connection to its leader for at least 5 s/)
   })
 
   describe('or, where it was ready before, when it is ready again', () => {
@@ -162,21 +147,17 @@ describe('the result for a leader is when the first attempt fails', () => {
       })
 
     test('after a stop', () => {
-      const { headline, sentence, tone } = connectionResult(traceOf(away('stop', 5_000)), away('stop', 5_000))
-      expect(toPlainText(sentence)).toBe(
-        'The client reconnects to broker 1. It lost the connection at 1001 ms. 7 connections are refused',
+      const { headline } = connectionResult(traceOf(away('stop', 5_000)), away('stop', 5_000))
+      expect(detailsText(away('stop', 5000))).toBe(
+        'The client reconnects to its leader at 5.6 s. The wait is 4.6 s for a backoff (reconnect.backoff.ms, 8 times) and 18 ms for the network. The client has 7 failed attempts. Connections to 2 brokers: 1 reset, 2 open and 7 refused.',
       )
       expect(headline).toBeGreaterThan(5_000)
-      expect(tone).toBe('good')
     })
 
     test('not within the run', () => {
-      const { headline, sentence, tone } = connectionResult(traceOf(away('stop', 30_000)), away('stop', 30_000))
+      const { headline } = connectionResult(traceOf(away('stop', 30_000)), away('stop', 30_000))
       expect(headline).toBeUndefined()
-      expect(toPlainText(sentence)).toMatch(
-        /^The client does not reconnect to broker 1 within 20 s\. It lost the connection at 1001 ms\. \d+ connections are refused$/,
-      )
-      expect(tone).toBe('bad')
+      expect(detailsText(away('stop', 30_000))).toMatch(/has not reconnected after at least 20 s.* refused/)
     })
 
     test('a difference counts only the waits since the disconnect', () => {
@@ -185,7 +166,7 @@ describe('the result for a leader is when the first attempt fails', () => {
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
       expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
-        `"Broker 1 stops from 1 s to 5 s. With max reconnect backoff 1 s, the result follows the length of the fault. With max reconnect backoff 5 s, reconnect.backoff.max.ms=5000 delays the next attempt."`,
+        `"Max reconnect backoff 1 s: Broker 1 stops from 1 s to 5 s, and the result follows the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms=5000 delays the next attempt."`,
       )
     })
   })
@@ -193,8 +174,10 @@ describe('the result for a leader is when the first attempt fails', () => {
   test('a healthy leader is a good result', () => {
     const scenario = clientScenario(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
     const result = connectionResult(traceOf(scenario), scenario)
-    expect(result).toMatchObject({ headline: 4, tone: 'good' })
-    expect(toPlainText(result.sentence)).toBe('The client connects to broker 1')
+    expect(result).toMatchObject({ headline: 4 })
+    expect(detailsText(scenario)).toBe(
+      'The client stays connected to its leader from 4 ms. The wait is 4 ms for the network. Connections to 1 broker: 1 open.',
+    )
   })
 })
 
@@ -204,16 +187,16 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. With Kafka 2.6, the client tries broker 2 first, and the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 2.7, the client tries broker 1 first, and socket.connection.setup.timeout.ms=10000 ends each attempt. Chance decides the difference: the result is better with Kafka 2.7 in 36 of 50 runs, and with Kafka 2.6 in 14.'],
-  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets. No tested timeout helps.'],
-  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets, and so do broker 2 and broker 3. No tested timeout helps within 5 min.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. Kafka 2.6: Decided by the kernel (tcp_syn_retries=6); send() blocks: max.block.ms=60000. Kafka 2.7: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference: better with Kafka 2.6 in 14 of 50 runs, with Kafka 2.7 in 36.'],
+  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
+  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets, and so do broker 2 and broker 3. send() blocks: max.block.ms=60000.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.'],
-  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout helps.'],
-  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | Broker 1 stalls the handshake. No timeout helps within 15 s.'],
-  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | Broker 1 drops all packets. No tested timeout helps.'],
-  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. With 2.7, in a longer run, request.timeout.ms=30000 delays the timeout check. With 2.6, in a longer run, the kernel (tcp_syn_retries=6) ends the attempt.'],
-  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. With 2.6, no timeout ends the wait.'],
-  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The latency (1 ms) decides how long this takes.'],
+  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
+  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | 2.7: Broker 1 stalls the handshake. No timeout shortens this wait. send() blocks: max.block.ms=60000. 3.9: Broker 1 stalls the handshake. send() blocks: max.block.ms=60000.'],
+  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
+  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. 2.7: In a longer run, request.timeout.ms=30000 delays the timeout check. 2.6: In a longer run, the kernel (tcp_syn_retries=6) ends the attempt.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | 2.6: No timeout ends the wait. send() blocks: max.block.ms=60000. 2.7: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
+  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds, so only the latency counts.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 
 test('a run that stopped at its limit cannot be compared', () => {

@@ -83,17 +83,6 @@ describe('the details of a wait', () => {
       (row) => kindOf(trace, row) === kind.STATE && wordAt(trace, row, 'to') === to,
     ) ?? -1
 
-  test('metadata: where the time before it went', () => {
-    const updated = (trace: Trace) => rowOf(trace, kind.METADATA, 'updated')
-    const scenario = presetScenario('two-dead-of-three')
-    expect(says(scenario, updated)).toBe(
-      'kernel tcp_syn_retries: It takes 131.1 s to get here. The kernel (tcp_syn_retries=6) accounts for 131 s. retry.backoff.ms=100 accounts for 101 ms.',
-    )
-    expect(says(scenario, updated, 1)).toMatch(
-      /^setting socket\.connection\.setup\.timeout\.ms: It takes 20\.3 s to get here\. socket\S+=10000 accounts for 20 s in 2 waits\./,
-    )
-  })
-
   test('a reconnect backoff is decided by its maximum once it has grown that far', () => {
     const scenario = presetScenario('backoff-growth')
     expect(says({ ...scenario, until: 1100 }, state('CONNECTING'))).toBe('setting reconnect.backoff.ms: ')

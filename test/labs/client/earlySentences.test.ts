@@ -12,7 +12,7 @@ import * as kind from '../../../src/models/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { causeText } from '../../support/client/events.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { causesOf, headlineTextsOf, sentence } from '../../support/results.ts'
+import { causesOf, detailsText, headlineTextsOf, sentence } from '../../support/results.ts'
 import { traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
@@ -103,68 +103,59 @@ describe('the sentence of a row', () => {
 })
 
 describe('results', () => {
-  test.each<
-    readonly [name: string, scenario: Scenario, headline: number | undefined, sentence: string, caller: string]
-  >([
+  test.each<readonly [name: string, scenario: Scenario, headline: number | undefined, sentence: string]>([
     [
       'in a healthy cluster, the update and then the request wait for retry.backoff.ms',
       clientScenario(1, 1_000, [['0.8.2']]),
       204,
-      'The first metadata arrives from the first broker tried',
-      'send() continues after 204 ms',
+      'The client waits 204 ms for metadata. The wait is 200 ms for a backoff (retry.backoff.ms, 2 times), 2 ms for the network and 2 ms for a response. send() succeeds after 204 ms. Connections to 1 broker: 1 open.',
     ],
     [
       '0.8.2 keeps waiting for a broker that does not respond',
       mute(70_000, ['0.8.2']),
       undefined,
-      'No metadata arrives within 70 s. The client tries 1 broker without success. 1 request is in flight',
-      'send() fails with a TimeoutException after 60 s',
+      'The client waits at least 70 s for metadata. The wait is 70 s for a response, 200 ms for a backoff (retry.backoff.ms, 2 times) and 2 ms for the network. send() fails after 60 s. Connections to 1 broker: 1 open.',
     ],
     [
       'the KIP-19 draft retries on the same connection',
       mute(70_000, ['kip-19-draft']),
       undefined,
-      'No metadata arrives within 70 s. The client tries 1 broker without success. 2 requests time out. 1 request is in flight',
-      'send() fails with a TimeoutException after 60 s',
+      'The client waits at least 70 s for metadata. The wait is 70 s for a response (request.timeout.ms, 3 times), 402 ms for a backoff (retry.backoff.ms, 4 times) and 2 ms for the network. send() fails after 60 s. Connections to 1 broker: 1 open.',
     ],
     [
       '0.9 reconnects after each request timeout',
       mute(70_000, ['0.9']),
       undefined,
-      'No metadata arrives within 70 s. The client tries 1 broker without success, in 3 attempts. 2 requests time out. 1 request is in flight',
-      'send() fails with a TimeoutException after 60 s',
+      'The client waits at least 70 s for metadata. The wait is 69 s for a response (request.timeout.ms, 3 times), 600 ms for a backoff (retry.backoff.ms, 6 times) and 6 ms for the network. send() fails after 60 s. Connections to 1 broker: 2 ended by the request timeout and 1 open.',
     ],
     [
       'a handshake that stalls leaves an attempt open',
       clientScenario(1, 5_000, [['0.9']], { faults: [fault(1, 'stall')] }),
       undefined,
-      'No metadata arrives within 5 s. The client tries 1 broker without success. 1 attempt is in progress',
-      'send() is still blocked at the end of the run',
+      'The client waits at least 5 s for metadata. The wait is 4.9 s for a connection and 101 ms for a backoff (retry.backoff.ms). send() blocks for at least 5 s. Connections to 1 broker: 1 open.',
     ],
     [
       '0.9 opens connections to others meanwhile',
       clientScenario(3, 1_000, [['0.9']], { faults: [fault(2, 'black hole'), fault(3, 'black hole')] }),
       810,
-      'The first metadata arrives. 2 other attempts are in progress',
-      'send() continues after 810 ms',
+      'The client waits 810 ms for metadata. The wait is 806 ms for a backoff (retry.backoff.ms, 3 times), 2 ms for the network and 2 ms for a response. send() succeeds after 810 ms. Connections to 3 brokers: 3 open. 2 SYNs are lost.',
     ],
     [
       'an unreachable leader',
       leader(140_000, ['0.8.2']),
       131_000,
-      'The connection to broker 1 fails. 1 attempt times out in the kernel. 11 SYNs are lost',
-      '',
+      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
     ],
     [
       'a leader that is CONNECTED is ready',
       clientScenario(2, 100, [['0.9']], { workload: leads }),
       2,
-      'The client connects to broker 1',
-      '',
+      'The client stays connected to its leader from 2 ms. The wait is 2 ms for the network. Connections to 1 broker: 1 open.',
     ],
-  ])('%s', (_, scenario, headline, says, caller) => {
+  ])('%s', (_, scenario, headline, says) => {
     const found = connectionResult(traceOf(scenario), scenario)
-    expect([found.headline, toPlainText(found.sentence), toPlainText(found.caller)]).toEqual([headline, says, caller])
+    expect(found.headline).toBe(headline)
+    expect(detailsText(scenario)).toBe(says)
   })
 })
 
@@ -173,7 +164,7 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      'Broker 1 stops responding. With 0.8.2, no timeout ends the wait.',
+      '0.8.2: No timeout ends the wait. send() blocks: metadata.fetch.timeout.ms=60000. 0.9: Broker 1 stops responding. No timeout shortens this wait. send() blocks: max.block.ms=60000; since KIP-19.',
     ],
     [
       'the kernel ends the attempt in both',
@@ -183,7 +174,7 @@ describe('differences', () => {
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      'With 0.9, retry.backoff.ms=100 delays the request. With 2.6, the latency (1 ms) decides how long this takes. No single setting or behavior explains the difference.',
+      '0.9: retry.backoff.ms=100 delays the request. 2.6: The client tries broker 1 first, which responds, so only the latency counts.',
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)

@@ -24,7 +24,7 @@ test('the first preset has both outcomes of send() in its bands, and opens at th
     { outcome: 'send() succeeded', figure: '20 s', tone: 'setting' },
   ])
   const { variant = 0, row = 0 } = firstEventOf(run) ?? {}
-  expect(sentence(run.traces[variant], row)).toMatch(/^The setup timeout of 10 s has expired/)
+  expect(sentence(run.traces[variant], row)).toMatch(/^The kernel times out the connection attempt/)
 })
 
 test.each<[name: string, preset: string, compared: Compared, reason: string]>([
@@ -32,25 +32,25 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 drops all packets. The kernel (tcp_syn_retries) ends the attempt. This depends on chance: the variants differ in 8 of 50 runs.',
+    'Linux before 3.1: The kernel (tcp_syn_retries=5) ends the attempt. send() blocks: max.block.ms=60000; chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel (tcp_syn_retries=6) ends the attempt. send() blocks: max.block.ms=60000; chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. Chance decides the difference, because the variants have different seeds.',
+    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. send() blocks: max.block.ms=60000; chance: a failure in 24 of 34 runs. Chance decides the difference, because the variants have different seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Broker 1 stops from 5 s to 15 s. The result follows the length of the fault. reconnect.backoff.max.ms makes the difference.',
+    'Restarts: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. No timeout shortens this wait. Backoff up to 10 s: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. The difference: reconnect.backoff.max.ms.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'With Kafka 3.9 (rebootstrap), broker 1 refuses connections, and so does broker 2, and retry.backoff.max.ms=1000 delays the request. With Kafka 4.0 (SYN loss), broker 1 drops all packets, and so does broker 2, and metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. reconnect.backoff.max.ms and the faults make the difference only together.',
+    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. send() blocks: max.block.ms=60000; since KIP-1102; the difference: reconnect.backoff.max.ms.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -73,31 +73,31 @@ describe('edited scenarios', () => {
       '1 variant',
       scenarioOf({}, ['3.9']),
       'The client waits 6 ms for metadata',
-      'The latency (1 ms) decides how long this takes.',
+      'The client tries broker 1 first, which responds, so only the latency counts.',
     ],
     [
       'equal results',
       scenarioOf(drops(5500), ['2.6'], ['3.9']),
-      'In both variants, the client waits 7006 ms for metadata',
-      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. No timeout changes it much.',
+      'In both variants, the client waits 7 s for metadata',
+      'Kafka 2.6: Broker 1 drops all packets from 0 s to 5.5 s, and the result follows the length of the fault. No timeout shortens this wait. Kafka 3.9: Broker 1 drops all packets from 0 s to 5.5 s, and the result follows the length of the fault.',
     ],
     [
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
-      'In both variants, the client waits at least 20 s for metadata',
-      'Broker 1 drops all packets. No timeout helps.',
+      'In both variants, the client never gets metadata',
+      'Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.',
     ],
     [
       'only the latency differs',
       setVariantWorld(scenarioOf({}, ['3.9'], ['3.9']), 1, { latency: 50 }),
       'The client waits 6 ms for metadata with latency 1 ms, and 300 ms with latency 50 ms',
-      'With latency 1 ms, the latency (1 ms) decides how long this takes. With latency 50 ms, the latency (50 ms) decides how long this takes.',
+      'The client tries broker 1 first, which responds, so only the latency counts.',
     ],
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'The client waits 7006 ms for metadata in both variants, but send() succeeds after 7006 ms with Kafka 2.6, and fails after 1000 ms with Kafka 3.9 (max block time 1 s)',
-      'Broker 1 drops all packets from 0 s to 5.5 s. The result follows the length of the fault. With Kafka 3.9 (max block time 1 s), max.block.ms=1000 ends the wait of send().',
+      'The client waits 7 s for metadata in both variants, but send() succeeds after 7 s with Kafka 2.6, and fails after 1 s with Kafka 3.9 (max block time 1 s)',
+      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the fault (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the fault (5.5 s); send() blocks: max.block.ms=1000.',
     ],
     [
       'a broker that does not respond',
@@ -106,26 +106,26 @@ describe('edited scenarios', () => {
         ['0.9', { 'request.timeout.ms': 2000 }],
         ['3.9', { 'request.timeout.ms': 5000 }],
       ),
-      'The client waits 2407 ms for metadata with Kafka 0.9 (request timeout 2 s), and 5110 ms with Kafka 3.9 (request timeout 5 s)',
-      'Broker 1 stops responding from 0 s to 500 ms. With Kafka 0.9 (request timeout 2 s), request.timeout.ms=2000 ends the wait. With Kafka 3.9 (request timeout 5 s), request.timeout.ms=5000 ends the attempt.',
+      'The client waits 2.4 s for metadata with Kafka 0.9 (request timeout 2 s), and 5.1 s with Kafka 3.9 (request timeout 5 s)',
+      'Broker 1 stops responding from 0 s to 500 ms. Kafka 0.9 (request timeout 2 s): request.timeout.ms=2000 ends the wait. Kafka 3.9 (request timeout 5 s): request.timeout.ms=5000 ends the attempt.',
     ],
     [
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 drops all packets. With Kafka 2.6, in a longer run, the kernel (tcp_syn_retries=6) ends the attempt. With Kafka 3.9, socket.connection.setup.timeout.ms=10000 ends the attempt.',
+      'Broker 1 drops all packets. Kafka 2.6: In a longer run, the kernel (tcp_syn_retries=6) ends the attempt. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
     ],
     [
       'a leader that never returns',
       scenarioOf({ faults: [fault(1, 'stop', 1000)], ...leader }, ['0.9'], ['3.9']),
-      'In both variants, the client has not reconnected after at least 20 s',
-      'Broker 1 stops from 1 s. No timeout helps within 20 s.',
+      'In both variants, the client never reconnects to its leader',
+      'Broker 1 stops from 1 s.',
     ],
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'The run stops at 0 ms with Kafka 2.6 (reconnect backoff 0 ms, 2 more differences), before there is a result',
-      'Without a result, the cause cannot be tested.',
+      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. No timeout shortens this wait. send() blocks: max.block.ms=60000.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])
@@ -134,8 +134,8 @@ describe('edited scenarios', () => {
   test('a negative setup timeout adds no time from before its attempt', () => {
     const negative = { 'socket.connection.setup.timeout.ms': -5000, 'socket.connection.setup.timeout.max.ms': -5000 }
     const scenario = scenarioOf({ ...drops(), ...leader }, ['3.9', negative])
-    const { at, waits } = analyzeRun(scenario, tracesOf(scenario), 0)
-    expect(waits.reduce((sum, { total }) => sum + total, 0)).toBe(at)
+    const { at, parts } = analyzeRun(tracesOf(scenario)[0], scenario, 0)
+    expect(parts.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(at)
   })
 })
 

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
-import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import { firstMetadataRow } from '../../../src/models/client/results/headlineEvent.ts'
@@ -15,7 +14,7 @@ import { setWorld } from '../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
+import { causesOf, detailsText, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
 import { presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
 
 const variants = [variant('Kafka 3.9', '3.9'), variant('Kafka 2.8', '2.8')]
@@ -30,7 +29,7 @@ function texts(scenario: Scenario): string[] {
   return [
     ...Object.values(headlineTextsOf(scenario)),
     ...shortResultsOf(run).map(({ outcome }) => outcome),
-    toPlainText(connectionResult(run.traces[0], scenario).sentence),
+    detailsText(scenario),
   ]
 }
 
@@ -88,11 +87,11 @@ test('without idempotence, a new producer runs like any other', () => {
 test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
-      "The client waits 0.006 s for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 drops all packets, and so does broker 2. With Kafka 3.9, the client tries broker 3 first, and socket.connection.setup.timeout.ms=10000 decides how long this takes. With Kafka 2.8, the client tries broker 2 first, and socket.connection.setup.timeout.ms=10000 ends the attempt. Chance decides the difference: the result is better with Kafka 3.9 in 62 of 100 runs, and with Kafka 2.8 in 10. The first record also needs the producer ID, which arrives after 10 s with Kafka 3.9.",
+      "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
+      "Kafka 3.9: socket.connection.setup.timeout.ms=10000 decides this. Chance: a long wait in 40 of 100 runs. Kafka 2.8: socket.connection.setup.timeout.ms=10000 ends the attempt. Chance: a long wait in 72 of 100 runs. Chance decides the difference: better with Kafka 3.9 in 62 of 100 runs, with Kafka 2.8 in 10.",
       "producer ID after 10 s",
       "send() succeeded",
-      "The first metadata arrives. 1 other attempt is in progress. The first record also needs the producer ID, which arrives after 10.2 s",
+      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits 10 s for its producer ID. Connections to 2 brokers: 2 open. 1 SYN is lost.",
     ]
   `)
 })
@@ -101,11 +100,11 @@ test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "Broker 1 stops responding (except to API_VERSIONS and METADATA). With Kafka 3.9, with enable.idempotence=true, no timeout ends the wait for the producer ID. The first record also needs the producer ID, which does not arrive within 200 s with Kafka 3.9.",
+      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, no timeout ends the wait for the producer ID. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds, so only the latency counts. It is about the same without a fault.",
       "6 ms",
       "6 ms",
       "6 ms",
-      "The first metadata arrives from the first broker tried. The first record also needs the producer ID, which does not arrive",
+      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits at least 200 s for its producer ID. Connections to 1 broker: 1 open.",
     ]
   `)
 })
@@ -114,10 +113,10 @@ test('an ID that arrives with the metadata is not the reason', () => {
   expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "The latency (1 ms) decides how long this takes.",
+      "Kafka 3.9: The client tries broker 3 first, which responds, so only the latency counts. Kafka 2.8: The client tries broker 2 first, which responds, so only the latency counts.",
       "send() succeeded",
       "send() succeeded",
-      "The first metadata arrives. The first record also needs the producer ID, which arrives after 6 ms",
+      "The client waits 6 ms for metadata. The wait is 8 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 2 brokers: 2 open.",
     ]
   `)
 })

@@ -1,11 +1,11 @@
 // A leader that stays down in the Requests lab, and the way from there to this lab.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
+import { reasonOf } from '../../../src/export/reason.ts'
 import { convertedTo } from '../../../src/labs/conversions.ts'
 import { labs } from '../../../src/labs/index.ts'
+import { referralOf } from '../../../src/results/caveats.ts'
 import { comparedOf } from '../../../src/results/measures.ts'
-import { reasonOf, referralOf } from '../../../src/results/reason.ts'
 import { fromValue } from '../../../src/scenario/file.ts'
 import { decode } from '../../../src/scenario/link/link.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -54,7 +54,7 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
   const run = runOf(read(file))
   const lab = referralOf(run, comparedOf(run))
   expect(lab ? (convertedTo(lab, run.scenario) ? 'offered' : 'said') : 'nothing').toBe(expected)
-  expect(toPlainText(reasonOf(run, comparedOf(run))).includes('No other broker takes over')).toBe(lab !== undefined)
+  expect(reasonOf(run, comparedOf(run)).includes('No other broker takes over')).toBe(lab !== undefined)
 })
 
 test('the conversion keeps the brokers, faults, variants and the rate of records', () => {

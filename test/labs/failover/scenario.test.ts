@@ -66,5 +66,5 @@ test.each([
   ],
 ])('the remarks on %j', (setup, text) => {
   const remarks = model.remarks({ scenario: read(setup).scenario, traces: [] }, [{ index: 0, name: '' }])
-  expect(remarks.map(toPlainText).join(' ')).toBe(text)
+  expect([...remarks, ...model.coverage(read(setup).scenario, [0])].map(toPlainText).join(' ')).toBe(text)
 })

@@ -1,8 +1,7 @@
 // The results of groups that start with a backlog.
 
 import { expect, test } from 'vitest'
-import { describeReason } from '../../../src/labs/groups/results/reason.ts'
-import { variantRun } from '../../../src/labs/groups/results/variantRun.ts'
+import { statements } from '../../../src/labs/groups/results/reason.ts'
 import * as library from '../../../src/library/index.ts'
 import { runOf } from '../../support/run.ts'
 
@@ -27,7 +26,7 @@ test('a backlog and the listener are kept in a link, and left out at their defau
 test('the result says when the backlog is gone', () => {
   // A consumer has 100,000 records, and gains 180 per second on them.
   const scenario = groupWith({ backlog: 50_000, timePerRecord: 5 }, { kafka: '3.9' })
-  expect(describeReason('lag', variantRun(runOf(scenario).traces[0], scenario, 0))).toMatch(
+  expect(statements(runOf(scenario).traces[0], scenario, 'lag')[0].text[0]).toMatch(
     /works off its backlog within 5[567]\d s/,
   )
 })

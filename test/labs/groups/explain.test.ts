@@ -80,7 +80,13 @@ test.each<[string, GroupFaultKind, string, string, Settings]>([
   ['3.9', 'slow batch', 'leaves the group', 'max.poll.interval.ms=20000', shortPolls],
   ['3.9', 'slow batch', 'CommitFailedException', 'max.poll.interval.ms=20000', shortPolls],
   ['3.9', 'pause', 'CommitFailedException', 'session.timeout.ms=45000', {}],
-  ['4.4', 'slow batch', 'reads partitions', 'max.poll.interval.ms=20000', { ...shortPolls, ...consumerProtocol }],
+  [
+    '4.4',
+    'slow batch',
+    'poll timeout has expired',
+    'max.poll.interval.ms=20000',
+    { ...shortPolls, ...consumerProtocol },
+  ],
 ])('in Kafka %s after a %s, "%s" is decided by %s', (kafka, kind, text, expected, settings) => {
   const { setting } = explain(kafka, settings, fault(kind)).decided(text)
   expect(`${setting?.key}=${setting?.value}`).toBe(expected)

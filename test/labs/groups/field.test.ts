@@ -33,7 +33,7 @@ test('the reason for a long stop names the batch that the rebalance waits for', 
   const file = { ...fileAt('../../analysis/cases/rebalance-waits.json'), measure: 'stopped' }
   const { headline, reason } = await reportOf(file)
   expect(headline).toMatch(/^Other consumers stop for 200 s with Dynamic/)
-  expect(reason).toMatch(/With Dynamic, .*wait for consumer 1 to finish its batch/)
+  expect(reason).toMatch(/Dynamic: .*wait for consumer 1 to finish its batch/)
 })
 
 test('a restart without leaving costs a session timeout, but repeats no records', async () => {

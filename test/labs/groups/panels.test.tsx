@@ -10,6 +10,7 @@ import { engine } from '../../../src/labs/groups/engine.ts'
 import { lab } from '../../../src/labs/groups/lab.ts'
 import Checks from '../../../src/labs/groups/panels/Checks.tsx'
 import World from '../../../src/labs/groups/panels/World.tsx'
+import { withWaitLane } from '../../../src/results/waitLane.ts'
 import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { enter } from '../../support/form.tsx'
 import { lanesAt } from '../../support/lanes.ts'
@@ -39,7 +40,7 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
   openLab(scenario)
   const [variant] = comparedIn(shown())
   const [trace, { group }] = [shown().traces[variant], shown().variants[variant]]
-  const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
+  const all = withWaitLane(shown(), variant, buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder))
   expect(lanesAt(group, 'main').lanes).toEqual(lanesAt(all, 'main').lanes)
   expect(
     visibleLaneGroups({ ...appState(), allLanes: true })

@@ -13,7 +13,7 @@ import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.
 import type { Fault } from '../../../src/scenario/faults.ts'
 import { basePresetOf } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { bandsLine, firstEventOf, headlineTextsOf, sentence, variantResult } from '../../support/results.ts'
+import { bandsLine, firstEventOf, headlineTextsOf, sentence, variantResult, withTable } from '../../support/results.ts'
 import { presetScenario, runOf, tracesOf } from '../../support/run.ts'
 
 type Edit = (scenario: Scenario) => Scenario
@@ -37,13 +37,16 @@ const withSessionLimits: Edit = (scenario) => ({
   variants: scenario.variants.map((variant) => ({ ...variant, knobs: { sessionLimits: true } })),
 })
 
-/** The headline, its reason, the bands and the event that is selected first. */
+/** The headline, its reason, the figures, the sentences of Why and the event that is selected first. */
 function firstScreen(scenario: Scenario, rowLimit?: number): string {
   const run = runOf(scenario, rowLimit)
   const first = firstEventOf(run)
   return [
     ...Object.values(headlineTextsOf(scenario, undefined, rowLimit)),
     bandsLine(run),
+    ...withTable(run).analysis.answers.flatMap(({ explanations }) =>
+      Object.values(explanations).map((each) => toPlainText(each.sentence)),
+    ),
     first && sentence(run.traces[first.variant], first.row),
   ].join('\n')
 }
@@ -53,13 +56,13 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /^In both variants, nobody reads 2 partitions for 5 s\n/],
   ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
   ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /for 7\.\d s with Kafka 2.8, and for 45 s/],
-  ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9\d{3} ms.*\n.*leaves the group/],
+  ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9.5 s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /has 12 rebalances in both variants/],
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, nobody reads 1 partition for 15 s\n/],
   ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /removes 1 consumer in both variants/],
-  ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^Nobody reads 1 partition for 40\d\d ms/],
+  ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, nobody reads 1 partition for 4 s/],
   ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In both variants, the group has 1 rebalance/],
-  ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /9 rebalances with max.poll.records=429/],
+  ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with max.poll.records=429/],
   ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
   ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up with auto-commit/s],
   ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /with auto-commit every 2 s/],
@@ -67,12 +70,12 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch and leaves/],
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats .max.poll.interval.ms=3000/],
   ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /\(session.timeout.ms=1500\).*\(group.consumer.session.timeout.ms=1500\)/],
-  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*With Kafka 3.0, in a longer run, consumer 2 is removed/],
+  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*In a longer run, consumer 2 is removed/],
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /[Cc]onsumer 2 needs 5 s for one batch, and then consumer 2 crashes/],
-  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 12\d\d ms\n.*[Cc]onsumer 2 waits in commitSync\(\) on a slow link/],
+  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s\n.*[Cc]onsumer 2 waits in commitSync\(\) on a slow link/],
   ['slow-batch', 'a slightly slow link', changeFault({ kind: 'slow link', slower: 100 }), /the group keeps up\n/],
-  ['slow-batch', 'the limits of a broker', withSessionLimits, /at least 13 s.*\n.*every join fails with INVALID_SESSION_TIMEOUT .session.timeout.ms=1500/],
+  ['slow-batch', 'the limits of a broker', withSessionLimits, /Nobody ever reads.*\n.*Every join fails with INVALID_SESSION_TIMEOUT .session.timeout.ms=1500/],
   ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Nobody .* a timeout removes 1 consumer\n/],
 ]
 
@@ -84,7 +87,7 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 // biome-ignore format: a case is one line.
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
-  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*in a longer run, consumer 2 is removed .*=45000/],
+  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*In a longer run, consumer 2 is removed .*=45000/],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group falls behind .* removes a consumer 8 times\n.*max.poll.interval.ms=300000/],
   ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /In a longer run, consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
@@ -128,8 +131,8 @@ test('a run that reaches its step limit blames the polls', () => {
 
 test('the result of a long run says how much time is skipped', () => {
   const scenario = edit.setUntil(presetScenario('consumer-crash'), 3_600_000)
-  const { caller = [] } = variantResult(tracesOf(scenario)[0], scenario, 0)
-  expect(toPlainText(caller)).toMatch(/The simulation skips .+ in which nothing changes/)
+  const { facts } = variantResult(tracesOf(scenario)[0], scenario, 0)
+  expect(toPlainText(facts.flat())).toMatch(/The simulation skips .+ in which nothing changes/)
 })
 
 test('the advice says that its number of records includes a margin', () =>

@@ -164,13 +164,12 @@ test('each row has a whole sentence, and each cause lies before what it explains
 
 test('results, elections and conditions are complete, and running timers started earlier', () => {
   check((trace, world) => {
-    const { headline, sentence: description, caller, row } = quorumResult(trace, world)
+    const { headline, facts, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
     expect(row).toBeLessThan(trace.rows)
     for (const text of [
-      toPlainText(description),
-      toPlainText(caller),
+      ...facts.map(toPlainText),
       ...electionsOf(trace, world).map((each) => describeElectionReason(trace, each)),
     ])
       expect(text).toSatisfy(isWhole)

@@ -5,9 +5,9 @@ import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/index.ts'
+import { releaseNotesByLab } from '../../../src/labs/releaseNotes.ts'
 import { settingProblem } from '../../../src/scenario/parse/settingValues.ts'
 import { readGolden } from '../../support/golden.ts'
-import { modelOf } from '../../support/run.ts'
 
 type Recorded = {
   from: string
@@ -107,12 +107,12 @@ describe('the releases that can be selected', () => {
     ]))
 
   test('each with a note, the others with a reason', () => {
-    for (const { id } of controllerReleases) expect(modelOf({ lab: 'quorum' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
+    for (const { id } of controllerReleases) expect(releaseNotesByLab.quorum[id]).toMatch(/^[A-Z].*\.$/)
     for (const { label, reason } of labOf({ lab: 'quorum' }).notOffered) {
       expect(reason).toMatch(/\.$/)
       expect(controllerReleases.map(({ id }) => id)).not.toContain(label)
     }
-    expect(modelOf({ lab: 'quorum' }).releaseNotes['2.7']).toBeUndefined()
-    expect(modelOf({ lab: 'client' }).releaseNotes['3.9.0']).toBeUndefined()
+    expect(releaseNotesByLab.quorum['2.7']).toBeUndefined()
+    expect(releaseNotesByLab.client['3.9.0']).toBeUndefined()
   })
 })

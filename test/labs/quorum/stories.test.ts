@@ -12,6 +12,7 @@ import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/qu
 import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../../src/labs/quorum/results/history.ts'
 import { quorumMetric } from '../../../src/labs/quorum/results/metric.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
+import { waitsOf } from '../../../src/labs/quorum/results/waits.ts'
 import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
 import { causeTexts, runQuorum } from '../../support/quorum/run.ts'
@@ -117,12 +118,9 @@ describe('G15: one lost response where Q = F = 2000', () => {
     const story = play('kraft-4.2', 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toEqual([])
     expect(failedPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
-    const { headline: ms, of, sentence, caller, tone } = quorumResult(story.trace, story.world)
-    expect([ms, of, tone]).toEqual([0, 'without a working leader', 'good'])
-    expect(toPlainText(sentence)).toBe(
-      'n2’s fetch timer expires at 2000 ms (controller.quorum.fetch.timeout.ms=2000). The Fetch response was lost. controller.quorum.request.timeout.ms=2000 kept the next Fetch from being sent in time',
-    )
-    expect(toPlainText(caller)).toBe('There is no election. 1 pre-vote round fails')
+    const { headline: ms, of, facts } = quorumResult(story.trace, story.world)
+    expect([ms, of]).toEqual([0, 'without a working leader'])
+    expect(toPlainText(facts[0])).toBe('There is no election. 1 pre-vote round fails')
   })
 })
 
@@ -174,9 +172,6 @@ describe('G16: the same loss where Q = 1000', () => {
   it('does not wake the follower in 3.7', () => {
     const story = play('kraft-3.7', 3, { Q: 1000, losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toMatchObject([{ trigger: { by: 'fetch timer', node: 2, at: 2000 } }])
-    expect(toPlainText(quorumResult(story.trace, story.world).sentence)).toContain(
-      'did not wake up to retry after controller.quorum.request.timeout.ms=1000',
-    )
   })
 })
 
@@ -296,11 +291,8 @@ describe('a margin', () => {
 })
 
 describe('a single voter', () => {
-  it.each([
-    ['shutdown', 'n1 shuts down at 100 ms. No voter becomes a candidate'],
-    ['stop', 'n1 stops at 100 ms. No voter becomes a candidate'],
-  ] as const)('is named when it does not run: %s', (what, says) => {
+  it.each(['shutdown', 'stop'] as const)('is waited for when it does not run: %s', (what) => {
     const { trace, world } = play('kraft-4.2', 1, { events: [{ at: instant(100), node: 1, fault: 0, what }] })
-    expect(toPlainText(quorumResult(trace, world).sentence).replace(/\s/g, ' ')).toBe(says)
+    expect(waitsOf(trace, world)[0].parts).toMatchObject([{ label: 'a majority', from: 100, to: trace.until }])
   })
 })

@@ -17,7 +17,7 @@ test('a loss is not attributed to an older truncation of another record', () => 
   // A truncates m0. It never receives m1.
   const { scenario, trace } = play('2.1', { acks: '1' }, 'p; c A; d A; r A; f A; f A; p; c B; d B')
   expect(lastRowOfKind(trace, LOG_CUT)).toBeGreaterThan(0)
-  expect(toPlainText(modelOf(scenario).resultOf(trace, scenario, 0).sentence)).toMatch(
+  expect(toPlainText(modelOf(scenario).resultOf(trace, scenario, 0).facts[0])).toMatch(
     /m1 is lost at step 9\. A is elected without it in a clean election\.$/,
   )
   const causes = modelOf({ lab: 'replication' }).events.causes(trace, lastRowOfKind(trace, ACKED_LOST), scenario, 0)

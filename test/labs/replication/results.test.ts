@@ -27,8 +27,14 @@ const verdict = (id: string, variant: number) => {
 
 describe('a result counts lost acknowledged records', () => {
   test('a loss has a step and a cause', () => {
-    const { headline, unit, of, row, sentence, tone } = verdict('kip-101-two-crashes', 1)
-    expect([headline, unit, of, tone]).toEqual([1, 'of 1 acknowledged', 'lost', 'bad'])
+    const {
+      headline,
+      unit,
+      of,
+      row,
+      facts: [sentence],
+    } = verdict('kip-101-two-crashes', 1)
+    expect([headline, unit, of]).toEqual([1, 'of 1 acknowledged', 'lost'])
     expect(toPlainText(sentence)).toBe(
       'm0 is acknowledged at step 5. m0 is lost at step 9. C is elected without it in a clean election. C truncated m0 at step 8.',
     )
@@ -36,7 +42,10 @@ describe('a result counts lost acknowledged records', () => {
   })
 
   test('with acks=0 records are called sent', () => {
-    const { unit, sentence: description } = verdict('kafka-1555-case-1', 0)
+    const {
+      unit,
+      facts: [description],
+    } = verdict('kafka-1555-case-1', 0)
     expect(unit).toBe('of 2 sent')
     expect(toPlainText(description)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
     const [trace] = runPreset('kafka-1555-case-1').traces
@@ -44,7 +53,7 @@ describe('a result counts lost acknowledged records', () => {
   })
 
   test('the count is 0 if nothing is lost and writes continue', () => {
-    expect(verdict('kip-101-two-crashes', 0)).toMatchObject({ headline: 0, tone: 'good' })
+    expect(verdict('kip-101-two-crashes', 0)).toMatchObject({ headline: 0 })
     expect(verdict('kip-101-two-crashes', 0).word).toBeUndefined()
   })
 
@@ -54,11 +63,6 @@ describe('a result counts lost acknowledged records', () => {
       of: 'from step 7',
     })
     expect(verdict('kafka-1555-case-2', 2)).toMatchObject({ word: '0', of: 'acknowledged' })
-  })
-
-  test('an unknown outcome has no tone', () => {
-    const { tone, callerTone } = verdict('kafka-1555-case-2', 2)
-    expect([tone, callerTone]).toEqual([undefined, undefined])
   })
 
   // biome-ignore format: a case is one line.
@@ -72,17 +76,17 @@ describe('a result counts lost acknowledged records', () => {
     ['kafka-1555-case-1', 0, ''],
     ['kip-101-two-crashes', 0, ''],
   ])('%s, variant %i: what its producer sees', (id, variant, caller) =>
-    expect(toPlainText(verdict(id, variant).caller)).toBe(caller))
+    expect(toPlainText(verdict(id, variant).facts[1])).toBe(caller))
 })
 
 test('a result mentions real brokers that differ', () => {
   const scenario = presetOfLink('k1555-32', 1)!.scenario
   const [trace] = tracesOf(scenario)
-  expect(toPlainText(variantResult(trace!, scenario, 0).caller)).toBe(
+  expect(toPlainText(variantResult(trace!, scenario, 0).facts[1])).toBe(
     'Real Kafka 0.8.1.1 loses nothing with this schedule.',
   )
-  expect(toPlainText(verdict('kafka-1555-case-3-2', 0).caller)).toBe('')
-  expect(toPlainText(verdict('eligible-leader-replicas', 3).caller)).toMatch(
+  expect(toPlainText(verdict('kafka-1555-case-3-2', 0).facts[1])).toBe('')
+  expect(toPlainText(verdict('eligible-leader-replicas', 3).facts[1])).toMatch(
     /Real Kafka 4\.3\.1 has the ELR \[B, C\] and elects B at step 5\.$/,
   )
 })

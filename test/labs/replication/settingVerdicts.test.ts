@@ -4,10 +4,10 @@ import { topicSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/index.ts'
+import { releaseNotesByLab } from '../../../src/labs/releaseNotes.ts'
 import { replicationBehaviorOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
 import { releaseSwitchValue } from '../../../src/scenario/switches.ts'
 import { readGolden } from '../../support/golden.ts'
-import { modelOf } from '../../support/run.ts'
 
 type Range = { from: string; to: string; type: string; default: number; min?: number; in?: string[] }
 type Recorded = { from: string; to: string; verdict: string; keys: string[]; shape?: string; unknown?: string[] }
@@ -86,8 +86,7 @@ describe('validation matches the recordings of each release', () => {
 })
 
 test('each release has a note, the others a reason', () => {
-  for (const { id } of partitionReleases)
-    expect(modelOf({ lab: 'replication' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
+  for (const { id } of partitionReleases) expect(releaseNotesByLab.replication[id]).toMatch(/^[A-Z].*\.$/)
   for (const { label, reason } of labOf({ lab: 'replication' }).notOffered) {
     expect(reason).toMatch(/\.$/)
     expect(partitionReleases.map(({ id }) => id)).not.toContain(label)

@@ -56,7 +56,7 @@ export const bootstrapCheck: Check = {
     const trial = await runTrial(config, run, {
       ...unreachableBootstrapServer(config),
       until: Math.min(2 * timeToMoveOn(config), AFTER_KERNEL_TIMEOUT),
-      measure: (trace, scenario) => analyzeRun(scenario, [trace], 0),
+      measure: (trace, scenario) => analyzeRun(trace, scenario, 0),
       avoids: ['blocked'],
       candidates: candidatesFor(config, blockKey),
       mayReset: true,

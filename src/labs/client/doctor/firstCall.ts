@@ -40,7 +40,11 @@ export const firstCallCheck: Check = {
 
     const trial = await runTrial(config, run, {
       ...firstServerUnreachable(config),
-      measure: (trace) => ({ ...apiCallResult(trace), attempts: connectionAttemptsIn(trace, trace.rows) }),
+      measure: (trace, _, { blocked }) => ({
+        ...apiCallResult(trace),
+        fails: blocked.fails,
+        attempts: connectionAttemptsIn(trace, trace.rows),
+      }),
       avoids: ['blocked'],
       isGood: ({ attempts }) => !attempts[0].tcpUp,
       candidates: candidatesFor(config, limitKey),
@@ -49,7 +53,7 @@ export const firstCallCheck: Check = {
     })
     if (trial?.before.headline === undefined) return undefined
     const { scenario, before, after, fix } = trial
-    const fails = before.tone !== 'good'
+    const fails = before.fails
     const movedOn = before.attempts.some(({ host, row }) => row < before.row && host !== before.attempts[0].host)
     // If the healthy servers fail too, the cause is another setting.
     if (fails && movedOn && !fix?.changes.every(({ value }) => value !== undefined)) return undefined
@@ -59,11 +63,11 @@ export const firstCallCheck: Check = {
       sentence: [
         'With ',
         settingIn(config, limitKey),
-        `, ${toPlainText(before.caller)} if the first bootstrap server that the client tries drops all packets.`,
+        `, ${toPlainText(before.facts[0])} if the first bootstrap server that the client tries drops all packets.`,
       ],
       scenario,
       fix,
-      withFix: after && [`${toPlainText(after.caller)}.`],
+      withFix: after && [`${toPlainText(after.facts[0])}.`],
     }
   },
 }

@@ -12,11 +12,11 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { LabModel, SettingMark } from '../../model.ts'
 import { model as client } from '../model.ts'
 import { clientInputOf } from './compile.ts'
-import { firstEvent } from './headline/firstEvent.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { incidentRemarks } from './results/incidents.ts'
 import { leaderRemarks } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
+import { keyRowIn, waitsOf } from './results/waits.ts'
 
 export const model: LabModel = {
   ...client,
@@ -30,7 +30,8 @@ export const model: LabModel = {
     ...incidentRemarks(run, variants),
   ],
   referral: (run, variants) => (leaderRemarks(run, variants).length > 0 ? 'failover' : undefined),
-  firstEvent,
+  waits: waitsOf,
+  keyRow: (trace, _, __, measure) => keyRowIn(trace, measure),
   events: {
     ...client.events,
     sentence: requestSentence,

@@ -31,19 +31,27 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
   const decider = failed
     .map(({ endRow }) => ruleOf(trace, endRow).owner)
     .findLast((owner) => owner === 'kernel' || owner === 'setting')
+  const { goal } = goalOf(trace, all, leader)
   const wait: Omit<Reading, 'predicate'> = {
     value: at ?? trace.until,
     atLeast: at === undefined,
     row,
     severity: at === undefined || send?.state === 'failed' ? 'failure' : failed.length > 0 ? 'problem' : 'ordinary',
     subject,
+    outcome: goal,
     figure: '#',
     ...(at !== undefined && (failed.length > 0 || send?.state === 'failed') && { tone: decider ?? 'plain' }),
   }
   return {
     ...(leader === undefined
-      ? { metadata: { ...wait, predicate: 'waits # for metadata' } }
-      : { leader: { ...wait, predicate: leaderWords[goalOf(trace, all, leader).goal][Number(at === undefined)] } }),
+      ? { metadata: { ...wait, predicate: 'waits # for metadata', never: 'never gets metadata' } }
+      : {
+          leader: {
+            ...wait,
+            never: `never ${goal === 'reconnect' ? 're' : ''}connects to its leader`,
+            predicate: leaderWords[goal][Number(at === undefined)],
+          },
+        }),
     blocked: send && {
       value: send.waited,
       atLeast: send.state === 'blocked',
@@ -51,6 +59,7 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       row: send.row,
       severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
       subject: 'send()',
+      never: 'never returns',
       predicate: { continued: 'succeeds after #', failed: 'fails after #', blocked: 'blocks for #' }[send.state],
       figure: { continued: 'send() succeeded', failed: 'send() failed after #', blocked: 'send() is still blocked' }[
         send.state
@@ -63,11 +72,13 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       severity: id.at === undefined ? 'failure' : id.isLate ? 'problem' : 'ordinary',
       subject,
       predicate: 'waits # for its producer ID',
+      never: 'never gets its producer ID',
       figure: id.at === undefined ? 'no producer ID' : 'producer ID after #',
     },
     attempts: countReading(
       failed.map(({ endRow }) => endRow),
-      'problem',
+      // The wait says what they mean for the caller.
+      'ordinary',
       { subject, predicate: 'has #', noun: 'failed attempt' },
     ),
   }

@@ -14,9 +14,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { LabEvents } from '../../model.ts'
 import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
 import type { Outage, Part } from '../results/outages.ts'
-import { byInfluence } from '../results/outages.ts'
-import { formatLength, lengthOf } from '../results/periods.ts'
-import { describeParts } from '../results/result.ts'
+import { lengthOf } from '../results/periods.ts'
 import { compile } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
 import { isElection } from '../trace/rows.ts'
@@ -89,16 +87,8 @@ function decidedInCluster(trace: Trace, row: number, scenario: Scenario, variant
   return factor.owner === 'setting' && !factor.setting ? { ...factor, owner: 'client' } : factor
 }
 
-function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
-  const factorOf = (of: number): DecidingFactor =>
-    (isClusterEvent(trace, of) ? decidedInCluster : decidedForRecords)(trace, of, scenario, variant)
-  const [run, outage] = outageEndedBy(trace, row, scenario, variant)
-  const part = outage && byInfluence(run.partsOf(outage)).at(0)
-  if (!outage || !part) return factorOf(row)
-  const factor = factorOf(part.endRow < 0 ? row : part.endRow)
-  const lead = `No writes for ${formatLength(outage)}${factor.setting ? ', mainly from' : ''}`
-  return { ...factor, lead, description: describeParts(run, outage) }
-}
+const decided: LabEvents['decided'] = (trace, row, scenario, variant) =>
+  (isClusterEvent(trace, row) ? decidedInCluster : decidedForRecords)(trace, row, scenario, variant)
 
 const notable = [
   ['fault starts', 'faults start'],

@@ -6,7 +6,8 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'
 import { leaderlessOf, lengthOf, longestOf, type Period, periodsOf } from './periods.ts'
-import { type ProducerWaits, producerWaitsOf } from './producerWaits.ts'
+import type { ProducerWait } from './producerWaits.ts'
+import { type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
 import { type RecordOutcomes, recordOutcomesOf } from './records.ts'
 
 export type FailoverRun = RecordOutcomes & {
@@ -70,3 +71,7 @@ function usualWaitOf({ world, latency, producer }: FailoverInput): number {
   const slack = 10
   return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
 }
+
+/** The waits for a response to records that last until the request timeout. */
+export const expiredRequestsOf = ({ trace, producer }: FailoverRun): ProducerWait[] =>
+  producer().waits.filter((wait) => wait.batches.length > 0 && wait.to >= timerOf(trace, wait).deadline - 1)

@@ -60,5 +60,4 @@ export const leaderlessOf = (periods: readonly Period[]): Period[] =>
   joinPeriods(periods, ({ leader }) => leader === NO_LEADER).filter(({ leader }) => leader === NO_LEADER)
 
 /** `9.1 s`, `31 s`, `100 ms`. */
-export const formatLength = (range: Pick<Period, 'from' | 'to'>): string =>
-  formatResultDuration(lengthOf(range), lengthOf(range) < 1000 ? [] : [60_000])
+export const formatLength = (range: Pick<Period, 'from' | 'to'>): string => formatResultDuration(lengthOf(range))

@@ -56,7 +56,7 @@ const expiredSessionsOf = (trace: Trace): number[] =>
     (row) => hasRule(trace, row, SESSION_EXPIRED) || hasRule(trace, row, ZOOKEEPER_SESSION_EXPIRED),
   )
 
-function outageReading({ longest, outages, usualWait, failed }: FailoverRun): Reading {
+function outageReading({ longest, outages, usualWait }: FailoverRun): Reading {
   const value = longest ? lengthOf(longest) : 0
   const row = longest?.next?.ended ?? -1
   if (outages.length === 0)
@@ -66,11 +66,11 @@ function outageReading({ longest, outages, usualWait, failed }: FailoverRun): Re
     value,
     row,
     atLeast: row < 0,
-    // Where records fail, the outage is still the first thing to know.
-    severity: !isNotable ? 'ordinary' : row < 0 || failed.length > 0 ? 'failure' : 'problem',
+    severity: !isNotable ? 'ordinary' : row < 0 ? 'failure' : 'problem',
     subject: 'writes',
     predicate: 'stop for #',
     figure: 'no writes for #',
+    never: 'never resume',
   }
 }
 
@@ -87,6 +87,7 @@ function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
     subject,
     predicate: 'has no working leader for #',
     figure: '# without a leader',
+    never: 'never has a leader again',
   }
 }
 

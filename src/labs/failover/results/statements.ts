@@ -1,6 +1,6 @@
 // What a run shows about the cause of each measure, as clauses. The shared analysis tests which of them applies.
 
-import { formatDuration } from '../../../core/text/duration.ts'
+import { formatResultDuration } from '../../../core/text/duration.ts'
 import type { RichTextPart, RichTextParts } from '../../../core/text/richText.ts'
 import { code, linkedNumber } from '../../../core/text/richText.ts'
 import { causeOf, fieldOf, hasKind, hasRule, ruleOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
@@ -14,7 +14,7 @@ import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
-import { type FailoverRun, failoverRun } from './failoverRun.ts'
+import { expiredRequestsOf, type FailoverRun, failoverRun } from './failoverRun.ts'
 import { byInfluence, type Part } from './outages.ts'
 import { formatLength } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
@@ -38,7 +38,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   const about: Described['about'] = (broker, write) => {
     const adjective = !other && fault?.node === broker && faultAdjectives[fault.kind]
     const name = brokerName(trace, broker)
-    return adjective ? { ...write(`the ${adjective} ${name}`), namesFault: true } : write(name)
+    return write(adjective ? `the ${adjective} ${name}` : name)
   }
   const run = { ...failoverRun(trace, compile(scenario, 0)), setting, about }
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
@@ -47,7 +47,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
     .flatMap((part) => partStatement(run, part) ?? [])
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
-  if (measure === 'failed' || measure === 'failedButWritten') return [...failureStatements(run), ...ofOutage]
+  if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)
   return ofOutage
 }
 
@@ -186,7 +186,8 @@ function lossStatements({ trace, lost, lossRow, setting, input }: Described): St
   return input.config.waitsForIsr ? [outOfSync] : [outOfSync, early]
 }
 
-function duplicateStatements({ duplicates, input, setting }: Described): Statement[] {
+function duplicateStatements(run: Described): Statement[] {
+  const { duplicates, input, setting } = run
   if (duplicates.length === 0) return []
   if (input.producer.config.idempotent)
     return [
@@ -196,23 +197,15 @@ function duplicateStatements({ duplicates, input, setting }: Described): Stateme
         ', so the others get new sequence numbers and are appended again',
       ]),
     ]
-  return [
-    statement(
-      [
-        'the log keeps a batch whose request fails, and with ',
-        setting('enable.idempotence'),
-        ' each retry adds a copy',
-      ],
-      'request.timeout.ms',
-      'retries',
-    ),
-  ]
+  const fails = expiredRequestsOf(run).length > 0 ? ['exceeds ', setting('request.timeout.ms')] : ['fails']
+  const text = ['with ', setting('enable.idempotence'), ', each retry adds a copy of a batch whose request ', ...fails]
+  return [statement(text, 'request.timeout.ms', 'retries')]
 }
 
 function failureStatements({ trace, failed: [first], setting }: Described): Statement[] {
   if (first === undefined) return []
   const key = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
-  const at = linkedNumber(formatDuration(timeOfRow(trace, first)), first)
+  const at = linkedNumber(formatResultDuration(timeOfRow(trace, first)), first)
   const fails = ['records fail from ', at, ' with ', code(wordAt(trace, first, 'outcome'))]
   return [statement(key ? [...fails, ', because ', setting(key), ' is used up'] : fails)]
 }

@@ -1,14 +1,10 @@
 // Names what decided the wait before an event, and links to what the event leads to.
 
-import { formatDuration } from '../../../core/text/duration.ts'
 import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
 import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { type DecidingFactor, withSetting } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { analyzeRun } from '../results/analysis.ts'
-import { decidingRowOf } from '../results/decidingEvent.ts'
-import { lengthOf } from '../results/gaps.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { keyInForce } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
@@ -17,16 +13,11 @@ import { SESSION_TIMEOUT } from '../trace/rules.ts'
 import { timeoutBehind } from './membershipEnd.ts'
 import { sentence } from './sentences.ts'
 
-/**
- * For an event that ends a time without a reader, the result is what decided the longest part of that time. For the
- * errors of a former member, it is the timeout that ended the membership.
- */
+/** For the errors of a former member, it is the timeout that ended the membership. */
 export function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
   const world = groupWorldOf(scenario, variant)
-  const gap = analyzeRun(trace, world).gaps.find(({ endRow }) => endRow === row)
   const timeout = timeoutBehind(trace, row)
-  const own = timeout < 0 ? row : timeout
-  const deciding = gap ? decidingRowOf(trace, gap) : own
+  const deciding = timeout < 0 ? row : timeout
   const general = ruleOf(trace, deciding)
   const rule = general.setting ? { ...general, setting: keyInForce(general.setting, world) } : general
   const description = deciding === row ? noteOn(trace, row, world) : ['The deciding event: ', linkTo(trace, deciding)]
@@ -34,10 +25,7 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
     settingValue(scenario, variant, key),
   )
   // An old release can lack the setting of a rule.
-  if (factor.owner === 'setting' && !factor.setting) return { ...factor, owner: 'client' }
-  return gap && factor.setting
-    ? { ...factor, lead: `Unread for ${formatDuration(lengthOf(gap))}, mainly because of` }
-    : factor
+  return factor.owner === 'setting' && !factor.setting ? { ...factor, owner: 'client' } : factor
 }
 
 const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), row)

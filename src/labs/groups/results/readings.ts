@@ -6,11 +6,11 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import { limits } from '../../../scenario/scenario.ts'
 import type { groupMeasures } from '../measures.ts'
-import { decidingRowOf } from './decidingEvent.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
 import type { Gap } from './metrics.ts'
+import { decidingRowOf } from './waits.ts'
 
 const subject = 'the group'
 
@@ -21,6 +21,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
   const { longestGap: gap, longestStop, stoodStill, processedTwice, lag, world } = run
   const growth = lagGrowthOf(run)
   const isEndless = keepsRebalancing(run)
+  const { partitions, isExact } = describeUnread(run)
   const isOpen = gap?.endRow === -1
   return {
     lagGrowth: {
@@ -38,8 +39,10 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
           atLeast: isOpen,
           row: decidingRowOf(run.trace, gap),
           severity: isOpen && growth === 0 ? 'failure' : 'problem',
+          outcome: partitions,
           subject: 'nobody',
-          predicate: `reads ${describeUnread(run)} #`,
+          never: `ever reads ${partitions} again`,
+          predicate: `reads ${partitions} for${isExact ? '' : ' up to'} #`,
           figure: run.gaps.some((other) => isSeparateGap(other, gap)) ? '# unread in the longest gap' : '# unread',
         }
       : {
@@ -70,6 +73,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       subject,
       predicate: 'has #',
       noun: 'rebalance',
+      ...(isEndless && { never: 'never stops rebalancing' }),
     }),
     stopped: {
       value: stoodStill,
@@ -95,14 +99,14 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
 const isSeparateGap = (other: Gap, longest: Gap): boolean =>
   lengthOf(other) >= NOTABLE_STOP_MS && (other.to <= longest.from || other.from >= longest.to)
 
-/** The partitions that are unread for more than half of the longest gap: `2 partitions for`, `5 partitions for up to`. */
-export function describeUnread({ gaps, longestGap: longest }: GroupRun): string {
+/** The partitions that are unread for more than half of the longest gap, and whether all are for about that long. */
+function describeUnread({ gaps, longestGap: longest }: GroupRun): { partitions: string; isExact: boolean } {
   const together = gaps.filter(
     ({ from, to }) => longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > lengthOf(longest),
   )
   const isExact = longest?.endRow === -1 || together.every((gap) => longest && lengthOf(gap) > 0.9 * lengthOf(longest))
   const count = together.reduce((sum, { partitions }) => sum + partitions.length, 0)
-  return `${formatCount(count, 'partition')} for${isExact ? '' : ' up to'}`
+  return { partitions: formatCount(count, 'partition'), isExact }
 }
 
 /** An overloaded group is followed for this many poll intervals, so that its batches can outgrow that timeout. */

@@ -1,6 +1,7 @@
 // The words for how a group comes to its result: one sentence, the event that shows it, and the inputs that take part.
 
-import { formatDuration } from '../../../core/text/duration.ts'
+import { groupBy } from '../../../core/groupBy.ts'
+import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { code } from '../../../core/text/richText.ts'
@@ -28,13 +29,11 @@ import type { GroupMeasure } from '../measures.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { POLL_TIMEOUT, REMOVED, STATE } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { formatTime } from './amounts.ts'
-import { decidingRowOf } from './decidingEvent.ts'
 import { caughtUpAt, isOverloaded, keepsRebalancing, usualLagOf, workingConsumers } from './lag.ts'
 import type { Gap } from './metrics.ts'
-import { readingsOf } from './readings.ts'
 import type { VariantRun } from './variantRun.ts'
 import { variantRun } from './variantRun.ts'
+import { decidingRowOf } from './waits.ts'
 
 export type Reason = {
   /** Absent if the reason is that something does not happen. */
@@ -50,6 +49,10 @@ export type Reason = {
 const sessionKeys = [keys.sessionTimeout, keys.heartbeatInterval]
 const pollKeys = [keys.maxPollInterval, keys.maxPollRecords]
 
+/** The first of the most frequent kind. */
+const usualTimeoutOf = ({ trace, timeouts }: VariantRun): number =>
+  [...groupBy(timeouts, (row) => ruleOf(trace, row)).values()].sort((a, b) => b.length - a.length)[0]?.[0]
+
 function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
   if (measure === 'lagGrowth' || measure === 'lag') return lagReason(run)
   if (measure === 'unread')
@@ -58,20 +61,23 @@ function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
   if (measure === 'duplicates') return duplicateReason(run)
   // A timeout accounts for 2 rebalances if the consumer returns. It is the reason if that is at least half of them.
   const isMostlyTimeouts = measure === 'removals' || 4 * run.timeouts.length >= run.rebalances.length
-  if (run.timeouts.length > 0) return isMostlyTimeouts ? waitReason(run, run.timeouts[0]) : membershipReason(run)
+  if (run.timeouts.length > 0) return isMostlyTimeouts ? waitReason(run, usualTimeoutOf(run)) : membershipReason(run)
   return measure === 'removals' ? noTimeoutReason(run) : membershipReason(run)
 }
 
 function lagReason(run: VariantRun): Reason {
-  const { world, lag, timeouts, longBatches } = run
+  const { world, lag, longBatches } = run
 
   if (!isOverloaded(world)) {
-    if (keepsRebalancing(run)) return waitReason(run, timeouts[0])
+    if (keepsRebalancing(run)) return waitReason(run, usualTimeoutOf(run))
     if (lag > usualLagOf(world))
       return run.longestGap ? gapReason(run, run.longestGap) : { text: describeProgress(run) }
     const at = caughtUpAt(run)
     if (at === undefined) return { text: 'Each consumer processes its records faster than they arrive' }
-    return { text: `The group works off its backlog within ${formatTime(at)}`, others: ['backlog', 'timePerRecord'] }
+    return {
+      text: `The group works off its backlog within ${formatResultDuration(at)}`,
+      others: ['backlog', 'timePerRecord'],
+    }
   }
   const rate = (perMs: number): string =>
     formatNumber(1000 * perMs, Number.isInteger(1000 * perMs) || perMs >= 0.1 ? 0 : 2)
@@ -82,7 +88,7 @@ function lagReason(run: VariantRun): Reason {
       ? `The group receives ${rate(arriving)} records per second and can process ${rate(capacity)}`
       : `A consumer with ${formatCount(Math.ceil(world.partitions / busy), 'partition')} cannot keep up with them`
 
-  return { row: timeouts[0] ?? longBatches[0], text: cause, others: ['timePerRecord', 'recordEvery', 'nodes'] }
+  return { row: usualTimeoutOf(run) ?? longBatches[0], text: cause, others: ['timePerRecord', 'recordEvery', 'nodes'] }
 }
 
 export const describeProgress = ({ received, lag }: VariantRun): string =>
@@ -147,6 +153,10 @@ function waitReason(run: VariantRun, row: number): Reason {
   const is = (number: number): boolean => hasRule(trace, row, number)
   const batch = describeBatchAt(run, row)
   const isStatic = run.world.consumers.some(({ instance }) => instance !== undefined)
+  const othersWait =
+    run.longestStop && decidingRowOf(trace, run.longestStop) === row
+      ? ', and a rebalance makes the other consumers wait for it'
+      : ''
   if (is(rule.SKIPPED_POLL_EVENT))
     return {
       ...reason(
@@ -181,11 +191,14 @@ function waitReason(run: VariantRun, row: number): Reason {
       others: ['faults', 'nonBlockingPoll'],
     }
   if (is(rule.PROCESSING) || is(rule.BATCH_SIZE))
-    return { ...reason(`${who} ${batch ?? 'has to finish its batch first'}`), others: ['faults', 'timePerRecord'] }
+    return {
+      ...reason(`${who} ${batch ?? 'has to finish its batch first'}${othersWait}`),
+      others: ['faults', 'timePerRecord'],
+    }
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
-  if (is(rule.SLOW_COMMIT)) return reason(`${who} waits in commitSync() on a slow link`)
+  if (is(rule.SLOW_COMMIT)) return { ...reason(`${who} waits in commitSync() on a slow link`), others: ['faults'] }
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 'what')
@@ -232,7 +245,7 @@ function stopReason(run: VariantRun): Reason {
   const row = decidingRowOf(run.trace, run.longestStop)
   if (!hasRule(run.trace, row, rule.PROCESSING)) return reason
   return {
-    row: causeOf(run.trace, run.longestStop.startRow),
+    row,
     text: `${isEager ? 'Consumers revoke all partitions and wait' : 'Before 2.5, cooperative consumers also stop reading and wait'} for ${nameAt(run.trace, row)} to finish its batch`,
     settings: [keys.assignor, keys.protocol, keys.instanceId, keys.maxPollRecords],
     others: ['faults', 'timePerRecord'],
@@ -282,7 +295,7 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
   if (delayed === undefined) return { row: rebalances[0], text: 'The group rebalances when a consumer joins' }
   if (rebalances.length > 1)
     return { row: rebalances[1], text: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
-  const wait = formatTime(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
+  const wait = formatResultDuration(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
   const members = formatCount(fieldOf(trace, delayed, 'members'), 'consumer')
   return {
     row: delayed,
@@ -297,40 +310,28 @@ function rowsWithRule(trace: Trace, number: number): readonly number[] {
   return rows
 }
 
-/** What happens to a measure, as a sentence that names no setting as its cause. */
-export const describeReason = (measure: GroupMeasure, run: VariantRun): string => `${reasonOf(measure, run).text}.`
-
-const faultInText = {
-  'slow batch': 'for one batch',
-  'close without leaving': 'closes without leaving',
-}
-
 /** The reason for the measure, then those for a timeout and a stop, each once per input that takes part. */
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const run = variantRun(trace, scenario, 0)
-  const reasons = [
+  const reasons: Reason[] = [
     reasonOf(measure as GroupMeasure, run),
-    ...run.timeouts.slice(0, 1).map((row) => waitReason(run, row)),
+    ...(run.timeouts.length > 0 ? [waitReason(run, usualTimeoutOf(run))] : []),
     ...(run.longestStop ? [stopReason(run)] : []),
   ]
+  if (run.world.consumers[0]?.instance !== undefined && measure === 'unread')
+    reasons.push({
+      text: 'A static member keeps its partitions until it returns or its session expires',
+      settings: [keys.instanceId],
+    })
   return reasons.flatMap(({ text, settings = [], others = [] }): Statement[] => {
     const clause = lowerFirst(text)
     const named = settings.flatMap((key) => {
       const found = settingValue(scenario, 0, keyInForce(key, run.world))
       return found ? statement([`${clause} (`, code(`${found.key}=${found.value}`), ')']) : []
     })
-    const all = [...named, { about: others, text: [clause] }, { about: [], text: [clause] }]
-    const namesFault = Object.entries(faultInText).some(
-      ([named, words]) => text.includes(words) && run.world.faults.every(({ kind }) => kind === named),
-    )
-    return namesFault ? all.map((each) => ({ ...each, namesFault })) : all
+    return [...named, { about: others, text: [clause] }, { about: [], text: [clause] }]
   })
 }
 
-/** The event behind the headline, in the variant with the worse result. */
-export const firstEvent: LabModel['firstEvent'] = ({ scenario, traces }, measure, variants) => {
-  const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
-  const amountIn = (run: VariantRun): number => readingsOf(run)[measure as GroupMeasure]?.value ?? 0
-  const run = runs.find((each) => runs.every((other) => amountIn(other) < 2 * amountIn(each))) ?? runs[0]
-  return { variant: run.variant, row: reasonOf(measure as GroupMeasure, run).row ?? 0 }
-}
+export const keyRow: Required<LabModel>['keyRow'] = (trace, scenario, variant, measure) =>
+  reasonOf(measure as GroupMeasure, variantRun(trace, scenario, variant)).row

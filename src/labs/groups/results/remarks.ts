@@ -1,16 +1,18 @@
-// Remarks that follow the reason: an overload, an idle consumer, a doubtful setting, or a run that stops early.
+// Caveats: batches that can take too long, an idle consumer, a doubtful setting, or a run that stops early.
 
+import { formatDuration } from '../../../core/text/duration.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { restFieldsOf, rowsOfKind, subjectOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { withVariant } from '../../../results/headline.ts'
+import type { ComparedVariant } from '../../../results/result.ts'
 import { sourcePresetOf } from '../../../scenario/findPreset.ts'
 import type { LabModel } from '../../model.ts'
+import { checkBatches } from '../advice/batches.ts'
 import { settingMarks } from '../advice/marks.ts'
 import type { GroupFault } from '../scenario/world.ts'
 import { FIRST_CONSUMER_SUBJECT, READING } from '../trace/events.ts'
 import { lengthOf } from './gaps.ts'
-import { isOverloaded } from './lag.ts'
 import { NOTABLE_STOP_MS } from './readings.ts'
-import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
 import { variantRun } from './variantRun.ts'
 
@@ -36,7 +38,23 @@ function describeIdleConsumer(runs: readonly VariantRun[]): RichTextParts {
     ? [
         `The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
       ]
-    : []
+    : [
+        `${consumers.length - partitions} of ${consumers.length} consumers ${consumers.length - partitions > 1 ? 'have' : 'has'} no partition.`,
+      ]
+}
+
+/** A backlog fills the batches, so they can exceed a limit that they keep in this run. */
+function describeLongBatches(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichTextParts {
+  const isHidden = ({ world, pollTimeouts }: VariantRun): boolean =>
+    pollTimeouts.length === 0 && checkBatches(world).fullBatch > world.config.maxPollInterval
+  const first = runs.findIndex(isHidden)
+  if (first < 0) return []
+  const { fullBatch, limitKey } = checkBatches(runs[first].world)
+  return [
+    `After a backlog, a full batch takes ${formatDuration(fullBatch)}${runs.every(isHidden) ? '' : ` ${withVariant(variants[first].name)}`}, but `,
+    code(limitKey),
+    ` allows only ${formatDuration(runs[first].world.config.maxPollInterval)}.`,
+  ]
 }
 
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
@@ -56,13 +74,9 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
   const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
   const stopped = runs.find(({ trace }) => trace.ended !== 'until')
   if (!stopped)
-    return [
-      runs.length === 1 && isOverloaded(runs[0].world)
-        ? [`${describeProgress(runs[0]).replace('The group', 'It')}.`]
-        : [],
-      describeIdleConsumer(runs),
-      describeDoubtfulSetting(...runs),
-    ].filter(({ length }) => length > 0)
+    return [describeLongBatches(runs, variants), describeIdleConsumer(runs), describeDoubtfulSetting(...runs)].filter(
+      ({ length }) => length > 0,
+    )
   const { trace, world } = stopped
   const hasSmallBatches =
     trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length

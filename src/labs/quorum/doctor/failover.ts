@@ -45,7 +45,7 @@ export const failoverCheck: Check = {
         'With ',
         settingIn(config, FETCH),
         ...(ELECTION in config.given ? [' and ', settingIn(config, ELECTION)] : []),
-        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.value)}${!result || outage.atLeast ? ' or more' : ''}.`,
+        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.value, true)}${!result || outage.atLeast ? ' or more' : ''}.`,
         outage.value > PRODUCER_LIMIT
           ? ` If a partition leader fails with it, default producers time out first, after ${formatDuration(PRODUCER_LIMIT)}.`
           : '',
@@ -54,7 +54,7 @@ export const failoverCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) =>
-          `The failover takes ${formatResultDuration(after.leaderless.value)}. Pauses of the leader must fit into the fetch timeout.`,
+          `The failover takes ${formatResultDuration(after.leaderless.value, true)}. Pauses of the leader must fit into the fetch timeout.`,
       ),
     }
   },

@@ -8,7 +8,7 @@ import * as kind from '../trace/events.ts'
 import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 
 /** The row of the message that raised a node's epoch at the ROLE event `row`, or -1 if no message did. */
-export function epochRaisedBy(trace: Trace, row: number): number {
+function epochRaisedBy(trace: Trace, row: number): number {
   const cause = kindOf(trace, row) === kind.ROLE ? causeOf(trace, row) : -1
   if (cause < 0 || !isReceivedMessage(trace, cause)) return -1
   const before = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)

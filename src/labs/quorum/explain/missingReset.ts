@@ -1,6 +1,5 @@
 // Finds why a timer was not reset in time: a lost, failed or late message, or a paused or stopped node.
 
-import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import {
   armedByOf,
@@ -14,7 +13,7 @@ import {
 } from '../../../core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isLostOnCutLink, messageName, nodeOf, raftNodeName, startsOutage } from '../trace/rows.ts'
+import { nodeOf, startsOutage } from '../trace/rows.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
@@ -33,24 +32,6 @@ export function resetBlockerOf(trace: Trace, fired: number): number {
   const from = timeOfRow(trace, armedByOf(trace, fired))
   for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--)
     if (blocksReset(trace, row, node, leader, fired)) return row
-  return -1
-}
-
-/**
- * If `obstacle` is not a loss, finds an earlier loss during the same fetch timer whose request timed out before it.
- * Returns -1 if there is none.
- */
-export function lostEarlier(trace: Trace, fired: number, obstacle: number): number {
-  if (obstacle < 0 || kindOf(trace, obstacle) === kind.MISSED) return -1
-  const node = nodeOf(trace, fired)
-  const leader = stateEndedBy(trace, fired)?.leader ?? NONE
-  const from = timeOfRow(trace, armedByOf(trace, fired))
-  let hasTimedOut = false
-  for (let row = obstacle; row >= 0 && timeOfRow(trace, row) >= from; row--) {
-    const what = kindOf(trace, row)
-    if (what === kind.REQUEST_TIMEOUT && nodeOf(trace, row) === node && isFetch(trace, row, leader)) hasTimedOut = true
-    if (what === kind.MISSED && hasTimedOut && blocksReset(trace, row, node, leader, fired)) return row
-  }
   return -1
 }
 
@@ -111,25 +92,4 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
     if (startsOutage(trace, row)) return row
   }
   return -1
-}
-
-/** Explains why a fetch timer expired, in a sentence without its period. Empty if `row` is -1. */
-export function describeResetBlocker(trace: Trace, row: number): string {
-  if (row < 0) return ''
-  const what = kindOf(trace, row)
-  const { name } = subjectAt(trace, row)
-  switch (what) {
-    case kind.MISSED:
-      return `The ${messageName(trace, row)} was lost${isLostOnCutLink(trace, row) ? ' on a cut link' : ''}`
-    case kind.DISCONNECTED:
-      return 'The Fetch failed with BROKER_NOT_AVAILABLE'
-    case kind.SENT:
-      return `The ${messageName(trace, row)} was in transit until ${formatMillis(fieldOf(trace, row, 'arrivesAt'))}`
-    case kind.PARKED:
-      return `The Fetch was waiting at ${name} until ${formatMillis(fieldOf(trace, row, 'until'))}`
-    case kind.HAPPENED:
-      return `${name} ${wordAt(trace, row, 'what') === 'pause' ? 'was paused' : 'was not running'}`
-    default:
-      return `${raftNodeName(trace, fieldOf(trace, row, 'from'))} responded with ${errorOf(trace, sentRowOf(trace, row))}`
-  }
 }

@@ -31,17 +31,19 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
   const isAvoidable = all.some((each) =>
     each.need === 'unnecessary' ? each.isHeard || !hasNewLeader : each.isHeard && isShortPause(each),
   )
+  // In a long outage, the elections are only its symptom.
+  const isLongOutage = withoutWorkingLeader(trace, world).some(({ from, to }) => to - from > 2 * quietTimeOf(world))
   const timeouts = fetchTimeouts(trace).map(({ row }) => row)
   const busyLoop = busyLoopDuration(trace)
   const observer = observerRecovery(trace, world.observers)
   return {
     elections: countReading(
       all.map(({ row }) => row),
-      isAvoidable ? 'problem' : 'ordinary',
+      isAvoidable && !isLongOutage ? 'problem' : 'ordinary',
       { subject, predicate: 'holds #', noun },
     ),
     leaderless: leaderlessReading(trace, world),
-    timeouts: countReading(timeouts, hasNewLeader ? 'ordinary' : 'problem', {
+    timeouts: countReading(timeouts, hasNewLeader || isLongOutage ? 'ordinary' : 'problem', {
       subject,
       predicate: 'has #',
       noun: 'fetch timeout',
@@ -79,6 +81,7 @@ function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
     return {
       severity: 'ordinary',
       tone: 'plain',
+      outcome: 'leader kept',
       predicate: 'keeps its leader, which is unavailable for #',
       figure: 'leader unavailable for #',
       ...common,
@@ -90,6 +93,7 @@ function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
     severity: isLost ? 'failure' : 'problem',
     predicate: 'has no leader for #',
     figure: '# without a leader',
+    ...(isLost && { never: 'never has a leader again' }),
     ...common,
   }
 }
@@ -103,7 +107,7 @@ function marginReading(trace: Trace, world: QuorumWorld): Reading | undefined {
       row: metric.reset.row,
       severity: 'ordinary',
       subject,
-      predicate: 'has # margin',
+      predicate: leaderlessTime(trace, world) > 0 ? 'has # margin' : 'is stable and has # margin',
       figure: '# margin',
     }
   const isUsedUp = metric.ms > 0 || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0

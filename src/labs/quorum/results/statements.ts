@@ -1,12 +1,13 @@
 // The words for how a timeout, a fault or a behavior acts in a quorum's run.
 
-import { formatMillis } from '../../../core/text/duration.ts'
+import { formatMillis, formatResultDuration } from '../../../core/text/duration.ts'
 import type { RichTextPart } from '../../../core/text/richText.ts'
 import { joinWithAnd } from '../../../core/text/richText.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import type { Statement } from '../../../results/analysis.ts'
 import { statement } from '../../../results/analysis.ts'
+import { sharesOf } from '../../../results/wait.ts'
 import type { LabModel } from '../../model.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { resetBlockerOf } from '../explain/missingReset.ts'
@@ -17,11 +18,12 @@ import { raftNodeName, stopRow } from '../trace/rows.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
-import { outageAt, quorumHistory, stateBefore } from './history.ts'
+import { quorumHistory, stateBefore } from './history.ts'
 import { busyLoopDuration } from './metric.ts'
 import { firstTrigger } from './result.ts'
 import { quorumWorldOf } from './variantWorlds.ts'
-import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
+import { majorityAt, waitsOf } from './waits.ts'
+import { leaderlessTime } from './workingLeader.ts'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const world = quorumWorldOf(scenario, 0)
@@ -56,28 +58,15 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   ]
 }
 
-/** For the longest time without a leader, if no majority of the voters can reach each other in its middle. */
+/** If the quorum mostly waits for a majority of the voters. */
 function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   const { voters } = world
   if (voters.length === 1) return [statement(['the only voter needs no followers, so no timeout applies'])]
-  const [gap] = withoutWorkingLeader(trace, world).toSorted((a, b) => b.to - b.from - (a.to - a.from))
-  if (!gap) return []
-  const history = quorumHistory(trace)
-  const at = gap.to === trace.until ? gap.to - 1 : Math.floor((gap.from + gap.to) / 2)
-  const running = voters.filter((voter) => outageAt(history, voter, at) === undefined)
-  const { length } = running
-  if (2 * length <= voters.length)
-    return [
-      statement(
-        [
-          `${length === 0 ? 'none' : `only ${length}`} of ${voters.length} voters ${length > 1 ? 'run' : 'runs'}, and a leader needs a majority`,
-        ],
-        'faults',
-      ),
-    ]
-  return running.some((voter) => isConnectedToMajority(history, world, voter, at))
-    ? []
-    : [statement(['no voter can reach a majority of the voters'], 'faults')]
+  const [longest] = sharesOf(waitsOf(trace, world)[0].parts)
+  const { running, exists } = majorityAt(trace, world, longest?.from ?? 0)
+  if (!longest || exists) return []
+  const few = `${running === 0 ? 'none' : `only ${running}`} of ${voters.length} voters ${running > 1 ? 'run' : 'runs'}, and a leader needs a majority`
+  return [statement([2 * running <= voters.length ? few : 'no voter can reach a majority of the voters'], 'faults')]
 }
 
 function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
@@ -96,6 +85,7 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
           `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
         ],
         'faults',
+        'preVote',
         settingKeys.electionTimeout,
         settingKeys.fetchTimeout,
       ),
@@ -166,5 +156,22 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   return found
 }
 
-export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) =>
-  variants.some(({ index }) => stopRow(traces[index]) >= 0) ? [['Shorten the run or increase the timeouts.']] : []
+/** A leader whose followers pause still counts as working, so the time without a leader can understate an outage. */
+export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, variants) => {
+  if (variants.some(({ index }) => stopRow(traces[index]) >= 0)) return [['Shorten the run or increase the timeouts.']]
+  const hidden = variants.flatMap(({ index }) => {
+    const [trace, world] = [traces[index], quorumWorldOf(scenario, index)]
+    const turns = quorumHistory(trace)
+      .outages.flatMap(({ at, to }) => [at, Math.min(to, trace.until)])
+      .sort((a, b) => a - b)
+    const lacks = (at: number): boolean => 2 * majorityAt(trace, world, at).running <= world.voters.length
+    const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
+    return total > leaderlessTime(trace, world) ? total : []
+  })
+  if (hidden.length === 0) return []
+  return [
+    [
+      `No majority of the voters runs for ${formatResultDuration(Math.max(...hidden), true)}. Nothing is committed in that time, even while there is a leader.`,
+    ],
+  ]
+}

@@ -183,8 +183,18 @@ export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => 
   const compared = variants.map(({ index }) => traces[index])
   if (compared.some(({ ended }) => ended !== 'until')) return [['Shorten the schedule.']]
   // A step that only 1 variant skips is part of the result. One that all skip is likely a mistake.
-  const [skipped] = skippedSteps(compared).filter((step) => step.variants.length === compared.length)
-  return skipped ? [[skipped.description]] : []
+  const [skipped, ...more] = skippedSteps(compared).filter((step) => step.variants.length === compared.length)
+  const others = more.length > 0 ? ` The run also skips ${formatCount(more.length, 'later step')}.` : ''
+  // No column counts these.
+  const unknown = Math.min(
+    ...compared.map((trace) => partitionOutcomes(trace).records.filter((each) => each.unknown !== undefined).length),
+  )
+  return [
+    ...(skipped ? [[skipped.description + others]] : []),
+    ...(unknown > 0
+      ? [[`The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`]]
+      : []),
+  ]
 }
 
 function describeAcks(acks: number): string {

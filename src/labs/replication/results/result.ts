@@ -38,14 +38,15 @@ export function partitionResult(scenario: Scenario, variant: number, trace: Trac
     of: 'lost',
     row: lost[0]?.lost ?? acked.at(-1)?.acked ?? blocked ?? -1,
     ...(lost.length === 0 && headlineOverride(trace, acked, blocked)),
-    sentence: paragraphOf([...describeAcknowledgments(trace), ...describeAckedRecords(trace)]),
-    caller: paragraphOf([
-      ...failures,
-      ...describePendingRecords(trace),
-      ...describeSkippedSteps(trace),
-      ...describeRealDifferences(scenario, variant),
-    ]),
-    tone: lost.length > 0 ? 'bad' : acked.length > 0 ? 'good' : undefined,
+    facts: [
+      paragraphOf([...describeAcknowledgments(trace), ...describeAckedRecords(trace)]),
+      paragraphOf([
+        ...failures,
+        ...describePendingRecords(trace),
+        ...describeSkippedSteps(trace),
+        ...describeRealDifferences(scenario, variant),
+      ]),
+    ],
   }
 }
 

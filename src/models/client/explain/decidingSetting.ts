@@ -21,7 +21,6 @@ import { PRODUCE_SENT } from '../trace/producerRules.ts'
 import { RECONNECT_BACKOFF, SYN_DOUBLED, SYN_RETRANSMITTED } from '../trace/rules.ts'
 import { describeLateDetection } from './lateDetection.ts'
 import { limitingKeyOf, settingInForce } from './settingValue.ts'
-import { explainTimeBeforeReady } from './timeBeforeReady.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
 /** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
@@ -38,8 +37,7 @@ export function decidingSettingOf(
   variant: number,
   records?: RecordWaits,
 ): DecidingFactor {
-  const found =
-    explainUnfinishedAttempt(trace, row, scenario, variant) ?? explainTimeBeforeReady(trace, row, scenario, variant)
+  const found = explainUnfinishedAttempt(trace, row, scenario, variant)
   // A poll starts its own wait, regardless of what ended the previous one.
   const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : decidingRule(trace, row, records)
   const rule = found?.rule ?? own

@@ -54,7 +54,7 @@ export function lastRecordEndRow(trace: Trace): number {
 type FailedSend = { readonly row: number; readonly record: number; readonly waited: number }
 
 /** The failed send() calls of a run, in order of failure. */
-export function failedSends(trace: Trace): FailedSend[] {
+function failedSends(trace: Trace): FailedSend[] {
   const calledAt: number[] = []
   const taken = new Set<number>()
   const failed: FailedSend[] = []

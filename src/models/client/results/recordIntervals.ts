@@ -46,42 +46,6 @@ export function batchIntervalsOf(trace: Trace, batch: number): WaitInterval[] {
   return builder.finish()
 }
 
-/** The total time and count of the intervals with one kind and deciding rule. `row` belongs to the longest of them. */
-export type TimeShare = {
-  readonly what: IntervalKind
-  readonly forMetadata?: true
-  readonly rule: Rule
-  total: number
-  times: number
-  longest: number
-  row: number
-}
-
-/** Groups intervals by kind and deciding rule, in order of first appearance. The totals add up to the lifetime. */
-export function timeSharesOf(intervals: readonly WaitInterval[]): TimeShare[] {
-  const shares: TimeShare[] = []
-  for (const { from, to, what, rule: by, row, forMetadata } of intervals) {
-    let share = shares.find(
-      (each) => each.what === what && each.forMetadata === forMetadata && isSameDecider(each.rule, by),
-    )
-    if (!share) {
-      share = { what, ...(forMetadata && { forMetadata }), rule: by, total: 0, times: 0, longest: 0, row }
-      shares.push(share)
-    }
-    const length = to - from
-    share.total += length
-    share.times++
-    if (length > share.longest) {
-      share.longest = length
-      share.row = row
-    }
-  }
-  return shares
-}
-
-/** Rules with a setting are compared by setting, and all others by id. */
-const isSameDecider = (a: Rule, b: Rule): boolean => (a.setting === undefined ? a.id === b.id : a.setting === b.setting)
-
 class BatchIntervalBuilder extends IntervalBuilder {
   addBatch(batch: number): void {
     const { trace } = this

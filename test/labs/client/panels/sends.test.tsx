@@ -18,9 +18,9 @@ beforeEach(() => {
 const result = (name: string) => screen.getByRole('article', { name })
 
 test('the results say whether send() blocks, fails immediately or fails after a wait', () => {
-  expect(result('Kafka 0.8.2')).toHaveTextContent('8 calls of send() wait for memory until the end of the run')
-  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('fail with a BufferExhaustedException immediately')
-  expect(result('Kafka 3.9')).toHaveTextContent('8 calls of send() fail with a BufferExhaustedException after 2 s')
+  expect(result('Kafka 0.8.2')).toHaveTextContent('for buffer memory (block.on.buffer.full)')
+  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('(BufferExhaustedException). send() fails after 0 ms')
+  expect(result('Kafka 3.9')).toHaveTextContent('fails 8 records (BufferExhaustedException). send() fails after 2 s')
 })
 
 test('the difference is a lower bound while a call blocks', () => {
@@ -28,7 +28,7 @@ test('the difference is a lower bound while a call blocks', () => {
 })
 
 test('the exception links to its event', async () => {
-  const link = within(result('Kafka 0.8.2, non-blocking')).getByRole('button', { name: /^a BufferExhausted/ })
+  const link = within(result('Kafka 0.8.2, non-blocking')).getByRole('button', { name: /^BufferExhausted/ })
   await userEvent.setup().click(link)
   const { selected } = appState()
   expect(selected?.variant).toBe(1)
@@ -37,5 +37,5 @@ test('the exception links to its event', async () => {
 
 test('a changed setting updates the result', () => {
   act(() => edit((scenario) => setSetting(scenario, 1, 'block.on.buffer.full', 'true')))
-  expect(screen.getAllByRole('article')[1]).toHaveTextContent('wait for memory until the end of the run')
+  expect(screen.getAllByRole('article')[1]).toHaveTextContent('for buffer memory (block.on.buffer.full)')
 })

@@ -5,7 +5,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
-import { chooseCompared, describeDifference } from '../../../../src/results/measures.ts'
+import { describeDifference } from '../../../../src/results/details.ts'
+import { chooseCompared } from '../../../../src/results/measures.ts'
 import { setSetting, setWorld } from '../../../../src/scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../../support/client/anyScenario.ts'
@@ -24,9 +25,9 @@ describe('presets', () => {
   test.each([
     ['mute-broker', 'pending for at least 150 s, 1 record pending | failed after 60 s, NetworkException | failed after 120 s, TimeoutException'],
     ['close-in-flight', 'close() blocks for at least 57 s, 1 record pending | close() returned after 5 s, 1 record failed | close() returned after 5 s, 1 record failed | close() returned after 4.5 s, 1 record failed'],
-    ['network-or-timeout', '1 record failed, slowest failed after 2001 ms | 1 record failed, slowest failed after 2001 ms | 1 record failed, slowest failed after 2001 ms | 1 record failed, slowest failed after 1001 ms'],
-    ['duplicates', 'no records duplicated, 1 record failed | 1 record duplicated, slowest delivered after 3003 ms | no records duplicated, slowest delivered after 3003 ms | no records duplicated, slowest delivered after 3001 ms'],
-    ['buffer-full', 'send() blocks for at least 10 s, 12 records pending | send() failed after 0 s, 8 records failed | send() failed after 2 s, 8 records failed | send() failed after 2 s, 8 records failed'],
+    ['network-or-timeout', '1 record failed, slowest failed after 2 s | 1 record failed, slowest failed after 2 s | 1 record failed, slowest failed after 2 s | 1 record failed, slowest failed after 1 s'],
+    ['duplicates', 'no records duplicated, 1 record failed | 1 record duplicated, slowest delivered after 3 s | no records duplicated, slowest delivered after 3 s | no records duplicated, slowest delivered after 3 s'],
+    ['buffer-full', 'send() blocks for at least 10 s, 12 records pending | send() failed after 0 ms, 8 records failed | send() failed after 2 s, 8 records failed | send() failed after 2 s, 8 records failed'],
     ['admin-attempts', 'listTopics() failed after 120 s, 1 attempt | listTopics() failed after 60 s, 1 attempt | listTopics() failed after 60 s, 2 attempts | listTopics() failed after 15 s, 3 attempts'],
   ])('the bands of %s', (id, expected) => expect(bandsLine(runOf(presetScenario(id)))).toBe(expected))
 
@@ -45,7 +46,7 @@ describe('a different outcome comes before a different time', () => {
 
   test('in the headline', () =>
     expect(headlineLine(scenario)).toBe(
-      'The producer fails 1 record (TimeoutException) with 2.0, and fails no records with 3.9 | Broker 1 pauses from 10 s to 190 s. With 2.0, request.timeout.ms=20000 expires the queued batch. No other broker takes over in this lab, unless a fault makes it the leader.',
+      'The producer fails 1 record (TimeoutException) with 2.0, and fails no records with 3.9 | 2.0: request.timeout.ms=20000 expires the queued batch. 3.9: Broker 1 pauses from 10 s to 190 s, and the result follows the length of the fault. No timeout shortens this wait. Changed by KIP-91. No other broker takes over in this lab, unless a fault makes it the leader.',
     ))
 
   test('in the difference', () => expect(describeDifference(runOf(scenario), 0, 1)).toBe('1 record fewer'))
@@ -63,28 +64,28 @@ describe('other scenarios', () => {
   const consumer = presetScenario('mute-call')
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
-    ['one variant', producerScenario({}), 'The record is delivered after 6 ms | The latency (1 ms) decides how long this takes.'],
-    ['equal results', producerScenario({ variants: two }), 'In both variants, the record is delivered after 6 ms | The latency (1 ms) decides how long this takes.'],
+    ['one variant', producerScenario({}), 'The record is delivered after 6 ms | The client tries broker 1 first, which responds, so only the latency counts.'],
+    ['equal results', producerScenario({ variants: two }), 'In both variants, the record is delivered after 6 ms | The client tries broker 1 first, which responds, so only the latency counts.'],
     ['no calls', producerScenario({ variants: two, calls: [] }), 'In both variants, the producer sends no records | The application sends no record during the run.'],
-    ['a run that is too short', producerScenario({ variants: two, faults: unreachable, until: 10_900 }), 'In both variants, the record is pending for at least 10 s | Broker 1 drops all packets. With Kafka 2.0, in a longer run, request.timeout.ms=30000 expires the queued batch. With Kafka 3.9, in a longer run, delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure.'],
-    ['only the latency differs', producerScenario({ variants: [release('3.9'), { ...release('3.9'), world: { latency: 50 } }] }), 'The record is delivered after 6 ms with latency 1 ms, and after 300 ms with latency 50 ms | With latency 1 ms, the latency (1 ms) decides how long this takes. With latency 50 ms, the latency (50 ms) decides how long this takes.'],
-    ['only a fault differs', producerScenario({ faults: unreachable, variants: [release('3.9'), { ...release('3.9'), world: { faults: [[0, false]] } }] }), 'The record fails after 120 s when broker 1 drops all packets, and is delivered after 0.006 s with no fault | When broker 1 drops all packets, delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure.'],
-    ['a failed record that is in the log is not called lost', producerScenario({ variants: two, calls, faults: [fault(1, 'pause', 50, 40_000)] }), 'The producer fails 1 record (NetworkException) with Kafka 2.0, and fails no records with Kafka 3.9 | Broker 1 pauses from 50 ms to 40 s. With Kafka 2.0, request.timeout.ms=30000 expires, and retries=0 allows no retry. The default of retries makes the difference: 0 with Kafka 2.0 and 2147483647 with Kafka 3.9. 1 failed record is in the log with Kafka 2.0.'],
-    ['different numbers of failures', producerScenario({ variants: two, calls: [send(0), send(125_000)], faults: [fault(1, 'no leader', 0, 180_000)] }), 'The producer fails 2 records (TimeoutException) with Kafka 2.0, and 1 with Kafka 3.9 | Broker 1 loses leadership from 0 s to 180 s. With Kafka 2.0, request.timeout.ms=30000 expires the queued batch. With Kafka 3.9, delivery.timeout.ms=120000 ends the wait.'],
+    ['a run that is too short', producerScenario({ variants: two, faults: unreachable, until: 10_900 }), 'In both variants, the record is pending for at least 10 s | Broker 1 drops all packets. Kafka 2.0: In a longer run, request.timeout.ms=30000 expires the queued batch. A longer timeout only delays the failure. Kafka 3.9: In a longer run, delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure. Since KIP-91.'],
+    ['only the latency differs', producerScenario({ variants: [release('3.9'), { ...release('3.9'), world: { latency: 50 } }] }), 'The record is delivered after 6 ms with latency 1 ms, and after 300 ms with latency 50 ms | The client tries broker 1 first, which responds, so only the latency counts.'],
+    ['only a fault differs', producerScenario({ faults: unreachable, variants: [release('3.9'), { ...release('3.9'), world: { faults: [[0, false]] } }] }), 'The record fails after 120 s when broker 1 drops all packets, and is delivered after 6 ms with no fault | Broker 1 drops all packets: delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure. Failed: the fault. No fault: The client tries broker 1 first, which responds, so only the latency counts.'],
+    ['a failed record that is in the log is not called lost', producerScenario({ variants: two, calls, faults: [fault(1, 'pause', 50, 40_000)] }), 'The producer fails 1 record (NetworkException) with Kafka 2.0, and fails no records with Kafka 3.9 | Kafka 2.0: request.timeout.ms=30000 expires, and retries=0 allows no retry. Kafka 3.9: Broker 1 pauses from 50 ms to 40 s, and the result follows the length of the fault. No timeout shortens this wait. New default retries=2147483647 (KIP-91). 1 failed record is in the log with Kafka 2.0.'],
+    ['different numbers of failures', producerScenario({ variants: two, calls: [send(0), send(125_000)], faults: [fault(1, 'no leader', 0, 180_000)] }), 'The producer fails 2 records (TimeoutException) with Kafka 2.0, and 1 with Kafka 3.9 | Broker 1 loses leadership from 0 s to 180 s. Kafka 2.0: request.timeout.ms=30000 expires the queued batch. Kafka 3.9: delivery.timeout.ms=120000 ends the wait. Since KIP-91.'],
     ['acks=0 hides a loss', producerScenario({ settings: { acks: '0' }, calls, faults: [fault(1, 'black hole', 50)] }), 'The producer reports success for 1 record missing from the log | Broker 1 drops all packets from 50 ms. acks=0 does not wait for a response.'],
-    ['a broker that stops', producerScenario({ kafka: '2.0', calls, faults: [fault(1, 'mute', 50, 500), fault(1, 'stop', 500)] }), 'The producer fails 1 record (NetworkException), and the slowest record fails after 401 ms | Broker 1 stops responding from 50 ms to 500 ms. The connection fails, and retries=0 allows no retry. No tested timeout helps.'],
-    ['a flush() that returns in one variant', producerScenario({ variants: two, calls: [...calls, flush(200)], faults: [muteAt50], until: 60_000 }), 'The producer fails 1 record (NetworkException) with Kafka 2.0, and fails no records with Kafka 3.9, where it still waits for 1 record | Broker 1 stops responding from 50 ms. With Kafka 2.0, request.timeout.ms=30000 expires, and retries=0 allows no retry. With Kafka 3.9, in a longer run, delivery.timeout.ms=120000 ends the wait. The default of retries makes the difference: 0 with Kafka 2.0 and 2147483647 with Kafka 3.9.'],
+    ['a broker that stops', producerScenario({ kafka: '2.0', calls, faults: [fault(1, 'mute', 50, 500), fault(1, 'stop', 500)] }), 'The producer fails 1 record (NetworkException), and the slowest record fails after 401 ms | Broker 1 stops responding from 50 ms to 500 ms, and broker 1 stops from 500 ms. The connection fails, and retries=0 allows no retry.'],
+    ['a flush() that returns in one variant', producerScenario({ variants: two, calls: [...calls, flush(200)], faults: [muteAt50], until: 60_000 }), 'The producer fails 1 record (NetworkException) with Kafka 2.0, and fails no records with Kafka 3.9, where it still waits for 1 record | Broker 1 stops responding from 50 ms. Kafka 2.0: request.timeout.ms=30000 expires, and retries=0 allows no retry. No timeout lowers this count. Kafka 3.9: In a longer run, delivery.timeout.ms=120000 ends the wait. No timeout lowers this count. Since KIP-91.'],
     ['only partitionsFor()', producerScenario({ calls: [{ at: 0, what: 'partitionsFor' }], topicKnown: false, faults: unreachable }), 'partitionsFor() fails after 60 s | Broker 1 drops all packets. max.block.ms=60000 ends the wait. A longer timeout only delays the failure.'],
-    ['a consumer call that returns', setWorld(consumer, { faults: [] }), 'partitionsFor() returns after 202 ms with Kafka 0.9, and after 6 ms with Kafka 1.1 | With Kafka 0.9, the call waits 200 ms in the retry backoff (retry.backoff.ms=100). With Kafka 1.1, the latency (1 ms) decides how long this takes. No single setting or behavior explains the difference.'],
-    ['a consumer call that still blocks', { ...consumer, until: 100_000 }, 'partitionsFor() blocks for at least 100 s with Kafka 1.1, and fails after 60 s with Kafka 2.0 | Broker 1 stops responding (except to API_VERSIONS). With Kafka 1.1, in a longer run, request.timeout.ms=305000 ends the call. With Kafka 2.0, default.api.timeout.ms=60000 ends the call. A longer timeout only delays the failure. The default of request.timeout.ms makes the difference: 305000 with Kafka 1.1 and 30000 with Kafka 2.0.'],
-    ['a consumer call with its own timeout', setWorld(consumer, { workload: { kind: 'consumer', known: false, timeout: 5000 } }), 'partitionsFor() fails after 305 s with Kafka 1.1, and after 5 s with Kafka 2.0 | Broker 1 stops responding (except to API_VERSIONS). With Kafka 1.1, request.timeout.ms=305000 ends the call. With Kafka 2.0, the timeout argument ends the call. The default of request.timeout.ms makes the difference: 305000 with Kafka 1.1 and 30000 with Kafka 2.0.'],
+    ['a consumer call that returns', setWorld(consumer, { faults: [] }), 'partitionsFor() returns after 202 ms with Kafka 0.9, and after 6 ms with Kafka 1.1 | Kafka 0.9: The call waits 200 ms for a backoff (retry.backoff.ms=100). Kafka 1.1: The client tries broker 1 first, which responds, so only the latency counts.'],
+    ['a consumer call that still blocks', { ...consumer, until: 100_000 }, 'partitionsFor() blocks for at least 100 s with Kafka 1.1, and fails after 60 s with Kafka 2.0 | Broker 1 stops responding (except to API_VERSIONS). Kafka 1.1: In a longer run, request.timeout.ms=305000 ends the call. A longer timeout only delays the failure. Kafka 2.0: default.api.timeout.ms=60000 ends the call. A longer timeout only delays the failure. Since KIP-266.'],
+    ['a consumer call with its own timeout', setWorld(consumer, { workload: { kind: 'consumer', known: false, timeout: 5000 } }), 'partitionsFor() fails after 305 s with Kafka 1.1, and after 5 s with Kafka 2.0 | Broker 1 stops responding (except to API_VERSIONS). Kafka 1.1: request.timeout.ms=305000 ends the call. A longer timeout only delays the failure. Kafka 2.0: The timeout argument ends the call. New default request.timeout.ms=30000.'],
   ])('%s', (_, scenario, expected) => expect(headlineLine(scenario)).toBe(expected))
 
   test('a run that reaches its event limit claims no outcome', () => {
     const scenario = producerScenario({ calls: [send(0, { count: 1000, every: 10 })] })
 
     expect(headlineLine(scenario, undefined, 500)).toBe(
-      'The run stops at 260 ms with Kafka 3.9, before there is a result | Without a result, the cause cannot be tested.',
+      'The run stops at 260 ms with Kafka 3.9, before there is a result | No result to test.',
     )
     expect(bandsLine(runOf(scenario, 500))).toMatch(/^stopped at \d+ ms, event limit reached$/)
   })
@@ -97,13 +98,13 @@ describe('other scenarios', () => {
     ],
   ])('%s the first event', (lead, scenario) => {
     const traces = tracesOf(scenario)
-    const { row = -1 } = firstEventOf(runOf(scenario), [0, 2]) ?? {}
+    const { row = -1 } = firstEventOf(runOf(scenario), [2]) ?? {}
     expect(events.decided(traces[2], row, scenario, 2).lead).toBe(lead)
   })
 
   test('a second close() does not change the duration of the first', () => {
     const scenario = producerScenario({ calls: [...calls, close(200, 1000), close(5000)], faults: [muteAt50] })
-    expect(toPlainText(variantResult(traceOf(scenario), scenario, 0).caller)).toBe(
+    expect(toPlainText(variantResult(traceOf(scenario), scenario, 0).facts[1])).toBe(
       'close() returns after 1 s, when its timeout expires. close() returns after 0 ms',
     )
   })

@@ -11,8 +11,10 @@ import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
 import { lacksProducerId, producerIdRowsOf } from '../../../../src/models/client/results/producerId.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/models/client/results/recordIndex.ts'
-import { recordIntervalsOf, timeSharesOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import { asPart } from '../../../../src/models/client/results/recordTime.ts'
 import { APPENDED, BATCH } from '../../../../src/models/client/trace/producerEvents.ts'
+import { sharesOf } from '../../../../src/results/wait.ts'
 import { setSetting, setWorld, updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
@@ -21,7 +23,7 @@ import { causesOf, firstEventOf, headlineLine, lanesOfRun, sentence } from '../.
 import { presetScenario, rowTexts, runInputOf, runOf, traceOf, tracesOf } from '../../../support/run.ts'
 
 const timeSpent = (trace: Trace): string[] =>
-  timeSharesOf(recordIntervalsOf(trace, 0)).map(
+  sharesOf(recordIntervalsOf(trace, 0).map(asPart)).map(
     ({ what, rule, total }) => `${what}, ${rule.setting ?? rule.id}: ${total}`,
   )
 
@@ -53,11 +55,11 @@ describe('a broker that does not respond to InitProducerId', () => {
   test('the time of the record is split into requests and backoffs', () => {
     expect(timeSpent(trace)).toMatchInlineSnapshot(`
       [
-        "metadata, max.block.ms: 6",
         "producer ID, request.timeout.ms: 198525",
+        "producer ID, retry.backoff.ms: 855",
         "late, retry.backoff.ms: 590",
         "producer ID, latency: 24",
-        "producer ID, retry.backoff.ms: 855",
+        "metadata, max.block.ms: 6",
       ]
     `)
   })
@@ -88,14 +90,14 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In both variants, the record fails after 120 s, and gets a TimeoutException | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure."`,
+      `"In both variants, the record fails after 120 s, and gets a TimeoutException | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure. Failed: the fault."`,
     )
   })
 
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
     expect(headlineLine(healed)).toMatchInlineSnapshot(
-      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. With Kafka 3.9, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. With Kafka 3.9 without idempotence, delivery.timeout.ms=120000 ends the wait. enable.idempotence makes the difference. 1 failed record is in the log with Kafka 3.9."`,
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. Kafka 3.9: delivery.timeout.ms=120000 ends the wait only when the producer has its ID. The difference: enable.idempotence. Kafka 3.9 without idempotence: delivery.timeout.ms=120000 ends the wait. 1 failed record is in the log with Kafka 3.9."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`
@@ -124,10 +126,12 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
     })
     expect(parse(scenario)).toEqual({ scenario })
     expect(timeSpent(traceOf(scenario)).slice(0, 2)).toEqual([
-      'metadata, max.block.ms: 6',
       'producer ID, socket.connection.setup.timeout.ms: 9994',
+      'producer ID, retry.backoff.ms: 200',
     ])
-    expect(headlineLine(scenario)).toContain('for the producer ID (socket.connection.setup.timeout.ms=10000)')
+    const answer = headlineLine(scenario)
+    expect(answer).toContain('socket.connection.setup.timeout.ms=10000')
+    expect(answer).not.toContain('max.block.ms')
   })
 })
 

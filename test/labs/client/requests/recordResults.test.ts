@@ -44,15 +44,15 @@ describe('the result: when the last record completes, and the outcome of all rec
   ]
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number | undefined, string, string]>([
-    ['a healthy broker', produce(sends(0), [['3.9']]), 6, 'The record succeeds on the 1st attempt', ''],
+    ['a healthy broker', produce(sends(0), [['3.9']]), 6, 'The record succeeds', ''],
     ['0.8.2 and an unresponsive broker: the record stays pending', produce(sends(0, 100), [['0.8.2']], { faults: [mute] }), undefined, '1 of 2 records succeeds. 1 of 2 records is still pending at 8 s', ''],
-    ['0.8.2 and an unreachable broker: where the record is', produce(sends(0), [['0.8.2']], { faults: [dead] }), undefined, 'The record still waits for a connection at 8 s', ''],
+    ['0.8.2 and an unreachable broker: where the record is', produce(sends(0), [['0.8.2']], { faults: [dead] }), undefined, 'The record is still pending at 8 s', ''],
     ['the draft of KIP-19, which does not retry either', produce(sends(0, 100), [['kip-19-draft', SHORT]], { faults: [mute] }), 1_101, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException)', ''],
-    ['the draft of KIP-19 and an unreachable leader', produce(sends(0), [['kip-19-draft', SHORT]], { faults: [dead] }), undefined, 'The record still waits for a connection at 8 s', ''],
+    ['the draft of KIP-19 and an unreachable leader', produce(sends(0), [['kip-19-draft', SHORT]], { faults: [dead] }), undefined, 'The record is still pending at 8 s', ''],
     ['0.9, which does not retry', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 1_101, '1 of 2 records succeeds. 1 of 2 records fails (NetworkException)', ''],
     ['3.9, which has a delivery timeout', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 3_601, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException)', ''],
-    ['an unreachable leader: never sent', produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 3_501, 'The record fails with a TimeoutException before it is sent', ''],
-    ['no metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { faults: [dead], topicKnown: false }), 2_000, 'The record fails with a TimeoutException while it waits for metadata', ''],
+    ['an unreachable leader: never sent', produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 3_501, 'The record fails (TimeoutException)', ''],
+    ['no metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { faults: [dead], topicKnown: false }), 2_000, 'The record fails (TimeoutException)', ''],
     ['flush() and a close() that runs out of time', produce([...sends(0, 100), ...flushAndClose], [['3.9', BUDGET]], { faults: [mute] }), 2_120, '1 of 2 records succeeds. 1 of 2 records fails (KafkaException)', 'flush() returns after 2010 ms. close() returns after 2 s, when its timeout expires'],
     ['a close() that never returns', produce([...sends(0, 100), { at: 200, what: 'close' }], [['0.8.2']], { faults: [mute] }), undefined, '1 of 2 records succeeds. 1 of 2 records is still pending at 8 s', 'close() has not returned by the end of the run'],
     ['a broker slower than the timeout, with retries', produce(sends(0, 100), [['3.9', { ...SHORT, 'enable.idempotence': 'false' }]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'Both records succeed. 1 batch is in the log more than once', ''],
@@ -67,9 +67,8 @@ describe('the result: when the last record completes, and the outcome of all rec
     const result = variantResult(trace, scenario, 0)
     expect(result.headline).toBe(headline)
     expect(headlineOf(trace, undefined)).toBe(headline)
-    expect(toPlainText(result.sentence)).toBe(sentence)
-    expect(toPlainText(result.caller)).toBe(caller)
-    expect(result.tone).toBe(/fail|pending|still waits/.test(sentence) ? 'bad' : 'good')
+    expect(toPlainText(result.facts[0])).toBe(sentence)
+    expect(toPlainText(result.facts[1])).toBe(caller)
   })
 })
 
@@ -79,19 +78,19 @@ describe('the reason names what ends each record', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. With 0.8.2, no setting limits the wait. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry.'],
+      'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count. Since KIP-19.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
-      'Broker 1 drops all packets. With kip-19-draft, no setting limits the wait in the accumulator. With 0.9, request.timeout.ms=1000 expires the queued batch.'],
+      'Broker 1 drops all packets. kip-19-draft: No setting limits the wait in the accumulator. 0.9: request.timeout.ms=1000 expires the queued batch. A longer timeout only delays the failure. Failed: the fault.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. With kip-19-draft, request.timeout.ms=1000 expires, and retries=1 allows no further retry. With 0.9, request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Request timeout" makes the difference: each request with kip-19-draft and oldest request with 0.9.'],
+      'Broker 1 stops responding from 50 ms. kip-19-draft: request.timeout.ms=1000 expires, and retries=1 allows no further retry. No timeout lowers this count. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'Broker 1 drops all packets. With 2.0, request.timeout.ms=1000 expires the queued batch. With 2.1, delivery.timeout.ms=3500 ends the wait. A longer timeout only delays the failure.'],
+      'Broker 1 drops all packets. 2.0: request.timeout.ms=1000 expires the queued batch. A longer timeout only delays the failure. Failed: the fault. 2.1: delivery.timeout.ms=3500 ends the wait. A longer timeout only delays the failure. Failed: the fault; since KIP-91.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
-      'Broker 1 stops responding from 50 ms. request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout avoids this. The behavior "Timed-out requests are marked" makes the difference: no with 3.4 and yes with 3.9.'],
+      'Broker 1 stops responding from 50 ms. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count. Changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
-      'Broker 1 stops responding from 50 ms to 2.5 s. request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout helps. The behavior "Timed-out requests are marked" makes the difference: no with 3.4 and yes with 3.9.'],
+      'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. No timeout lowers this count. Changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
-      'The latency (1 ms) decides how long this takes.'],
+      'The client tries broker 1 first, which responds, so only the latency counts.'],
   ])('%s', (_, scenario, description) => {
 expect(gap(scenario)).toBe(description)
   })
@@ -177,7 +176,7 @@ describe('why', () => {
     expect(rule.setting).toBe('delivery.timeout.ms')
     expect(setting?.value).toBe('3500')
     expect(toPlainText(description ?? [])).toMatch(
-      /^The record waited \d+ ms of 3501 ms for a connection \(request\.timeout\.ms=1000\), /,
+      /^The wait includes 2 s for a connection .request.timeout.ms, 3 times/,
     )
   })
 })

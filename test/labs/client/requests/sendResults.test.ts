@@ -9,7 +9,7 @@ import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
-import { headlineTextsOf, variantResult } from '../../../support/results.ts'
+import { detailsText, headlineTextsOf, variantResult } from '../../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../../support/run.ts'
 
 /** Batches of 1000 bytes and records of 900 bytes. A batch holds 1 record, and the buffer holds 2 batches. */
@@ -38,20 +38,19 @@ const short = { 'max.block.ms': 400 }
 describe('the result of send()', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string, string]>([
-    ['it blocks without a timeout', sends(calls, [['0.8.2']], mute), 'never send() fails', '2 calls of send() wait for memory until the end of the run (up to 4.8 s)'],
-    ['it throws immediately', sends(calls, [['0.8.2', { 'block.on.buffer.full': 'false' }]], mute), 'immediately send() fails', '2 calls of send() fail with a BufferExhaustedException immediately'],
-    ['it fails when max.block.ms expires', sends(calls, [['2.5', short]], mute), '400 until send() fails', '2 calls of send() fail with a TimeoutException after 400 ms'],
-    ['the exception is different since 2.6', sends(calls, [['3.9', short]], mute), '400 until send() fails', '2 calls of send() fail with a BufferExhaustedException after 400 ms'],
-    ['one has failed, one still waits', sends([...calls.slice(0, 2), send(200), send(500)], [['3.9', short]], mute, 700), '400 until send() fails', 'send() fails with a BufferExhaustedException after 400 ms. send() waits for memory until the end of the run (200 ms)'],
-    ['it waits and then returns', sends(calls, [['3.9']], paused), 'never send() fails', '2 calls of send() wait for memory until it is free (up to 801 ms)'],
-    ['the buffer never fills up', sends(calls, [['3.9']], []), 'never send() fails', 'No send() waits for memory'],
-    ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'immediately send() fails', '5 calls of send() fail with a RecordTooLargeException immediately'],
+    ['it blocks without a timeout', sends(calls, [['0.8.2']], mute), 'never send() fails', 'send() blocks for at least 4.8 s. The wait is 4.8 s for buffer memory (block.on.buffer.full).'],
+    ['it throws immediately', sends(calls, [['0.8.2', { 'block.on.buffer.full': 'false' }]], mute), 'immediately send() fails', '(BufferExhaustedException). send() fails after 0 ms.'],
+    ['it fails when max.block.ms expires', sends(calls, [['2.5', short]], mute), '400 until send() fails', '(TimeoutException). send() fails after 400 ms. The wait is 400 ms for buffer memory (max.block.ms).'],
+    ['the exception is different since 2.6', sends(calls, [['3.9', short]], mute), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms. The wait is 400 ms for buffer memory (max.block.ms).'],
+    ['one has failed, one still waits', sends([...calls.slice(0, 2), send(200), send(500)], [['3.9', short]], mute, 700), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms. The wait is 400 ms for buffer memory (max.block.ms).'],
+    ['it waits and then returns', sends(calls, [['3.9']], paused), 'never send() fails', 'no wait'],
+    ['the buffer never fills up', sends(calls, [['3.9']], []), 'never send() fails', 'no wait'],
+    ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'immediately send() fails', '(RecordTooLargeException). send() fails after 0 ms.'],
   ])('%s', (_, scenario, headline, sentence) => {
     const { word, headline: ms, of, ...result } = variantResult(traceOf(scenario), scenario, 0)
     expect(`${word ?? ms} ${of}`).toBe(headline)
-    expect(toPlainText(result.sentence)).toBe(sentence)
-    expect(toPlainText(result.caller)).toMatch(/records (succeed|fail|(is|are) still pending)/)
-    expect(result.tone).toBe(/fail|end of the run/.test(sentence) ? 'bad' : 'good')
+    expect(detailsText(scenario).match(/(\(\w+Exception\)\. )?send\(\).*?\.(?= [A-Z])( The wait.*?\)\.)?/)?.[0] ?? 'no wait').toBe(sentence)
+    expect(toPlainText(result.facts[0])).toMatch(/records (succeed|fail|(is|are) still pending)/)
   })
 
   test('the result is about records if the buffer cannot fill up', () => {
@@ -71,12 +70,12 @@ describe('the difference names the setting that limits send()', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, string[], string, string]>([
     ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'The producer fails 2 records (BufferExhaustedException) with block.on.buffer.full=false, and fails no records with block.on.buffer.full=true, where it still waits for 4 records',
-      'Broker 1 stops responding from 50 ms. block.on.buffer.full=false makes send() throw.'],
+      'Broker 1 stops responding from 50 ms. block.on.buffer.full=true: No setting limits the wait. Slowest record: no timeout in this release; caller blocks: buffer.memory=2000. block.on.buffer.full=false: block.on.buffer.full=false makes send() throw. Slowest record: no timeout in this release.'],
     ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), 'The producer fails 2 records (BufferExhaustedException) in both variants, but send() fails after 400 ms with max block time 400 ms, and after 900 ms with max block time 900 ms',
-      'Broker 1 stops responding from 50 ms. In a longer run, delivery.timeout.ms=120000 ends the wait. With max block time 900 ms, max.block.ms=900 ends the wait for buffer.memory=2000.'],
-    ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails 2 records (BufferExhaustedException), and the slowest record is pending for at least 4900 ms', 'Broker 1 stops responding from 50 ms. In a longer run, delivery.timeout.ms=120000 ends the wait. No timeout avoids this.'],
-    ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), 'The producer fails 2 records (BufferExhaustedException) with max block time 400 ms, and fails no records with max block time 60,000 ms', 'Broker 1 pauses from 50 ms to 1 s. With max block time 400 ms, max.block.ms=400 ends the wait for buffer.memory=2000.'],
-    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records, and the slowest record is pending for at least 4900 ms', 'Broker 1 stops responding from 50 ms. With 0.8.2, block.on.buffer.full=true decides the result. With 3.9, in a longer run, delivery.timeout.ms=120000 ends the wait.'],
+      'Broker 1 stops responding from 50 ms. Max block time 400 ms: max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: delivery.timeout.ms=120000. Max block time 900 ms: max.block.ms=900 ends the wait for buffer.memory=2000. Slowest record: delivery.timeout.ms=120000.'],
+    ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails 2 records (BufferExhaustedException), and the slowest record is pending for at least 4.9 s', 'Broker 1 stops responding from 50 ms. max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: delivery.timeout.ms=120000.'],
+    ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), 'The producer fails 2 records (BufferExhaustedException) with max block time 400 ms, and fails no records with max block time 60,000 ms', 'Broker 1 pauses from 50 ms to 1 s. Max block time 400 ms: max.block.ms=400 ends the wait for buffer.memory=2000. Max block time 60,000 ms: This run has no such problem.'],
+    ['neither fails', both(['0.8.2'], ['3.9']), 'The producer still waits for 4 records in both variants, but the slowest record never completes with 0.8.2, and is pending for at least 4.9 s with 3.9', 'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release; caller blocks: buffer.memory=2000. 3.9: In a longer run, delivery.timeout.ms=120000 ends the wait. No timeout lowers this count. Caller blocks: max.block.ms=60000; since KIP-91.'],
   ])('%s', (_, texts, headline, reason) => expect(texts).toEqual([headline, reason]))
 })
 

@@ -7,8 +7,9 @@ import { settingOf } from '../../../../src/kafka/settings/settings.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { apiCallIn, callIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/apiCall.ts'
-import { timeSharesOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import { asPart } from '../../../../src/models/client/results/recordTime.ts'
 import type { ApiWorkload } from '../../../../src/models/client/scenario/types.ts'
+import { sharesOf } from '../../../../src/results/wait.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { fault } from '../../../support/client/scenario.ts'
@@ -143,7 +144,7 @@ describe('with any faults', () => {
         end = interval.to
       }
       expect(end).toBe(call.to)
-      expect(timeSharesOf(intervals).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
+      expect(sharesOf(intervals.map(asPart)).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
     })
   })
 

@@ -6,12 +6,10 @@ import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../src/models/client/results/recordIndex.ts'
-import {
-  batchIntervalsOf,
-  recordIntervalsOf,
-  timeSharesOf,
-} from '../../../../src/models/client/results/recordIntervals.ts'
+import { batchIntervalsOf, recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
+import { asPart } from '../../../../src/models/client/results/recordTime.ts'
 import { DRAW, POLL, SEND } from '../../../../src/models/client/trace/events.ts'
+import { sharesOf } from '../../../../src/results/wait.ts'
 import { close, flush, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { causesOf, sentence } from '../../../support/results.ts'
@@ -189,7 +187,7 @@ describe('with any faults', () => {
           end = interval.to
         }
         expect(end).toBe(to)
-        expect(timeSharesOf(recordIntervalsOf(trace, record)).reduce((sum, { total }) => sum + total, 0)).toBe(
+        expect(sharesOf(recordIntervalsOf(trace, record).map(asPart)).reduce((sum, { total }) => sum + total, 0)).toBe(
           to - from,
         )
       }

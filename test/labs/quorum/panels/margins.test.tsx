@@ -105,7 +105,7 @@ test('the detailed results have the figure and the consequences', async () => {
   expect(card.textContent).toContain('no elections')
   expect(card.textContent).toContain('There is no election. 1 pre-vote round fails.')
   expect(
-    within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /900.ms/ }),
+    within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /100.ms/ }),
   ).toBeInTheDocument()
   expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election fewer')
 })

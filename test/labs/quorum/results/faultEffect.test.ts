@@ -45,6 +45,6 @@ test.each<[string, number, number, boolean]>([
   const { trace } = run(runInputOf(scenario, 0))
   expect(wasFaultEncountered(modelOf({ lab: 'quorum' }).events, trace, 0)).toBe(isCost)
   expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
-  const caller = toPlainText(quorumResult(trace, world).caller)
+  const caller = toPlainText(quorumResult(trace, world).facts[0])
   if (!isCost) expect(caller).toBe('There is no election')
 })

@@ -30,19 +30,19 @@ const stable = lab.blank
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, Compared, string]>([
-  ['one variant', stable, [0], 'The quorum has 1498 ms margin | The margin is the time left before a follower reaches controller.quorum.fetch.timeout.ms=2000.'],
+  ['one variant', stable, [0], 'The quorum is stable and has 1498 ms margin | The margin is the time left before a follower reaches controller.quorum.fetch.timeout.ms=2000.'],
   ['one voter', setVoters(stable, 1), [0], 'The quorum holds no elections | The only voter needs no followers, so no timeout applies.'],
-  ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum holds no elections | No timeout decides this result.'],
+  ['a run that ends before the first response', { ...stable, until: 100 }, [0], 'The quorum holds no elections | This run has no such problem.'],
   ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'The quorum has no leader for at least 100 ms | n1 stops from 5.9 s. In a longer run, n2 completes no Fetch within controller.quorum.fetch.timeout.ms=2000.'],
-  ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In both variants, the quorum has 9 fetch timeouts | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700.'],
-  ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: In both variants, the quorum has no leader for at least 6 s | n3 has a cut link, and so do n4 and n5. No voter can reach a majority of the voters. No timeout helps.'],
-  ['a failed pre-vote round and an election', presetScenario('churn-with-pre-vote'), [0, 1], 'The quorum holds 11 unnecessary elections with Kafka 3.9.1, and 7 with Kafka 4.0 | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. With Kafka 4.0, a pre-vote round fails.'],
-  ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'The quorum holds 4 unnecessary elections with a 500 ms fetch timeout, and none with a 1000 ms fetch timeout | With a 500 ms fetch timeout, a long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=500.'],
+  ['equal results', presetScenario('one-slow-follower'), [1, 2], 'In both variants, the quorum has 9 fetch timeouts | A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. Chance: elections in 33 of 100 runs.'],
+  ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: In both variants, the quorum never has a leader again | n3 has a cut link, and so do n4 and n5. No voter can reach a majority of the voters. No timeout shortens this wait.'],
+  ['a failed pre-vote round and an election', presetScenario('churn-with-pre-vote'), [0, 1], 'The quorum holds 11 unnecessary elections with Kafka 3.9.1, and 7 with Kafka 4.0 | Kafka 3.9.1: A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. Kafka 4.0: A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=700. A pre-vote round fails (KIP-996).'],
+  ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], 'The quorum holds 4 unnecessary elections with a 500 ms fetch timeout, and none with a 1000 ms fetch timeout | 1000 ms fetch timeout: This run has no such problem. 500 ms fetch timeout: A long-poll Fetch takes 700 ms, too long for controller.quorum.fetch.timeout.ms=500.'],
 ])('the headline for %s', (_, scenario, compared, expected) => expect(headlineLine(scenario, compared)).toBe(expected))
 
 test('a run that reaches its event limit has no result', () => {
   expect(headlineLine(stable, [0], 60)).toBe(
-    'The run stops at 1506 ms with Kafka 4.4, before there is a result | Without a result, the cause cannot be tested. Shorten the run or increase the timeouts.',
+    'The run stops at 1506 ms with Kafka 4.4, before there is a result | No result to test. Shorten the run or increase the timeouts.',
   )
 })
 

@@ -10,7 +10,7 @@ import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } fro
 const needs = ({ trace, world }: VariantRun): string[] =>
   electionsOf(trace, world).map(({ need, isHeard }) => (isHeard ? need : `${need}, unheard`))
 
-const counted = ({ trace, world }: VariantRun): string => toPlainText(quorumResult(trace, world).caller)
+const counted = ({ trace, world }: VariantRun): string => toPlainText(quorumResult(trace, world).facts[0])
 
 it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   [
@@ -93,23 +93,6 @@ it('does not count a paused leader as a second leader', () => {
   const says = counted(own({ latency: 40, faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 900 }))
   expect(says).toMatch(/n1 is paused and stays in the Leader state for 1335 ms after it is replaced$/)
   expect(says).not.toContain('2 working leaders')
-})
-
-it('keeps the lost response in the sentence where the Fetch after it is too late', () => {
-  const faults: World['faults'] = [{ at: 0, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', on: true }]
-  const { trace, world } = own({ faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 2400 })
-  expect(toPlainText(quorumResult(trace, world).sentence)).toMatch(
-    /The Fetch response was lost\. The follower retried only after controller\.quorum\.request\.timeout\.ms=2000\. The Fetch/,
-  )
-})
-
-it('names the event that ends the leadership, not earlier failed elections', () => {
-  const says = (letter: 'A' | 'B') => {
-    const { trace, world } = variantRun(runPreset('return'), letter)
-    return toPlainText(quorumResult(trace, world).sentence)
-  }
-  expect(says('B')).toBe('n1 steps down at 9020 ms because n3’s BeginQuorumEpoch response has the higher epoch 5')
-  expect(says('A')).toBe('n3 starts another election at 9520 ms, after its backoff')
 })
 
 it('reports a run that ends without a leader or an election', () => {

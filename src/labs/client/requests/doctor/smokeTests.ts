@@ -26,12 +26,13 @@ export const firstCallTest = (kind: keyof typeof calls): SmokeTest => ({
     workload: kind === 'producer' ? produceWorkload([sendAt()], { topicKnown: false }) : { kind, known: false },
   }),
   uses: (key) => !/^(session|heartbeat|fetch)\./.test(key),
-  measure(trace, scenario) {
-    const { tone, headline } = resultOf(trace, scenario)
+  measure(trace, scenario, { slowest, blocked }) {
+    const { headline } = resultOf(trace, scenario)
+    const succeeds = (slowest ?? blocked).severity !== 'failure'
     const works =
-      tone === 'good' &&
+      succeeds &&
       !connectionAttemptsIn(trace, trace.rows).some(({ end }) => end === 'setup timeout' || end === 'request timeout')
-    const verb = works ? 'succeeds' : tone === 'good' ? 'succeeds only' : 'fails'
+    const verb = works ? 'succeeds' : succeeds ? 'succeeds only' : 'fails'
     const ends =
       headline === undefined
         ? `does not complete within ${formatDuration(UNTIL)}`

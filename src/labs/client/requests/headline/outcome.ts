@@ -1,15 +1,14 @@
 // Reduces a run to the facts that the reason is about.
 
 import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
-import { attemptsBefore } from '../../../../models/client/explain/requests/callSentences.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
 import type { Status } from './records.ts'
-import { copiesOf, durationOf, statuses, statusOf } from './records.ts'
+import { durationOf, statuses, statusOf } from './records.ts'
 
 export type Outcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
@@ -19,13 +18,8 @@ export type Outcome = {
   readonly counts: { readonly [status in Status]: number }
   /** The slowest record that has `status`, or -1. */
   readonly record: number
-  /** How long that record or the call took, or has taken by the end of the run. */
-  readonly ms: number
-  readonly exception: string | undefined
-  /** Whether no failed record is in the log. */
-  readonly isLost: boolean
   /** Set for a consumer or an admin client. */
-  readonly apiCall?: CallRows & { readonly attempts: number }
+  readonly apiCall?: CallRows
   /** The producer's calls other than send(). */
   readonly calls: readonly BlockingCall[]
 }
@@ -38,9 +32,7 @@ export function outcomeOf(scenario: Scenario, trace: Trace): Outcome {
   const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const found = call ? callOutcome(trace, call) : producerOutcome(trace)
   const outcome: Outcome =
-    trace.ended !== 'until' && !isComplete(scenario, found)
-      ? { ...found, status: 'stopped', ms: trace.until, exception: undefined }
-      : found
+    trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
   cache.set(trace, outcome)
   return outcome
 }
@@ -73,10 +65,7 @@ function callOutcome(trace: Trace, call: CallRows): Outcome {
     records: [],
     counts: countsOf([]),
     record: -1,
-    ms: call.to - call.from,
-    exception: undefined,
-    isLost: false,
-    apiCall: { ...call, attempts: attemptsBefore(trace, call.end < 0 ? trace.rows : call.end) },
+    apiCall: call,
     calls: [],
   }
 }
@@ -90,24 +79,5 @@ function producerOutcome(trace: Trace): Outcome {
       each === status && (slowest < 0 || durationOf(trace, i) > durationOf(trace, slowest)) ? i : slowest,
     -1,
   )
-  const exceptions = new Set(records.flatMap((each, i) => (isFailure(each) ? [recordOutcomeOf(trace, i)] : [])))
-  return {
-    status,
-    records,
-    counts,
-    record,
-    ms: record < 0 ? 0 : durationOf(trace, record),
-    exception: exceptions.size > 1 ? 'several exceptions' : [...exceptions][0],
-    isLost: records.every((each, i) => each !== 'failed' || copiesOf(trace, i) === 0),
-    calls: blockingCallsOf(trace),
-  }
+  return { status, records, counts, record, calls: blockingCallsOf(trace) }
 }
-
-const isFailure = (status: Status): boolean => status === 'failed' || status === 'rejected'
-
-/** The number of records that succeeded and are in the log. */
-export const deliveredCount = ({ counts }: Outcome): number => counts.ok + counts.duplicated
-
-/** Equal for two runs whose records, or whose calls, have the same outcomes, regardless of times. */
-export const kindOfOutcome = ({ status, counts }: Outcome): string =>
-  status === 'stopped' ? status : [status, ...Object.values(counts)].join()

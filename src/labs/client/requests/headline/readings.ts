@@ -15,12 +15,12 @@ import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn } from '../timeSpent/apiCall.ts'
-import { durationOf, type Status, statusOf } from './records.ts'
+import { durationOf, type Status, slowestRecordOf, statusOf } from './records.ts'
 
 type RequestReadings = Readings<typeof requestMeasures>
 
 export const readingsOf = (trace: Trace, { producer }: ClientWorld): RequestReadings =>
-  producer ? recordReadings(trace) : callReadings(trace)
+  producer ? recordReadings(trace, producer.config.linger + NOTABLE_BLOCK_MS) : callReadings(trace)
 
 /** What happens to a record, and how serious that is. */
 const endings: { readonly [status in Status]: readonly [predicate: string, figure: string, severity: Severity] } = {
@@ -33,14 +33,17 @@ const endings: { readonly [status in Status]: readonly [predicate: string, figur
   ok: ['is delivered after #', 'delivered after #', 'ordinary'],
 }
 
-function recordReadings(trace: Trace): RequestReadings {
+/** A record is delayed if it takes `notable` ms or more. */
+function recordReadings(trace: Trace, notable: number): RequestReadings {
   const { count, called, ended } = recordIndexOf(trace)
   const records = Array.from({ length: count }, (_, record) => ({
     status: statusOf(trace, record),
     ms: durationOf(trace, record),
     row: ended[record] < 0 ? called[record] : ended[record],
   }))
-  const slowest = records.reduce((most, each) => (each.ms > most.ms ? each : most), records[0])
+  const slowest = records[slowestRecordOf(trace)]
+  // The end of a run cuts off the last records of any stream.
+  const isStuck = records.some(({ ms }, record) => ended[record] < 0 && ms >= notable)
   const counted = (
     which: readonly Status[],
     severity: Severity,
@@ -83,8 +86,9 @@ function recordReadings(trace: Trace): RequestReadings {
             subject: 'the record',
             predicate: `gets ${withArticle(exception)}`,
             figure: exception,
+            outcome: exception,
           }
-        : failed,
+        : { ...failed, outcome: exception },
     unwritten: counted(
       ['unwritten'],
       'failure',
@@ -92,14 +96,22 @@ function recordReadings(trace: Trace): RequestReadings {
       '# unwritten',
       'reports no false success',
     ),
-    pending: counted(['pending', 'blocked'], 'failure', 'still waits for #', '# pending', 'has no pending records'),
+    pending: counted(
+      ['pending', 'blocked'],
+      isStuck ? 'failure' : 'ordinary',
+      'still waits for #',
+      '# pending',
+      'has no pending records',
+    ),
     duplicated: counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
     slowest: slowest && {
       value: slowest.ms,
       atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
       fails: ['rejected', 'failed', 'unwritten'].includes(slowest.status),
       row: slowest.row,
-      severity,
+      severity: severity === 'ordinary' && slowest.ms >= notable ? 'problem' : severity,
+      outcome: count === 1 ? slowest.status : undefined,
+      never: 'never completes',
       subject: count === 1 ? 'the record' : 'the slowest record',
       predicate,
       figure: count === 1 ? figure : `slowest ${figure}`,
@@ -112,16 +124,22 @@ function recordReadings(trace: Trace): RequestReadings {
 const NOTABLE_BLOCK_MS = 1000
 
 /** The longest call. send() blocks until its record is in a batch, or has failed. */
-function blockedReading(trace: Trace): Reading | undefined {
+export function longestCallOf(
+  trace: Trace,
+): (Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }) | undefined {
   const { count, called, appended, ended } = recordIndexOf(trace)
   const sends = Array.from({ length: count }, (_, record) => {
     const end = appended[record] >= 0 ? appended[record] : ended[record]
     const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, called[record])
     const outcome: BlockingCall['outcome'] = end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : 'throws'
-    return { name: 'send()', row: called[record], end, ms, outcome }
+    return { name: 'send()', record, row: called[record], end, ms, outcome }
   })
   const rank = ({ outcome }: { readonly outcome: string }): number => Number(outcome !== 'returns')
-  const [longest] = [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))
+  return [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))[0]
+}
+
+function blockedReading(trace: Trace): Reading | undefined {
+  const longest = longestCallOf(trace)
   if (!longest) return undefined
   const isBrief = longest.outcome === 'returns' && longest.ms < NOTABLE_BLOCK_MS
   return { ...callReading(longest), ...(isBrief && { severity: 'none' }) }
@@ -134,7 +152,7 @@ function callReading({
   ms,
   outcome,
 }: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): Reading {
-  const common = { value: ms, row: end < 0 ? row : end, subject: name }
+  const common = { value: ms, row: end < 0 ? row : end, subject: name, never: 'never returns' }
   if (outcome === 'blocks')
     return { ...common, atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #` }
   if (outcome === 'throws')
@@ -160,7 +178,7 @@ function callReadings(trace: Trace): RequestReadings {
     blocked: {
       ...callReading({ name, row, end, ms: to - from, outcome }),
       ...(to === from && outcome !== 'throws' && { severity: 'ordinary' }),
-      ...(empty && { predicate: `${empty} after #`, figure: `${name} ${empty} after #` }),
+      ...(empty && { outcome: 'empty result', predicate: `${empty} after #`, figure: `${name} ${empty} after #` }),
     },
     attempts: {
       value: attempts,
@@ -181,7 +199,7 @@ const KERNEL_DATA_MS = 1_000_000
 /** The client has settled when the application has made all its calls, and all calls and records have ended. */
 export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number): Progress {
   const { producer, apiCall } = world
-  const { pending, blocked } = readingsOf(trace, world)
+  const { pending, blocked, slowest: record } = readingsOf(trace, world)
   const planned = apiCall?.consumer?.calls ?? []
   const made = apiCall ? apiCallsIn(trace) : []
   const calledAt = producer?.lastCallAt ?? planned.reduce((last, { at }) => Math.max(last, at), 0)
@@ -214,5 +232,6 @@ export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number
     ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
     : planned.reduce((most, { budget }) => Math.max(most, finiteTimeout(budget)), finiteTimeout(apiCall?.budget))
   const span = Math.max(connectionTimeOf(world), KERNEL_DATA_MS, 2 * timeouts)
-  return { ongoing, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
+  const isRoutine = pending?.severity === 'ordinary' && !record?.atLeast && !isBlocked
+  return { ongoing, isRoutine, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
 }

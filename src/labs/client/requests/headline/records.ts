@@ -34,3 +34,9 @@ export function durationOf(trace: Trace, record: number): number {
   const { from, to } = recordLifetimeOf(trace, record)
   return to - from
 }
+
+/** The first of the records that take longest, or -1. */
+export function slowestRecordOf(trace: Trace): number {
+  const times = Array.from({ length: recordIndexOf(trace).count }, (_, record) => durationOf(trace, record))
+  return times.indexOf(times.reduce((a, b) => Math.max(a, b), 0))
+}

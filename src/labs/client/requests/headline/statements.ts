@@ -1,6 +1,6 @@
 // The words for how a setting or a behavior acts on a record or a call.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatDuration, formatResultDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { RichTextPart } from '../../../../core/text/richText.ts'
 import { code } from '../../../../core/text/richText.ts'
@@ -9,17 +9,16 @@ import type { Trace } from '../../../../core/trace/trace.ts'
 import { causeOf, kindOf, restFieldsOf, ruleOf, timeOfRow } from '../../../../core/trace/trace.ts'
 import { words } from '../../../../core/trace/words.ts'
 import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
-import type { WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
-import { recordIntervalsOf, timeSharesOf } from '../../../../models/client/results/recordIntervals.ts'
-import { describeWait } from '../../../../models/client/results/recordTime.ts'
+import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { COMPLETED } from '../../../../models/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
-import { ONE_REQUEST_AT_A_TIME } from '../../../../models/client/trace/rules.ts'
+import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../models/client/trace/rules.ts'
 import type { Statement } from '../../../../results/analysis.ts'
 import { statement } from '../../../../results/analysis.ts'
 import { withVariant } from '../../../../results/headline.ts'
+import { sharesOf } from '../../../../results/wait.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import type { LabModel } from '../../../model.ts'
 import { aboutFirstBroker, aboutSlowCluster } from '../../results/statements.ts'
@@ -27,13 +26,14 @@ import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
+import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
-import { callIntervalsOf } from '../timeSpent/apiCall.ts'
 import { worstCaseOf } from '../timeSpent/worstCase.ts'
 import type { Outcome } from './outcome.ts'
 import { outcomeOf } from './outcome.ts'
+import { longestCallOf } from './readings.ts'
 import type { Status } from './records.ts'
-import { statusOf } from './records.ts'
+import { slowestRecordOf, statusOf } from './records.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
 
@@ -42,17 +42,28 @@ type Explained = Outcome & { readonly scenario: Scenario; readonly trace: Trace 
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const outcome = outcomeOf(scenario, trace)
-  const counted = outcome.records.indexOf(measure as Status)
+  const counted =
+    measure === 'slowest'
+      ? slowestRecordOf(trace)
+      : measure === 'blocked'
+        ? (longestCallOf(trace)?.record ?? -1)
+        : outcome.records.indexOf(measure as Status)
   const record = counted < 0 || measure === outcome.status ? outcome.record : counted
   const run = { ...outcome, record, scenario, trace }
-  const calls = measure === 'blocked' ? outcome.calls.toSorted((a, b) => b.ms - a.ms).slice(0, 1) : []
+  const calls =
+    measure === 'blocked'
+      ? outcome.calls.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
+      : outcome.calls.filter(({ isForced }) => isForced)
+  const isUnbounded =
+    !settingInForce(scenario, 0, REQUEST_TIMEOUT) || waitsOf(trace).at(0)?.parts.at(-1)?.rule === rules[UNBOUNDED_WAIT]
   return [
     ...aboutSlowCluster(scenario),
     ...calls.flatMap((call) => aboutCall(run, call)),
     ...aboutEnd(run),
-    ...aboutWaits(run),
+    ...aboutWaits(run, measure),
     ...aboutWorstCase(run),
     ...aboutFirstBroker(trace),
+    ...(isUnbounded ? [statement(['no timeout ends the wait'], 'unbounded')] : []),
   ]
 }
 
@@ -119,13 +130,10 @@ function aboutFailure(run: Explained): Statement {
   const errors = responseErrorsOf(trace, rowsOf(batch[record]))
   const error = errors.at(-1)
   if (error && rule?.setting === 'delivery.timeout.ms' && errors.length >= attemptCountOf(trace, record) - 1)
-    return {
-      ...statement(
-        [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
-        'faults',
-      ),
-      namesFault: true,
-    }
+    return statement(
+      [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
+      'faults',
+    )
   if (rule !== rules[RETRIES_EXHAUSTED])
     return statement(
       end,
@@ -156,19 +164,17 @@ const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
     return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
   })
 
-export function intervalsOf(trace: Trace, { apiCall, records }: Outcome, record: number): WaitInterval[] {
-  if (apiCall) return callIntervalsOf(trace, apiCall)
-  return records[record] ? recordIntervalsOf(trace, record) : []
-}
-
-function aboutWaits(run: Explained): Statement[] {
-  const { scenario, trace, record, apiCall } = run
-  const shares = timeSharesOf(intervalsOf(trace, run, record)).sort((a, b) => b.total - a.total)
-  return shares.flatMap((share) => {
+function aboutWaits(run: Explained, measure: string): Statement[] {
+  const waits = waitsOf(run.trace)
+  const wait = waits.find((each) => each.measure === measure) ?? waits.at(0)
+  return sharesOf(wait?.parts ?? []).flatMap((share) => {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])
       return statement([valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'])
-    const wait = describeWait(scenario, 0, share, { withSetting: true })
-    const text = [`the ${apiCall ? 'call' : 'record'} waits ${formatDuration(share.total)} `, ...wait]
+    const setting = share.rule.setting ? [' (', valueIn(run, share.rule.setting), ')'] : []
+    const text = [
+      `the ${wait?.measure === 'blocked' ? 'call' : 'record'} waits ${formatResultDuration(share.total)} for ${share.label}`,
+      ...setting,
+    ]
     if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return statement(text, 'service')
     return share.rule.setting ? statement(text) : []
   })

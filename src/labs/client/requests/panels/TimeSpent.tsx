@@ -144,7 +144,7 @@ function TermLink({ run, variant, lifetimes, term: { key, value, times } }: Term
 /** The row of the longest interval that a setting decided, or undefined if there is none. */
 function longestIntervalRow({ groups }: RunLifetimes, key: string): number | undefined {
   const owned = groups.flatMap((each) => groupTimeShares(each)).filter(({ rule }) => rule.setting === key)
-  return owned.sort((a, b) => b.longest - a.longest)[0]?.row
+  return owned.sort((a, b) => b.to - b.from - (a.to - a.from))[0]?.row
 }
 
 /** The first row at which a setting ended a record or call, or undefined if there is none. */

@@ -44,7 +44,7 @@ export function TimeSpentTable({ run, variant, lifetimes }: Props) {
                   <DottedName text={decidedByLabel(share.rule)} />
                 </code>
               </td>
-              <td className="mono">{share.times}</td>
+              <td className="mono">{share.count}</td>
               <td className="mono">
                 <button
                   type="button"

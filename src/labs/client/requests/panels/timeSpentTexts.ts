@@ -4,9 +4,8 @@ import { formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { DecidedBy, Rule } from '../../../../core/trace/rules.ts'
 import type { IntervalKind, WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
-import type { TimeShare } from '../../../../models/client/results/recordIntervals.ts'
 import { DELIVERY } from '../presets/parts.ts'
-import type { BarSegment, LifetimeGroup } from '../timeSpent/lifetimes.ts'
+import type { BarSegment, LifetimeGroup, TimeShare } from '../timeSpent/lifetimes.ts'
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
 const kindLabels: { readonly [what in IntervalKind]: string } = {
@@ -84,7 +83,7 @@ export const segmentAriaLabel = ({ interval, parts, from, to }: BarSegment): str
 
 /** `in flight, 3 times`. */
 export const describeShare = (share: TimeShare): string =>
-  share.times > 1 ? `${intervalKindLabel(share)}, ${share.times} times` : intervalKindLabel(share)
+  share.count > 1 ? `${intervalKindLabel(share)}, ${share.count} times` : intervalKindLabel(share)
 
 /** `Record 3`, `Records 3 to 9`, `12 records, 3 to 40`; `partitionsFor()`. */
 export function lifetimeGroupName({ records, call }: LifetimeGroup): string {

@@ -4,38 +4,31 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
-import { rules } from '../../../../core/trace/rules.ts'
 import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { settingCode } from '../../../../models/client/explain/settingValue.ts'
 import { callEndRow, callStartRow } from '../../../../models/client/results/headlineEvent.ts'
 import * as callKind from '../../../../models/client/trace/callEvents.ts'
-import { API_RETRIES_EXHAUSTED, API_RETURNS, NOT_ASSIGNED } from '../../../../models/client/trace/callRules.ts'
+import { API_RETURNS, NOT_ASSIGNED } from '../../../../models/client/trace/callRules.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { joinSentences } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)
-  const start = callStartRow(trace)
-  if (start < 0)
-    return { headline: undefined, row, sentence: ['The consumer makes no blocking call.'], caller: [], tone: 'good' }
-  const what = code(wordAt(trace, start, 'what'))
-  if (row < 0) {
-    const sentence = joinSentences([
-      [what, ` still blocks after ${formatDuration(trace.until - timeOfRow(trace, start))}`],
-      describeAttempts(trace, trace.rows),
-    ])
-    return { headline: undefined, row, sentence, caller: [], tone: 'bad' }
-  }
+  const facts =
+    callStartRow(trace) < 0
+      ? [['The consumer makes no blocking call']]
+      : [describeCallEnd(trace), describeAttempts(trace, row < 0 ? trace.rows : row)]
+  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
+}
+
+/** `listTopics() throws a TimeoutException after 60 s`. Empty if the call still blocks. */
+function describeCallEnd(trace: Trace): RichTextPart[] {
+  const row = callEndRow(trace)
+  if (row < 0) return []
   const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
-  const returned = wordAt(trace, row, 'outcome') === 'response'
-  const sentence = joinSentences([
-    describeAttempts(trace, row),
-    !isLimited(trace, row) ? [] : describeEndReason(trace, row),
-  ])
-  const caller = [what, ` ${describeCallOutcome(trace, row)} after `, waited]
-  return { headline: timeOfRow(trace, row), row, sentence, caller, tone: returned ? 'good' : 'bad' }
+  return [code(wordAt(trace, row, 'what')), ` ${describeCallOutcome(trace, row)} after `, waited]
 }
 
 /** Whether a timeout or the retry limit ended the call. */
@@ -68,12 +61,6 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
     errors.size > 0 ? [`brokers respond with ${[...errors].join(' and ')}`] : [],
     internal > 0 ? [`the client also makes ${formatCount(internal, 'attempt')} to fetch metadata`] : [],
   ])
-}
-
-function describeEndReason(trace: Trace, row: number): RichTextPart[] {
-  const { setting } = ruleOf(trace, row)
-  const isExhausted = ruleOf(trace, row) === rules[API_RETRIES_EXHAUSTED]
-  return [setting ? code(setting) : 'the timeout argument', isExhausted ? ' allows no further retry' : ' ends the call']
 }
 
 /** What ends a call that gets no response, or would end it in a longer run. */

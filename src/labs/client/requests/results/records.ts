@@ -2,51 +2,21 @@
 
 import { groupBy } from '../../../../core/groupBy.ts'
 import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
 import { lastRecordEndRow } from '../../../../models/client/results/headlineEvent.ts'
-import { hasBatchFailed, recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
-import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
-import { waitTexts } from '../../../../models/client/results/recordTime.ts'
+import { hasBatchFailed, recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
 import { formatRecords, joinSentences } from './phrases.ts'
-import { attemptCountOf, recordsByOutcome } from './recordEnds.ts'
+import { recordsByOutcome } from './recordEnds.ts'
 
 /** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {
   const row = lastRecordEndRow(trace)
-  const { open, failed, count } = recordsByOutcome(trace)
-  const sentence = joinSentences([
-    ...(count === 1 ? [describeSingleRecord(trace)] : describeManyRecords(trace)),
-    ...describeLogCopies(trace),
-  ])
-  return {
-    headline: row < 0 ? undefined : timeOfRow(trace, row),
-    row,
-    sentence,
-    caller: describeOtherCalls(trace),
-    tone: open.length + failed.length > 0 ? 'bad' : 'good',
-  }
-}
-
-function describeSingleRecord(trace: Trace): RichTextPart[] {
-  const outcome = recordOutcomeOf(trace, 0)
-  const tries = attemptCountOf(trace, 0)
-  if (outcome === undefined) return describePendingRecord(trace)
-  const row = recordIndexOf(trace).ended[0] ?? -1
-  if (outcome === 'ok') return [`the record succeeds on the ${formatOrdinal(Math.max(tries, 1))} attempt`]
-  const sent = tries === 0 ? describeUnsent(trace, 0) : ` after ${formatCount(tries, 'attempt')}`
-  return ['the record fails with ', linkedNumber(withArticle(outcome), row), sent]
-}
-
-/** Describes how far a record got that was never sent. */
-function describeUnsent(trace: Trace, record: number): string {
-  const { appended, memory, awaits } = recordIndexOf(trace)
-  if ((appended[record] ?? -1) >= 0) return ' before it is sent'
-  if ((memory[record] ?? -1) >= 0) return ' while it waits for memory'
-  return (awaits[record] ?? -1) < 0 ? ' immediately' : ' while it waits for metadata'
+  const facts = [joinSentences([...describeManyRecords(trace), ...describeLogCopies(trace)]), describeOtherCalls(trace)]
+  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
 }
 
 /** One clause per outcome: `2 of 5 records succeed`, `3 of 5 records fail (TimeoutException)`. */
@@ -71,18 +41,6 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichT
     .map(([name, records]) => [
       linkedNumber(groups.size === 1 ? name : formatCount(records.length, name), ended[records[0]]),
     ])
-}
-
-/** Where the only record is at the end of the run. */
-function describePendingRecord(trace: Trace): RichTextPart[] {
-  const last = recordIntervalsOf(trace, 0).at(-1)
-  if (!last) return ['the run ends just after send()']
-  const attempt = last.what === 'in flight' && last.attempt > 1 ? ` to its ${formatOrdinal(last.attempt)} attempt` : ''
-  return [
-    'the record still waits ',
-    linkedText(waitTexts[last.what], last.row),
-    `${attempt} at ${formatDuration(trace.until)}`,
-  ]
 }
 
 /**

@@ -1,16 +1,16 @@
 // Computes the result of a client's run, depending on its workload.
 
 import type { Trace } from '../../../../core/trace/trace.ts'
+import { sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
 import type { VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
 import { apiCallResult } from './apiCall.ts'
 import { producerResult } from './records.ts'
-import { sendResult } from './sendCalls.ts'
 
 /** The result of a variant's run. */
 export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
   const { workload } = scenario.world
   if ('known' in workload) return apiCallResult(trace)
-  return mayExhaustBufferMemory(scenario) ? sendResult(trace) : producerResult(trace)
+  return { ...producerResult(trace), ...(mayExhaustBufferMemory(scenario) && sendHeadline(trace)) }
 }

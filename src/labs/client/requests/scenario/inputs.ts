@@ -15,7 +15,7 @@ import type { Scenario } from '../../../../scenario/scenario.ts'
 import { limits, withWorld } from '../../../../scenario/scenario.ts'
 import { consumerCallsOf, produceOf, setProduce, updateCall, updateConsumerCall } from './editCalls.ts'
 
-type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty' | 'isFactor'>
+type About = Pick<Input, 'label' | 'help' | 'range' | 'whenEmpty' | 'isFactor' | 'timeoutOf'>
 
 const ofTopic = (
   name: 'partitions' | 'recordsPerBatch' | 'recordSize' | 'metadataLag',
@@ -65,7 +65,7 @@ function callInputs(call: ProduceCall, index: number, calls: readonly ProduceCal
     sharedInput({
       ...about,
       id: `call.${index + 1}.${name}`,
-      label: calls.length > 1 ? `${label} of call ${index + 1}` : label,
+      label: calls.length > 1 ? `${label} of ${about.timeoutOf ?? `call ${index + 1}`}` : label,
       path: `world.workload.calls.${index}.${name}`,
       bounds: fieldBounds[bounds],
       get: (scenario) => (fieldIn(produceOf(scenario)?.calls[index], name) as number | undefined) ?? usual,
@@ -80,6 +80,7 @@ function callInputs(call: ProduceCall, index: number, calls: readonly ProduceCal
         help: 'The argument of close().',
         whenEmpty: 'no timeout',
         isFactor: true,
+        timeoutOf: 'close()',
       }),
     ]
   if (call.what !== 'send') return [at]
@@ -120,6 +121,7 @@ function consumerCallInputs({ what }: ConsumerCall, index: number): Input[] {
       help: `The argument of ${what}().`,
       whenEmpty: 'default',
       isFactor: true,
+      timeoutOf: `${what}()`,
     }),
     ofCall('count', 'callRepeats', { label: 'Count', help: 'How often the call is made.' }, 1),
     ofCall(
@@ -139,6 +141,7 @@ const callTimeout = sharedInput({
   bounds: fieldBounds.closeTimeout,
   whenEmpty: 'not set',
   isFactor: true,
+  timeoutOf: 'the call',
   get: ({ world: { workload } }) => ('known' in workload ? workload.timeout : undefined),
   set(scenario, timeout) {
     const { kind, known, calls } = scenario.world.workload as ApiWorkload

@@ -6,7 +6,10 @@ import { wordAt } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import type { WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
-import { recordIntervalsOf, type TimeShare, timeSharesOf } from '../../../../models/client/results/recordIntervals.ts'
+import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
+import { asPart } from '../../../../models/client/results/recordTime.ts'
+import type { Share, WaitPart } from '../../../../results/wait.ts'
+import { sharesOf } from '../../../../results/wait.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import { apiCallIn, type CallRows, callIntervalsOf } from './apiCall.ts'
 
@@ -115,7 +118,7 @@ function groupKeyOf(outcome: Word | undefined, intervals: readonly WaitInterval[
 }
 
 /** The time shares of the record that represents a group. */
-export const groupTimeShares = ({ intervals }: LifetimeGroup): readonly TimeShare[] => timeSharesOf(intervals)
+export const groupTimeShares = ({ intervals }: LifetimeGroup): readonly TimeShare[] => sharesOf(intervals.map(asPart))
 
 /** A segment of a bar. It merges `parts` intervals, of which `interval` is the longest. */
 export type BarSegment = {
@@ -150,3 +153,5 @@ const extendSegment = (segment: BarSegment, next: WaitInterval): BarSegment => (
   interval: next.to - next.from > segment.interval.to - segment.interval.from ? next : segment.interval,
   parts: segment.parts + 1,
 })
+
+export type TimeShare = Share<WaitInterval & WaitPart>

@@ -19,7 +19,7 @@ const argumentLeads: { readonly [rule: string]: string } = {
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) => {
   const found = decidingSettingOf(trace, row, scenario, variant, {
     ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
-    description: describeRecordLifetime(trace, row, scenario, variant),
+    description: describeRecordLifetime(trace, row),
   })
   const lead = argumentLeads[found.rule.id]
   return lead ? { ...found, lead } : found

@@ -1,29 +1,29 @@
-// The table of what differs between the variants: one row per setting, one column per variant.
+// A table in an image.
 
+import { toPlainText } from '../core/text/richText.ts'
 import type { Summary } from '../export/summary.ts'
 import { type Block, gap, MARGIN, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
 import { type TextStyle, textWidth, wrap } from './text.ts'
 import { element } from './xml.ts'
 
-const HEADING = 'Differences'
 const COLUMN_GAP = 16
 const ROW_PADDING = 3
 
-/** Empty if nothing differs. If the columns would break words, the values go below each label. */
-export function differencesBlock({ variants, differences }: Summary, { width, palette }: Sheet): Block {
-  if (differences.length === 0) return gap(0)
+/** Empty if it has only its header. If the columns would break words, the values go below each label. */
+export function tableBlock(table: Summary['table'], { width, palette }: Sheet): Block {
+  if (table.length < 2) return gap(0)
   const style = { size: 12, color: palette.ink }
   const bold = { ...style, isBold: true }
   const room = width - 2 * MARGIN
-  const names = variants.map(({ name }) => name)
-  const rows = [[HEADING, ...names], ...differences.map(({ label, values }) => [label, ...values])]
+  const rows = table.map((row) => row.map(toPlainText))
+  const [[heading, ...names], ...rest] = rows
   const widths = columnWidths(rows, style, room)
   const blocks = widths
     ? rows.map((cells, i) => tableRow(cells, widths, i === 0 ? bold : style))
     : [
-        textBlock([HEADING], bold),
-        ...differences.map(({ label, values }) => {
+        textBlock([heading], bold),
+        ...rest.map(([label, ...values]) => {
           const texts = [label, values.map((value, i) => `${names[i]}:\u00a0${value}`).join(' · ')]
           return textBlock(
             texts.flatMap((text) => wrap(text, style, room)),

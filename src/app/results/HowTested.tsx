@@ -1,0 +1,36 @@
+import { howTestedOf } from '../../results/tableText.ts'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useAnalysis } from '../state/analysis.ts'
+import { comparedIn } from '../state/results.ts'
+import type { Run } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
+import { showCase } from '../state/suggestedEdits.ts'
+
+type Props = { readonly run: Run; readonly isEditable: boolean; readonly close: () => void }
+
+/** The seeds, the budget and the recordings behind the answer. */
+export default function HowTested({ run, isEditable, close }: Props) {
+  const analysis = useAnalysis((state) => state.analysis)
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const worst = analysis?.tested?.worst
+  return (
+    <div className="how-tested">
+      <p>The table shows one run. Each cause was found by changing one input at a time and running again.</p>
+      {howTestedOf({ ...run, analysis }, compared).map((text) => (
+        <p key={text}>{withNonBreakingSpaces(text)}</p>
+      ))}
+      {worst && isEditable && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => {
+            close()
+            showCase(worst)
+          }}
+        >
+          Show the worst run
+        </button>
+      )}
+    </div>
+  )
+}

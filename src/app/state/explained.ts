@@ -1,0 +1,26 @@
+// The cell of the answer's table that Why explains.
+
+import { create } from 'zustand'
+import type { EventRef } from '../../results/result.ts'
+import { explainedIn } from '../../results/table.ts'
+import { keyRowOf } from '../../results/view.ts'
+import { showTab } from './panels.ts'
+import type { Run } from './state.ts'
+import { selectEvent } from './view/view.ts'
+
+/** Several measures can have the same event, so the last click decides between them. */
+export const useClickedMeasure = create<{ readonly id?: string }>()(() => ({}))
+
+/** Goes to the moment of a cell, and opens its Why. */
+export function explainCell(run: Run, variant: number, id: string): void {
+  useClickedMeasure.setState({ id })
+  selectEvent(variant, keyRowOf(run, variant, id))
+  showTab('why')
+}
+
+/** The measure that an event explains or ends, if any. */
+export const measureAt = (run: Run, { variant, row }: EventRef, clicked?: string): string | undefined =>
+  [...(clicked ? [clicked] : []), ...explainedIn(run, variant)].find((id) => {
+    const reading = run.readings[variant][id]
+    return reading && (keyRowOf(run, variant, id) === row || reading.row === row)
+  })

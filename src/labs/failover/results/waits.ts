@@ -1,0 +1,67 @@
+// The outages of the partition that is shown, as waits.
+
+import type { Tone } from '../../../core/lanes/lane.ts'
+import type { Rule } from '../../../core/trace/rules.ts'
+import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Timer, Wait, WaitPart } from '../../../results/wait.ts'
+import { keys } from '../scenario/settingKeys.ts'
+import { PARTITION, SESSION } from '../trace/events.ts'
+import { brokerName } from '../trace/rows.ts'
+import { FOLLOWER_LAGS } from '../trace/rules.ts'
+import type { FailoverRun } from './failoverRun.ts'
+import type { Part } from './outages.ts'
+import { lengthOf } from './periods.ts'
+import { timerOf } from './producerWaits.ts'
+
+const words: { readonly [kind in Part['kind']]: readonly [label: string, tone?: Tone] } = {
+  'leader failed': ['detection'],
+  'follower failed': ['# in the ISR'],
+  election: ['the election', 'seeks'],
+  'no leader': ['an eligible leader'],
+  'too few replicas': ['in-sync replicas'],
+  'high watermark stuck': ['the high watermark'],
+  'follower backs off': ['a follower’s backoff', 'backoff'],
+  'producer waits': ['a response from #'],
+  backoff: ['a backoff', 'backoff'],
+  request: ['the last request', 'pending'],
+}
+
+/** The session or the lag time that ends a part, if one does. */
+function detectionTimerOf({ trace, input: { config } }: FailoverRun, { from, to, endRow }: Part): Timer | undefined {
+  if (!hasKind(trace, endRow, PARTITION)) return undefined
+  const timer = (key: string, armedAt: number, length: number): Timer => ({
+    key,
+    armedAt,
+    deadline: armedAt + length,
+    to,
+  })
+  if (hasRule(trace, endRow, FOLLOWER_LAGS))
+    return timer(keys.lagTime, Math.min(from, to - config.lagTime), config.lagTime)
+  const fenced = causeOf(trace, endRow)
+  const { setting } = ruleOf(trace, fenced)
+  if (!setting || !hasKind(trace, fenced, SESSION)) return undefined
+  return timer(setting, timeOfRow(trace, Math.max(0, armedByOf(trace, fenced))), config.sessionTimeout)
+}
+
+function named(run: FailoverRun, part: Part): WaitPart {
+  const { kind, from, to, startRow, endRow, wait } = part
+  const isDetection = kind === 'leader failed' || kind === 'follower failed'
+  const timer = wait
+    ? { ...timerOf(run.trace, wait), to: wait.to }
+    : isDetection
+      ? detectionTimerOf(run, part)
+      : undefined
+  const [label, tone] = kind === 'leader failed' && !timer ? ['#'] : words[kind]
+  const hasExpired = timer && !(wait && timer.to < timer.deadline)
+  const rule: Rule = hasExpired ? { id: kind, owner: 'setting', setting: timer.key } : { id: kind, owner: 'world' }
+  const row = Math.max(0, endRow < 0 ? startRow : endRow)
+  return { label: label.replace('#', brokerName(run.trace, part.broker)), from, to, row, rule, timer, tone }
+}
+
+/** The longest first. */
+export function waitsOf(run: FailoverRun): Wait[] {
+  const shown = run.outages.filter(({ partition }) => partition === run.longest?.partition)
+  return shown
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .map((outage) => ({ measure: 'outage', parts: run.partsOf(outage).map((part) => named(run, part)) }))
+}

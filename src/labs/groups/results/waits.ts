@@ -1,0 +1,53 @@
+// Divides the time in which nobody reads some partitions.
+
+import { NO_RULE, ruleByNumber } from '../../../core/trace/rules.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { causeOf, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Wait, WaitPart } from '../../../results/wait.ts'
+import { sharesOf } from '../../../results/wait.ts'
+import { keyInForce } from '../scenario/settingKeys.ts'
+import type { GroupRun } from './groupRun.ts'
+import type { Gap } from './metrics.ts'
+
+/** What the partitions wait for, by the rule that ends the wait. */
+const labels: { readonly [rule: string]: string | undefined } = {
+  'session-timeout': 'the session timeout',
+  'rebalance-timeout': 'the rebalance timeout',
+  'max-poll-interval': 'the poll timeout',
+  'skipped-poll-event': 'the poll timeout',
+  'initial-rebalance-delay': 'more consumers',
+  'assignment-interval': 'an assignment',
+  'heartbeat-interval': 'a heartbeat',
+  processing: 'a batch',
+  'max-poll-records': 'a batch',
+  'join-backoff': 'a backoff',
+  'slow-commit': 'a commit',
+  'commit-timeout': 'a commit',
+  'no-coordinator': 'the coordinator',
+  latency: 'the network',
+  fault: 'the end of the fault',
+}
+
+/** Follows the chain of causes that ends a gap. A gap that does not end is 1 part. */
+function gapPartsOf(trace: Trace, gap: Gap): WaitPart[] {
+  if (gap.endRow < 0) return [{ ...gap, label: 'a consumer', row: gap.startRow, rule: ruleByNumber(NO_RULE) }]
+  const parts: WaitPart[] = []
+  for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
+    const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
+    const from = Math.max(gap.from, cause < 0 ? 0 : timeOfRow(trace, cause))
+    if (to > from) parts.unshift({ label: labels[rule.id] ?? 'the rebalance', from, to, row, rule })
+  }
+  return parts
+}
+
+/** The row whose rule decided most of a gap. For a gap that does not end, the row that starts it. */
+export const decidingRowOf = (trace: Trace, gap: Gap): number =>
+  sharesOf(gapPartsOf(trace, gap))[0]?.row ?? gap.startRow
+
+export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wait[] {
+  const inForce = (part: WaitPart): WaitPart =>
+    part.rule.setting ? { ...part, rule: { ...part.rule, setting: keyInForce(part.rule.setting, world) } } : part
+  return Object.entries({ unread: longestGap, stopped: longestStop }).flatMap(([measure, gap]) =>
+    gap ? { measure, parts: gapPartsOf(trace, gap).map(inForce) } : [],
+  )
+}

@@ -1,0 +1,74 @@
+// Divides the time without a working leader.
+
+import { countUpTo } from '../../../core/binarySearch.ts'
+import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
+import { INJECTED_FAULT, LATENCY, NO_RULE, ruleByNumber } from '../../../core/trace/rules.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { rowsOfKind, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Wait, WaitPart } from '../../../results/wait.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
+import { HAPPENED } from '../trace/events.ts'
+import {
+  BACKED_OFF,
+  CHECK_QUORUM_EXPIRED,
+  ELECTION_TIMED_OUT,
+  FETCH_TIMED_OUT,
+  RESIGNED_TIMED_OUT,
+} from '../trace/rules.ts'
+import { electionsOf, fetchTimeouts } from './elections.ts'
+import { outageAt, quorumHistory } from './history.ts'
+import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
+
+const labels = new Map([
+  [ruleByNumber(FETCH_TIMED_OUT), 'the fetch timeout'],
+  [ruleByNumber(ELECTION_TIMED_OUT), 'the election timeout'],
+  [ruleByNumber(RESIGNED_TIMED_OUT), 'the election timeout'],
+  [ruleByNumber(BACKED_OFF), 'a backoff'],
+  [ruleByNumber(CHECK_QUORUM_EXPIRED), 'check-quorum'],
+])
+
+/** The voters that run at an instant, and whether one of them can reach a majority. */
+export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { running: number; exists: boolean } {
+  const history = quorumHistory(trace)
+  const running = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
+  const isConnected = running.some((voter) => isConnectedToMajority(history, world, voter, at))
+  return { running: running.length, exists: isConnected && 2 * running.length > world.voters.length }
+}
+
+/** A part ends when a timer starts an election, when a fault starts or ends, or with a working leader. */
+export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
+  const elections = electionsOf(trace, world)
+  const timeouts = [...elections.map(({ trigger }) => trigger.row), ...fetchTimeouts(trace).map(({ row }) => row)]
+  const ends = [...timeouts, ...[FAULT, HEALED, HAPPENED].flatMap((kind) => rowsOfKind(trace, kind))].sort(
+    (a, b) => a - b,
+  )
+  const wins = new Map(elections.flatMap(({ won }) => (won ? [[won.at, won.row]] : [])))
+  const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
+  const parts: WaitPart[] = []
+  for (const gap of withoutWorkingLeader(trace, world)) {
+    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule'>): void => {
+      const last = parts.at(-1)
+      const from = Math.max(gap.from, last?.to ?? 0)
+      if (to <= from) return
+      const words = majorityAt(trace, world, from).exists
+        ? own
+        : { label: 'a majority', rule: ruleByNumber(INJECTED_FAULT) }
+      if (last?.to === from && last.rule === words.rule && !words.rule.setting)
+        parts[parts.length - 1] = { ...last, to }
+      else parts.push({ ...words, from, to, row })
+    }
+    const other = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
+    for (const row of ends.slice(upTo(gap.from), upTo(gap.to))) {
+      const rule = ruleOf(trace, row)
+      const label = labels.get(rule)
+      add(timeOfRow(trace, row), row, label ? { label, rule } : other)
+    }
+    const won = wins.get(gap.to)
+    add(
+      gap.to,
+      won ?? Math.max(0, gap.row),
+      won === undefined ? other : { label: 'votes', rule: ruleByNumber(LATENCY) },
+    )
+  }
+  return [{ measure: 'leaderless', parts }]
+}

@@ -1,0 +1,40 @@
+// Judges what is still going on at the end of a run by what a longer run shows. No value changes.
+
+import type { Progress, Reading, Readings } from '../core/measure.ts'
+
+type Measured = {
+  readonly until: number
+  readonly readings: readonly Readings[]
+  readonly progress: readonly Progress[]
+}
+
+/** A count that a longer run multiplies by this keeps growing. */
+const GROWTH = 1.5
+
+/** `later` is the longest run that was made, which can be `shown` itself. */
+export const withLaterOutcome = (shown: Measured, later: Measured): Readings[] =>
+  shown.readings.map((readings, variant) => {
+    const progress = later.progress[variant]
+    const hasFailure = Object.values(later.readings[variant]).some((each) => each?.severity === 'failure')
+    const judge = (now: Reading, then: Reading): Reading => {
+      // Work that the end of the run cuts off is no failure.
+      if ('settledAt' in progress)
+        return now.severity === 'failure' && !hasFailure
+          ? { ...now, isCutOff: true, severity: then.severity === 'problem' ? 'problem' : 'ordinary' }
+          : now
+      const grows = now.value > 0 && then.value >= GROWTH * now.value
+      const goesOn =
+        now.noun === undefined
+          ? now.atLeast && then.atLeast && now.never && then.value - now.value === later.until - shown.until
+          : grows || now.never
+      if (!goesOn || later.until < progress.tryUntil || progress.tryUntil === 0) return now
+      return {
+        ...now,
+        isEndless: true,
+        ...(now.never && { predicate: now.never, figure: `${now.subject} ${now.never}` }),
+      }
+    }
+    return Object.fromEntries(
+      Object.entries(readings).map(([id, now]) => [id, now && judge(now, later.readings[variant][id] ?? now)]),
+    )
+  })

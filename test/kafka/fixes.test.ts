@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { fixes } from '../../src/kafka/fixes.ts'
+import { releasesWith, settingOf } from '../../src/kafka/settings/settings.ts'
+import { components } from '../../src/kafka/settings/types.ts'
+import { compareVersions } from '../../src/kafka/versions.ts'
+import { componentOf, labs } from '../../src/labs/index.ts'
+
+function changesIn(kafka, component, read) {
+  const ids = releasesWith(component).flatMap(({ id }) => (/^\d/.test(id) ? id : []))
+  const first = ids.findIndex((id) => compareVersions(id, kafka) >= 0)
+  return first > 0 && read(ids[first - 1]) !== read(ids[first])
+}
+
+test.each(fixes)('Kafka %s changes what %s names', (kafka, _, ids) => {
+  const isChanged = (id) =>
+    components.some((each) => changesIn(kafka, each, (release) => settingOf(release, id, each)?.default)) ||
+    labs.some((lab) =>
+      changesIn(kafka, componentOf(lab.blank.world.workload), (release) => lab.behaviorOf(release)[id]),
+    )
+  expect(ids.split(' ').filter((id) => !isChanged(id))).toEqual([])
+})
