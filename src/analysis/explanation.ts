@@ -30,20 +30,13 @@ export function explanationOf(model: LabModel, subject: Subject, finding: Findin
   const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
   const statements = model.statements(trace, scenario, measure)
   const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about.includes('unbounded'))
-  const ofNone =
-    isBad(base.readings[measure]) &&
-    (labOf(scenario).steps
-      ? 'the schedule, not a setting'
-      : finding.isComplete
-        ? 'no tested input'
-        : 'not found within the budget')
   const other = behavior
     ? nameBehavior(scenario, behavior)
     : cause.kind === 'fault'
       ? isUnbounded
         ? 'no timeout in this release'
         : nameFaults(scenario, faults)
-      : cause.kind === 'none' && ofNone
+      : cause.kind === 'none' && nameNoCause(subject, finding)
   const deciders = changes.map((change) => deciderOf(scenario, change))
   if (other) deciders.splice(behavior ? 0 : deciders.length, 0, { text: other })
 
@@ -82,6 +75,13 @@ export function explanationOf(model: LabModel, subject: Subject, finding: Findin
     sentence: asSentence(fitting ?? general),
     conclusion: isUnbounded ? undefined : conclusionOf(subject, finding),
   }
+}
+
+/** Undefined if there is nothing to explain. */
+function nameNoCause({ scenario, base, measure, isLonger }: Subject, { isComplete }: Finding): string | undefined {
+  if (!isBad(base.readings[measure])) return isLonger ? 'the end of the run' : undefined
+  if (labOf(scenario).steps) return 'the schedule, not a setting'
+  return isComplete ? 'no tested input' : 'no input that the budget allowed to test'
 }
 
 function deciderOf(scenario: Scenario, { id, input, kind }: Change): Decider {
