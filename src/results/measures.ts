@@ -94,11 +94,15 @@ export function chooseCompared(results: Results): Compared {
 export const isExactIn = (scenario: Scenario): boolean =>
   Object.values(labOf(scenario).measures).some(({ isExact }) => isExact)
 
+/** Whether a measure is shown in milliseconds, in all variants. */
+export const isInMillis = ({ scenario, readings }: Results, id: string): boolean =>
+  labOf(scenario).measures[id].isExact === true && readings.every((each) => (each[id]?.value ?? 0) < 10_000)
+
 /** The amount of a measure in a variant: `2 elections`, `at least 25 s`. */
 export function amountOf({ scenario, readings }: Results, id: string, variant: number): string {
   const { value = 0, atLeast = false, noun = '' } = readings[variant][id] ?? {}
-  const { unit, isExact } = labOf(scenario).measures[id]
-  const isShort = isExact && readings.every((each) => (each[id]?.value ?? 0) < 10_000)
+  const { unit } = labOf(scenario).measures[id]
+  const isShort = isInMillis({ scenario, readings }, id)
   // A lower bound must not be rounded up.
   const step = !atLeast || isShort || value < 1000 ? 1 : value < 10_000 ? 100 : 1000
   const amount = unit === 'ms' ? formatResultDuration(value - (value % step), isShort) : formatCount(value, noun).trim()

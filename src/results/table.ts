@@ -18,6 +18,7 @@ import {
   comparedOf,
   isBad,
   isChosenMeasure,
+  isInMillis,
   isProblem,
   measureOf,
   measuresBySeverity,
@@ -107,13 +108,13 @@ function cellOf(run: Run, variant: number, id: string): Cell {
       ? '0'
       : `${fails ? 'fails after ' : ''}${amountOf(run, id, variant)}`
   const spread = run.analysis?.answers[variant].spreads[id]
-  const range = spread?.isWide && !reading.atLeast ? formatRange(labOf(run.scenario).measures[id], spread) : ''
+  const range = spread?.isWide && !reading.atLeast ? formatRange({ unit, isExact: isInMillis(run, id) }, spread) : ''
   return { id, value: unit === 'ms' ? time : count, range, tone: toneOf(run, id, variant) }
 }
 
 /** `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. */
 export function formatRange(
-  { unit, isExact }: Measure,
+  { unit, isExact }: Pick<Measure, 'unit'> & { readonly isExact?: boolean },
   { min, max, isOpen }: Spread & { readonly isOpen: boolean },
 ): string {
   const [least, most] = [min, max].map((n) =>

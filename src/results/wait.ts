@@ -32,8 +32,11 @@ export type Wait = { readonly measure: string; readonly parts: readonly WaitPart
 export type Share<Part> = Part & { readonly total: number; readonly count: number }
 
 /** The largest first. */
-export function sharesOf<Part extends WaitPart>(parts: readonly Part[]): Share<Part>[] {
-  const groups = groupBy(parts, ({ label, rule }) => `${label} ${rule.setting ?? rule.id}`)
+export function sharesOf<Part extends WaitPart>(
+  parts: readonly Part[],
+  keyOf = ({ label, rule }: Part): string => `${label} ${rule.setting ?? rule.id}`,
+): Share<Part>[] {
+  const groups = groupBy(parts, keyOf)
   const shares = [...groups.values()].map((group) => ({
     ...group.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
     total: group.reduce((sum, { from, to }) => sum + to - from, 0),
@@ -50,7 +53,7 @@ const MAX_DESCRIBED = 4
 
 /** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
 export function describeParts(parts: readonly WaitPart[], isExact = false): RichTextParts {
-  const shares = sharesOf(parts)
+  const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
   const named = shares
     .slice(0, MAX_DESCRIBED)
     .map(({ total, count, row, label, rule }) => [

@@ -65,3 +65,9 @@ test.each([
   expect(reportOf(run).headline.includes('never')).toBe(isEndless)
   expect(lengthWarningOf(run, comparedOf(run)) === undefined).toBe(isEndless)
 })
+
+test('a group that repeats its batches does not seem to almost keep up', () => {
+  const { headline, caveats } = reportOf(runOf('long-batches'))
+  expect(headline).toMatch(/^The group rebalances again and again/)
+  expect(caveats[0]).toMatch(/^Commits keep failing/)
+})

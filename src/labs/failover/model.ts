@@ -27,11 +27,16 @@ export const model: LabModel = {
   realRuns,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
   statements,
-  remarks({ scenario }, variants) {
+  remarks({ scenario, traces }, variants) {
     const indexes = variants.map(({ index }) => index)
     const adjusted = indexes.flatMap((variant) =>
       settingMarks(scenario, variant).flatMap(({ text, isUnused }) => (isUnused ? [] : text)),
     )
+    const runs = indexes.map((variant) => runOf(traces[variant], scenario, variant))
+    if (runs.some(({ duplicates, input }) => duplicates.length > 0 && input.producer.config.idempotent))
+      adjusted.push(
+        'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.',
+      )
     return [...new Set(adjusted)].map((text) => [text])
   },
   verification(scenario) {

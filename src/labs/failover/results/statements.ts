@@ -1,6 +1,7 @@
 // What a run shows about the cause of each measure, as clauses. The shared analysis tests which of them applies.
 
 import { formatResultDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextPart, RichTextParts } from '../../../core/text/richText.ts'
 import { code, linkedNumber } from '../../../core/text/richText.ts'
 import { causeOf, fieldOf, hasKind, hasRule, ruleOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
@@ -44,7 +45,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
   const ofOutage = byInfluence(parts)
     .filter(({ kind }) => measure !== 'leaderless' || kind === 'leader failed' || kind === 'no leader')
-    .flatMap((part) => partStatement(run, part) ?? [])
+    .flatMap((part) => partStatement(run, part, parts) ?? [])
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
   if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)
@@ -53,9 +54,11 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
 
 const timeOf = (part: Part): RichTextPart => linkedNumber(formatLength(part), part.endRow)
 
-function partStatement(run: Described, part: Part): Statement | undefined {
+function partStatement(run: Described, part: Part, all: readonly Part[]): Statement | undefined {
   const { setting } = run
-  const lasts = [part.endRow < 0 ? 'until the end of the run' : 'for ', ...(part.endRow < 0 ? [] : [timeOf(part)])]
+  const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
+  const lasts =
+    part.endRow < 0 ? ['until the end of the run'] : ['for ', linkedNumber(formatResultDuration(total), part.endRow)]
   const restart = ['startupTime', 'catchUpTime', sessionKeyOf(run.input.behavior), 'faults']
   switch (part.kind) {
     case 'leader failed':
@@ -67,7 +70,13 @@ function partStatement(run: Described, part: Part): Statement | undefined {
       )
     case 'too few replicas':
       return statement(
-        ['the ISR is smaller than ', setting(keys.minIsr), ' ', ...lasts, ', so the leader accepts no writes'],
+        [
+          `with ${formatCount(run.input.assignments[0].length, 'replica')}, the ISR is smaller than `,
+          setting(keys.minIsr),
+          ' ',
+          ...lasts,
+          ', so the leader accepts no writes',
+        ],
         'replicas',
         ...restart,
       )

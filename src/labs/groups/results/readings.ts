@@ -30,7 +30,8 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       severity: growth > 0 ? 'failure' : 'none',
       subject,
       noun: 'record',
-      predicate: growth > 0 ? 'falls behind by # per minute' : 'keeps up',
+      // With repeated batches, the rate depends on where the run ends.
+      predicate: growth === 0 ? 'keeps up' : isEndless ? 'rebalances again and again' : 'falls behind by # per minute',
       figure: growth > 0 ? 'lag grows by # per minute' : 'keeps up',
     },
     unread: gap

@@ -12,6 +12,7 @@ import { settingMarks } from '../advice/marks.ts'
 import type { GroupFault } from '../scenario/world.ts'
 import { FIRST_CONSUMER_SUBJECT, READING } from '../trace/events.ts'
 import { lengthOf } from './gaps.ts'
+import { keepsRebalancing, lagGrowthOf } from './lag.ts'
 import { NOTABLE_STOP_MS } from './readings.ts'
 import type { VariantRun } from './variantRun.ts'
 import { variantRun } from './variantRun.ts'
@@ -57,6 +58,17 @@ function describeLongBatches(runs: readonly VariantRun[], variants: readonly Com
   ]
 }
 
+/** Monitoring shows the lag of the committed offsets. */
+function describeFailingCommits(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichTextParts {
+  const isStuck = (run: VariantRun): boolean =>
+    lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
+  const first = runs.findIndex(isStuck)
+  const where = first < 0 || runs.every(isStuck) ? '' : ` ${withVariant(variants[first].name)}`
+  return first < 0
+    ? []
+    : [`Commits keep failing${where}, so batches repeat. The lag counts only records that were never processed.`]
+}
+
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
 function describeDoubtfulSetting(...runs: VariantRun[]): RichTextParts {
   const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
@@ -74,9 +86,12 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
   const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
   const stopped = runs.find(({ trace }) => trace.ended !== 'until')
   if (!stopped)
-    return [describeLongBatches(runs, variants), describeIdleConsumer(runs), describeDoubtfulSetting(...runs)].filter(
-      ({ length }) => length > 0,
-    )
+    return [
+      describeFailingCommits(runs, variants),
+      describeLongBatches(runs, variants),
+      describeIdleConsumer(runs),
+      describeDoubtfulSetting(...runs),
+    ].filter(({ length }) => length > 0)
   const { trace, world } = stopped
   const hasSmallBatches =
     trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length
