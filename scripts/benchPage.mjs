@@ -1,5 +1,6 @@
 // npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`), the
-// frames per second while the cluster view plays, and the times of a sweep. `-- sweep` measures only the sweep.
+// frames per second while the cluster view plays, and the times of an answer and of a sweep.
+// `-- answers` and `-- sweep` measure only those.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withBuiltPage } from './builtPage.mjs'
@@ -108,7 +109,38 @@ async function benchSweep(open) {
   await page.close()
 }
 
+/** Runs in the page. Opens a lab, and returns the times in ms from its headline. */
+async function timeAnswer(lab) {
+  const until = async (selector) => {
+    while (!document.querySelector(selector)) await new Promise(requestAnimationFrame)
+    return performance.now()
+  }
+  ;[...document.querySelectorAll('header :is(a, button)')].find(({ textContent }) => textContent === lab).click()
+  const start = await until('.answer-table[aria-busy=true]')
+  const table = await until('.answer-table[data-complete]')
+  return [table - start, (await until('.answer-table[aria-busy=false]')) - start]
+}
+
+/** The first preset of each lab, in a new tab that has shown only another lab. Medians of 3. */
+async function benchAnswers(open) {
+  const rows = {}
+  for (const lab of ['Connections', 'Requests', 'Broker failover', 'KRaft quorum', 'Replication', 'Consumer groups']) {
+    const rounds = []
+    while (rounds.length < 3) {
+      const page = await open(lab === 'Replication' ? '' : 'c1.k1555-1.1')
+      await page.locator('.answer-table[aria-busy=false]').waitFor()
+      rounds.push(await page.evaluate(timeAnswer, lab))
+      await page.close()
+    }
+    const [table, advice] = [0, 1].map((n) => Math.round(rounds.map((each) => each[n]).sort((a, b) => a - b)[1]))
+    rows[lab] = { 'table, ms': table, 'What to set, ms': advice }
+  }
+  console.table(rows)
+}
+
 await withBuiltPage(async (open) => {
+  if (!process.argv.includes('sweep')) await benchAnswers(open)
+  if (process.argv.includes('answers')) return
   await benchSweep(open)
   if (process.argv.includes('sweep')) return
 

@@ -46,6 +46,8 @@ export async function buildLib() {
           chunkFileNames: '[name]-[hash].js',
           postBanner: ({ fileName }) => (fileName === 'cli.js' ? '#!/usr/bin/env node' : ''),
           comments: false,
+          // V8 folds a `const` into the code that uses it, but reads a `var` each time.
+          topLevelVar: false,
           // For the size limit of the package. Node prints the class and the source line of an uncaught error.
           minify: {
             compress: true,

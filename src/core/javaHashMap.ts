@@ -16,8 +16,8 @@ export function spreadHash(text: string): number {
 export class JavaHashMap<V> {
   private readonly entries = new Map<number, V>()
   private capacity = 16
-  /** The result of `keys()`, until a key is added or removed. */
-  private order: readonly number[] | undefined
+  /** The results of `keys()` and `keys(true)`, until a key is added or removed. */
+  private orders: (readonly number[] | undefined)[] = []
 
   get size(): number {
     return this.entries.size
@@ -32,23 +32,25 @@ export class JavaHashMap<V> {
   }
 
   set(key: number, value: V): void {
-    this.order = undefined
+    this.orders = []
     this.entries.set(key, value)
     if (this.entries.size > this.capacity * 0.75) this.capacity *= 2
   }
 
   delete(key: number): void {
-    if (this.entries.delete(key)) this.order = undefined
+    if (this.entries.delete(key)) this.orders = []
   }
 
   /** The keys in Java's iteration order. `newestFirst` reverses the order within each bucket. */
   keys(newestFirst = false): readonly number[] {
-    if (newestFirst) return this.byBucket([...this.entries.keys()].reverse())
-    this.order ??= this.byBucket([...this.entries.keys()])
-    return this.order
+    const way = Number(newestFirst)
+    this.orders[way] ??= this.byBucket(newestFirst)
+    return this.orders[way]
   }
 
-  private byBucket(keys: number[]): number[] {
+  private byBucket(newestFirst: boolean): number[] {
+    const keys = [...this.entries.keys()]
+    if (newestFirst) keys.reverse()
     if (keys.length < 2) return keys
     const mask = this.capacity - 1
     return keys.sort((a, b) => (spreadHash(String(a)) & mask) - (spreadHash(String(b)) & mask))

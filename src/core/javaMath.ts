@@ -2,6 +2,8 @@
 // the last digit between JavaScript engines. Both compute with pairs of doubles (high + low, about 106 bits), so the
 // final rounding is correct.
 
+import { memoizeByValue } from './memoize.ts'
+
 type Pair = readonly [high: number, low: number]
 
 /** The exact sum of any a and b (Knuth). */
@@ -63,10 +65,10 @@ function logPair(x: number): Pair {
 }
 
 /** Math.log of a positive number. */
-export const log = (x: number): number => logPair(x)[0]
+export const log = memoizeByValue((x: number): number => logPair(x)[0])
 
 /** Math.pow(2, x) for x from 0 to 60, computed as 2^(integer part) * e^(fraction * ln 2). */
-export function powerOfTwo(x: number): number {
+export const powerOfTwo = memoizeByValue((x: number): number => {
   let whole = 1
   let rest = x
   for (; rest >= 1; rest -= 1) whole *= 2
@@ -74,4 +76,4 @@ export function powerOfTwo(x: number): number {
   let series: Pair = [1, 0]
   for (let n = 30; n >= 1; n--) series = plus([1, 0], dividedBy(times(series, y), [n, 0]))
   return series[0] * whole
-}
+})

@@ -10,6 +10,8 @@ export type Measure = {
   readonly isExact?: true
   /** It is 1 or 0, for yes or no. */
   readonly isFlag?: true
+  /** It is read at the last instant, so a run for it cannot end early. */
+  readonly needsWholeRun?: true
   readonly unit: 'ms' | 'count'
   readonly better: 'less' | 'more'
 }

@@ -14,3 +14,20 @@ export function memoize<Key extends object, Others extends unknown[], Result>(
     return result
   }
 }
+
+const MAX_VALUES = 1000
+
+/** The same for a number or a string. It starts again when it has too many results. */
+export function memoizeByValue<Key extends number | string, Result extends {}>(
+  compute: (key: Key) => Result,
+): (key: Key) => Result {
+  const known = new Map<Key, Result>()
+  return (key) => {
+    const found = known.get(key)
+    if (found !== undefined) return found
+    if (known.size === MAX_VALUES) known.clear()
+    const result = compute(key)
+    known.set(key, result)
+    return result
+  }
+}

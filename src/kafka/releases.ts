@@ -155,7 +155,7 @@ export function listedRelease<Listed extends Release>(list: readonly Listed[], i
   if (same) return same
   const exact = patchesOf(id).at(-1)
   if (exact === undefined) return undefined
-  return list.findLast((each) => minorOf(each.id) === minorOf(id) && compareVersions(each.id, exact) <= 0)
+  return list.findLast((each) => compareVersions(each.id, exact) <= 0 && minorOf(each.id) === minorOf(id))
 }
 
 const allReleases: readonly Release[] = [...clientReleases, ...controllerReleases, ...partitionReleases]

@@ -1,5 +1,7 @@
 // The version numbers of Apache Kafka, and the ways in which people write them.
 
+import { memoizeByValue } from '../core/memoize.ts'
+
 /** The last patch release of each series, oldest first. */
 const lastPatches = `0.8.1.1 0.8.2.2 0.9.0.1 0.10.0.1 0.10.1.1 0.10.2.2 0.11.0.3 1.0.2 1.1.1 2.0.1 2.1.1 2.2.2 2.3.1 2.4.1
 2.5.1 2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.1 4.4.0`
@@ -11,25 +13,17 @@ export const exactVersions: readonly string[] = lastPatches.split(/\s/).flatMap(
 })
 
 /** The patch releases that a version stands for, oldest first. Empty if the version does not exist. */
-export const patchesOf = (version: string): string[] =>
-  exactVersions.filter((exact) => `${exact}.`.startsWith(`${version}.`))
+export const patchesOf = memoizeByValue((version: string): readonly string[] =>
+  exactVersions.filter((exact) => `${exact}.`.startsWith(`${version}.`)),
+)
 
 /** The newest patch release that a version stands for. A version that does not exist is returned as it is. */
 export const lastPatchOf = (version: string): string => patchesOf(version).at(-1) ?? version
 
 /** The first two parts of a version: `3.5` for `3.5.1`. */
-export const minorOf = (version: string): string => version.split('.', 2).join('.')
+export const minorOf = memoizeByValue((version: string): string => version.split('.', 2).join('.'))
 
-const parsed = new Map<string, readonly number[]>()
-
-/** A verdict compares the same few versions many times. */
-function partsOf(version: string): readonly number[] {
-  const known = parsed.get(version)
-  if (known) return known
-  const parts = version.split('.').map(Number)
-  parsed.set(version, parts)
-  return parts
-}
+const partsOf = memoizeByValue((version: string): readonly number[] => version.split('.').map(Number))
 
 /** Compares two versions. Negative if `a` is older. A missing part counts as 0. */
 export function compareVersions(a: string, b: string): number {

@@ -13,12 +13,15 @@ import type { Trace } from '../core/trace/trace.ts'
 export type RunInput = object
 
 export type LabEngine = {
-  /** Starts a run that ends at `until` ms, which is not after the end of the compiled scenario. */
-  begin(input: RunInput, until: number): Simulation
+  /**
+   * Starts a run that ends at `until` ms, which is not after the end of the compiled scenario. With `endsEarly`, its
+   * trace may leave out the time in which no measure can change, except one that `needsWholeRun`.
+   */
+  begin(input: RunInput, until: number, endsEarly?: boolean): Simulation
   /** Reads the lab's measures from a finished run. */
   measure(trace: Trace, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */
-  progress(trace: Trace, input: RunInput, faultsEndAt: number): Progress
+  progress(trace: Trace, input: RunInput, faultsEndAt: number, readings: Readings): Progress
   /**
    * Starts building the lanes of a finished run. `opens` is what to show first, and `panelData` is plain data for the
    * lab's own panels. For the level `main`, a lab that has `allLanes` may leave out the detail lanes.

@@ -7,6 +7,10 @@ import type { Plan } from '../scenario/compile.ts'
 export type Trial = {
   /** It has 1 input, which is compiled without an end, and a length in ms. */
   readonly plan: Plan & { readonly until: number }
+  /** The seed and the scenario as text. Trials with the same source have the same input. */
+  readonly source: string
+  /** Whether it may end as soon as its measures are known. */
+  readonly endsEarly: boolean
   /** Whether to run longer if the outcome is open. */
   readonly extend: boolean
   /** About the most events that it may take. */

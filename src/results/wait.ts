@@ -38,9 +38,9 @@ export function sharesOf<Part extends WaitPart>(
 ): Share<Part>[] {
   const groups = groupBy(parts, keyOf)
   const shares = [...groups.values()].map((group) => ({
-    ...group.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
     total: group.reduce((sum, { from, to }) => sum + to - from, 0),
     count: group.length,
+    ...group.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
   }))
   return shares.sort((a, b) => b.total - a.total)
 }

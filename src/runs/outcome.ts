@@ -47,68 +47,71 @@ export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
 
 function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const { until, inputs, openInputs } = plan
-  if (until === 'auto') return yield* runUntilSettled(engine, plan, inputs, SHORTEST_RUN_MS)
-  const attempt = yield* runFor(engine, plan, inputs, until)
+  if (until === 'auto') return yield* runUntilSettled(new Runner(engine, plan, inputs), SHORTEST_RUN_MS)
+  const attempt = yield* new Runner(engine, plan, inputs).runFor(until)
   if (!openInputs || !isWorthExtending(attempt)) return attempt
-  const { traces: _, ...longer } = yield* runUntilSettled(engine, plan, openInputs, until + 1)
+  const { traces: _, ...longer } = yield* runUntilSettled(new Runner(engine, plan, openInputs), until + 1)
   return { ...attempt, longer }
 }
 
-export function* runFor(
-  engine: LabEngine,
-  { faultsEndAt }: Plan,
-  inputs: readonly RunInput[],
-  until: number,
-): Steps<Attempt> {
-  const traces: Trace[] = []
-  const events: number[] = []
-  for (const [variant, input] of inputs.entries()) {
-    const simulation = engine.begin(input, until)
-    let entries = 0
-    yield { simulation, variant, until }
-    for (; !simulation.advance(ENTRIES_PER_STEP); entries += ENTRIES_PER_STEP) yield { simulation, variant, until }
-    const { trace } = simulation.finish()
-    traces.push(trace)
-    // A consumer group does much work that leaves no event, so the entries of the queue count too.
-    events.push(EVENTS_PER_RUN + Math.max(trace.rows, entries))
+/** Runs the same inputs for several lengths. A longer run continues the previous one if the lab allows it. */
+export class Runner {
+  private readonly runs: { readonly simulation: Simulation; entries: number }[] = []
+  private until = Infinity
+
+  constructor(
+    private readonly engine: LabEngine,
+    readonly plan: Plan,
+    private readonly inputs: readonly RunInput[],
+    private readonly endsEarly = false,
+  ) {}
+
+  *runFor(until: number): Steps<Attempt> {
+    const { engine, inputs, runs } = this
+    const { faultsEndAt } = this.plan
+    const traces: Trace[] = []
+    const events: number[] = []
+    for (const [variant, input] of inputs.entries()) {
+      if (until <= this.until || !runs[variant].simulation.continueTo?.(until))
+        runs[variant] = { simulation: engine.begin(input, until, this.endsEarly), entries: 0 }
+      const { simulation } = runs[variant]
+      const step = { simulation, variant, until }
+      yield step
+      for (; !simulation.advance(ENTRIES_PER_STEP); runs[variant].entries += ENTRIES_PER_STEP) yield step
+      const { trace } = simulation.finish()
+      traces.push(trace)
+      // Budgets count a complete run, so that the cases of a test do not depend on how early they end.
+      const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)
+      // A consumer group does much work that leaves no event, so the entries of the queue count too.
+      events.push(EVENTS_PER_RUN + Math.max(trace.rows, runs[variant].entries) + omitted)
+    }
+    this.until = until
+    const readings = traces.map((trace, variant) => engine.measure(trace, inputs[variant]))
+    const progress = traces.map((trace, variant): Progress => {
+      const own = engine.progress(trace, inputs[variant], faultsEndAt, readings[variant])
+      return until < faultsEndAt ? { ongoing: 'ongoing' in own ? own.ongoing : undefined, tryUntil: faultsEndAt } : own
+    })
+    return { until, traces, events, readings, progress }
   }
-  const progressOf = (trace: Trace, variant: number): Progress => {
-    const own = engine.progress(trace, inputs[variant], faultsEndAt)
-    if (until < faultsEndAt) return { ongoing: 'ongoing' in own ? own.ongoing : undefined, tryUntil: faultsEndAt }
-    return own
-  }
-  const readings = traces.map((trace, variant) => engine.measure(trace, inputs[variant]))
-  return { until, traces, events, readings, progress: traces.map(progressOf) }
 }
 
 /** Tries longer and longer runs. If they settle, it ends shortly after that, but not before `shortest`. */
-function* runUntilSettled(
-  engine: LabEngine,
-  plan: Plan,
-  inputs: readonly RunInput[],
-  shortest: number,
-): Steps<Attempt> {
-  const lengthFor = (at: number): number => roundedUp(Math.max(shortest, 1.1 * Math.max(at, plan.faultsEndAt)))
-  const first = yield* runFor(engine, plan, inputs, lengthFor(2 * shortest))
-  const attempt = yield* extend(engine, plan, inputs, first)
+function* runUntilSettled(runner: Runner, shortest: number): Steps<Attempt> {
+  const lengthFor = (at: number): number => roundedUp(Math.max(shortest, 1.1 * Math.max(at, runner.plan.faultsEndAt)))
+  const first = yield* runner.runFor(lengthFor(2 * shortest))
+  const attempt = yield* extend(runner, first)
   if (!isSettled(attempt)) return attempt
   const enough = lengthFor(Math.max(...attempt.progress.map((each) => ('settledAt' in each ? each.settledAt : 0))))
   if (enough >= attempt.until) return attempt
-  const shorter = yield* runFor(engine, plan, inputs, enough)
+  const shorter = yield* runner.runFor(enough)
   return isSettled(shorter) ? shorter : attempt
 }
 
-/** Repeats an attempt with a growing length, while it has not settled and has taken at most `maxEvents` events. */
-export function* extend(
-  engine: LabEngine,
-  plan: Plan,
-  inputs: readonly RunInput[],
-  first: Attempt,
-  maxEvents: number = Number.POSITIVE_INFINITY,
-): Steps<Attempt> {
+/** Continues an attempt with a growing length, while it has not settled and has taken at most `maxEvents` events. */
+export function* extend(runner: Runner, first: Attempt, maxEvents: number = Number.POSITIVE_INFINITY): Steps<Attempt> {
   let attempt = first
   while (isWorthExtending(attempt) && Math.max(...attempt.events) <= maxEvents && attempt.until < limitOf(attempt)) {
-    const longer = yield* runFor(engine, plan, inputs, roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
+    const longer = yield* runner.runFor(roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
     if (reachesLimit(longer)) break
     attempt = longer
   }

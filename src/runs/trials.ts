@@ -3,12 +3,12 @@
 import type { LabEngine } from '../labs/engine.ts'
 import type { Trial, TrialResult } from '../results/trial.ts'
 import type { Attempt, Steps } from './outcome.ts'
-import { ENTRIES_PER_STEP, extend, isSettled, reachesLimit, runFor } from './outcome.ts'
+import { ENTRIES_PER_STEP, extend, isSettled, Runner, reachesLimit } from './outcome.ts'
 
 /** The total length of the keys, which take most of the memory. */
 const MAX_KEPT_CHARACTERS = 10_000_000
 
-/** Results by the JSON of their trial, oldest first. After an edit or an undo, many trials are the same as before. */
+/** Results by the key of their trial, oldest first. After an edit or an undo, many trials are the same as before. */
 const kept = new Map<string, TrialResult>()
 let keptCharacters = 0
 
@@ -16,13 +16,16 @@ let keptCharacters = 0
 export function* runTrials(engine: LabEngine, trials: readonly Trial[]): Generator<number, TrialResult[]> {
   const results: TrialResult[] = []
   for (const trial of trials) {
-    const key = JSON.stringify(trial)
+    const key = keyOf(trial)
     const result = kept.get(key) ?? (yield* runTrial(engine, trial, results.length))
     if (!trial.withTrace) keep(key, result)
     results.push(result)
   }
   return results
 }
+
+const keyOf = ({ source, plan, extend, maxEvents, endsEarly, withTrace }: Trial): string =>
+  [plan.until, extend, maxEvents, endsEarly, withTrace, source].join()
 
 function keep(key: string, result: TrialResult): void {
   if (kept.has(key)) return
@@ -49,9 +52,11 @@ function* runTrial(engine: LabEngine, trial: Trial, finished: number): Generator
   return step.done ? resultOf(trial, step.value) : { events: entries }
 }
 
-function* attemptsOf(engine: LabEngine, { plan, ...trial }: Trial): Steps<Attempt> {
-  const first = yield* runFor(engine, plan, plan.inputs, plan.until)
-  return trial.extend ? yield* extend(engine, plan, plan.inputs, first, trial.maxEvents / 2) : first
+function* attemptsOf(engine: LabEngine, trial: Trial): Steps<Attempt> {
+  const { plan, endsEarly, withTrace } = trial
+  const runner = new Runner(engine, plan, plan.inputs, endsEarly && !withTrace)
+  const first = yield* runner.runFor(plan.until)
+  return trial.extend ? yield* extend(runner, first, trial.maxEvents / 2) : first
 }
 
 function resultOf({ withTrace }: Trial, attempt: Attempt): TrialResult {

@@ -1,5 +1,6 @@
 // The cases in which a scenario is tested: the timing that a user cannot choose. Times are in ms.
 
+import { memoize } from '../core/memoize.ts'
 import { ceilToSeconds } from '../core/time.ts'
 import { labOf } from '../labs/index.ts'
 import type { Condition, LabModel } from '../labs/model.ts'
@@ -29,6 +30,9 @@ const PERIODS = 3
 
 /** The seeds behind a range and in a full test, by the events of one run. Small runs can afford more. */
 export const seedsFor = (events: number): number => (events <= 1000 ? 100 : 50)
+
+/** Cases that differ only in their seed share this object, so it is compiled once. */
+const withoutEnd = memoize((scenario: Scenario): Scenario => ({ ...scenario, until: 'auto' }))
 
 export class Cases {
   /** The indexes of the faults that can start later. One that is there from the start is usually part of the setup. */
@@ -103,17 +107,16 @@ export class Cases {
     return { ...this.arranged(each, scenario), seed: each.seed, until }
   }
 
-  /** It runs until the outcome is known. */
-  trialOf(tested: Case, changed?: Scenario): Trial {
-    const scenario = { ...this.arranged(tested, changed), seed: tested.seed }
-    const own = scenario.until === 'auto' ? 0 : scenario.until
+  /** It runs until the outcome is known. `measures` are the ids of those that are needed, if not all are. */
+  trialOf(tested: Case, changed: Scenario = this.scenario, measures?: readonly string[]): Trial {
+    const scenario = this.arranged(tested, this.hasFixedLength ? changed : withoutEnd(changed))
+    const own = changed.until === 'auto' ? 0 : changed.until
     const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
     const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }
-    const open: Scenario = this.hasFixedLength ? scenario : { ...scenario, until: 'auto' }
-    return trialOf(this.model, { scenario: open }, length, MAX_RUN_EVENTS)
+    return trialOf(this.model, { scenario, seed: tested.seed, measures }, length, MAX_RUN_EVENTS)
   }
 
   private inAllArrangements(timings: readonly Omit<Case, 'arrangement'>[]): Case[] {
-    return timings.flatMap((each) => [0, ...this.arrangements].map((_, arrangement) => ({ ...each, arrangement })))
+    return timings.flatMap((each) => [0, ...this.arrangements].map((_, arrangement) => ({ arrangement, ...each })))
   }
 }

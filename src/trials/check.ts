@@ -3,7 +3,7 @@
 import type { Readings } from '../core/measure.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
 import type { LabModel } from '../labs/model.ts'
-import type { Experiment, TrialResult } from '../results/trial.ts'
+import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { limits } from '../scenario/scenario.ts'
 import type { Case } from './cases.ts'
@@ -132,6 +132,11 @@ export class Check {
     })
   }
 
+  /** Only the readings in `own` need all measures. */
+  trialOf(tested: Case): Trial {
+    return this.cases.trialOf(tested, this.scenario, this.runs > 0 ? this.requirements.map(({ id }) => id) : undefined)
+  }
+
   record({ case: tested, isSample = false }: Job, { events, measured }: TrialResult): void {
     const { arrangement, delay, seed } = tested
     const until = measured?.until
@@ -177,7 +182,7 @@ const BATCH_SIZE = 64
 export function* runJobs(jobs: readonly Job[]): Experiment<void> {
   for (let from = 0; from < jobs.length; from += BATCH_SIZE) {
     const batch = jobs.slice(from, from + BATCH_SIZE)
-    const results = yield batch.map((job) => job.check.cases.trialOf(job.case))
+    const results = yield batch.map((job) => job.check.trialOf(job.case))
     batch.forEach((job, n) => job.check.record(job, results[n]))
   }
 }

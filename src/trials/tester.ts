@@ -1,9 +1,9 @@
 // Runs the trials of one variant within a budget of events, so that an analysis is the same on every machine.
 
+import { memoize } from '../core/memoize.ts'
 import { labOf } from '../labs/index.ts'
 import type { LabModel } from '../labs/model.ts'
 import type { Experiment, Measurement, Trial } from '../results/trial.ts'
-import type { Plan } from '../scenario/compile.ts'
 import { planOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { seedOf, worldOf } from '../scenario/variantWorld.ts'
@@ -19,6 +19,8 @@ export type TrialRequest = {
   /** The faults start this many ms later, so the run is longer by as much. */
   readonly delay?: number
   readonly withTrace?: boolean
+  /** The ids of the measures that are needed. By default, all are. */
+  readonly measures?: readonly string[] | undefined
 }
 
 /** The budget is checked between batches, and the page handles input between them. */
@@ -75,18 +77,29 @@ export class Tester {
   }
 }
 
-const plans = new WeakMap<Scenario, Plan>()
+const compiled = memoize((scenario: Scenario, model: LabModel) => ({
+  plan: planOf(model, scenario, { extend: false }),
+  text: JSON.stringify(scenario),
+}))
 
 export function trialOf(
   model: LabModel,
-  { scenario, seed, delay = 0, withTrace = false }: TrialRequest,
+  { scenario, seed, delay = 0, withTrace = false, measures }: TrialRequest,
   length: Length,
   maxEvents: number,
 ): Trial {
-  const plan = plans.get(scenario) ?? planOf(model, scenario, { extend: false })
-  plans.set(scenario, plan)
+  const { plan, text } = compiled(scenario, model)
+  const { lab, faultsEndAt } = plan
   const inputs = seed === undefined ? plan.inputs : [{ ...plan.inputs[0], seed }]
-  return { plan: { ...plan, inputs, until: length.until + delay }, extend: length.extend, maxEvents, withTrace }
+  const all = labOf(scenario).measures
+  return {
+    plan: { lab, inputs, faultsEndAt, until: length.until + delay },
+    source: `${seed ?? scenario.seed} ${text}`,
+    endsEarly: (measures ?? Object.keys(all)).every((id) => !all[id].needsWholeRun),
+    extend: length.extend,
+    maxEvents,
+    withTrace,
+  }
 }
 
 /** A variant as a scenario of its own, without an end. The faults keep their indexes. */

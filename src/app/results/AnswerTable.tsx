@@ -28,7 +28,7 @@ export function AnswerTable({ run, isEditable }: { readonly run: Run; readonly i
   const choose = (id: string): void =>
     edit((scenario) => setMeasure(scenario, scenario.measure === id ? undefined : id))
   return (
-    <div className="card answer-table" aria-busy={isTesting}>
+    <div className="card answer-table" aria-busy={isTesting} data-complete={analysis?.tested && ''}>
       {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a data grid is a table with this role. */}
       <table role="grid" aria-label="Answer" onKeyDown={onKeyDown}>
         <thead>

@@ -1,7 +1,7 @@
 // The event loop. It passes queue entries to their handlers in order and stops at the end of the scenario or at a
 // limit. It is not specific to Kafka.
 
-import type { Instant } from '../time.ts'
+import { type Instant, NEVER } from '../time.ts'
 import { EventQueue } from './eventQueue.ts'
 
 /**
@@ -32,13 +32,16 @@ export type Progress = 'done' | 'more' | 'jammed'
 
 export class Engine {
   now = 0 as Instant
+  /** Called when the time of `wakeBy` has come. */
+  onWake: () => void = () => {}
+  private wakesAt = NEVER
   private readonly queue = new EventQueue()
   private readonly handlers: Handler[] = []
   private entriesAtThisInstant = 0
   private stopped = false
 
   constructor(
-    private readonly until: Instant,
+    public until: Instant,
     private readonly maxEntriesPerInstant: number,
   ) {}
 
@@ -48,11 +51,24 @@ export class Engine {
   }
 
   /**
-   * Schedules an entry. Scheduling in the past is a bug. An entry after the end of the run, including one at NEVER, is
-   * ignored. `key` orders the entries of one rank.
+   * Schedules an entry. Scheduling in the past is a bug. An entry at NEVER is ignored.
+   * `key` orders the entries of one rank.
    */
   schedule(at: Instant, rank: Rank, kind: number, a: number, b: number, cause: number, key = 0): void {
-    if (at <= this.until) this.queue.push(at, rank, key, kind, a, b, cause)
+    if (at < NEVER) this.queue.push(at, rank, key, kind, a, b, cause)
+  }
+
+  /**
+   * Calls `onWake` at this instant at the latest, after the entries of RANK_PROCESS. Most timeouts of a poll never
+   * expire, so they would only fill the queue.
+   */
+  wakeBy(at: Instant): void {
+    if (at < this.wakesAt) this.wakesAt = at
+  }
+
+  continueTo(until: Instant): void {
+    this.until = until
+    this.stopped = false
   }
 
   /** Stops the loop before the next entry. */
@@ -64,12 +80,20 @@ export class Engine {
   advance(budget: number): Progress {
     const { queue, handlers } = this
     for (let left = budget; left > 0; left--) {
-      if (this.stopped || queue.size === 0) return 'done'
-      queue.take()
-      if (queue.at > this.now) this.entriesAtThisInstant = 0
-      this.now = queue.at as Instant
+      const next = queue.next()
+      const wakes = this.wakesAt < next || (this.wakesAt === next && queue.nextRank() > RANK_PROCESS)
+      const at = wakes ? this.wakesAt : next
+      if (this.stopped || at > this.until || at === NEVER) return 'done'
+      if (at > this.now) this.entriesAtThisInstant = 0
+      this.now = at as Instant
       if (++this.entriesAtThisInstant > this.maxEntriesPerInstant) return 'jammed'
-      ;(handlers[queue.kind] as Handler)(queue.a, queue.b, queue.cause)
+      if (wakes) {
+        this.wakesAt = NEVER
+        this.onWake()
+      } else {
+        queue.take()
+        handlers[queue.kind](queue.a, queue.b, queue.cause)
+      }
     }
     return 'more'
   }

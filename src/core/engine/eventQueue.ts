@@ -44,6 +44,10 @@ export class EventQueue {
     return this.size > 0 ? (this.times[0] as number) : Number.POSITIVE_INFINITY
   }
 
+  nextRank(): number {
+    return Math.floor(this.ranks[0] / (KEYS * SEQUENCES))
+  }
+
   /** Removes the next entry and stores it in `at`, `kind`, `a`, `b` and `cause`. The queue must not be empty. */
   take(): void {
     const slot = this.slots[0] as number

@@ -1,6 +1,6 @@
 // The interface for random numbers. A run draws them from a seed. A replay returns the recorded values.
 
-import { scaleToInt, uniform } from '../random.ts'
+import { scaleToInt, streamOf, uniformIn } from '../random.ts'
 import { words } from '../trace/words.ts'
 
 /** Computes the value of a draw from a random number in [0, 1), an argument and a cap. */
@@ -29,31 +29,29 @@ export const jittered: ComputeDraw = (roll, nominal, cap) => Math.min(Math.trunc
  * every jitter factor is 1.
  */
 export function seededRandomSource(seed: number, jitter: boolean): RandomSource {
-  const drawn = new Map<number, number>()
-  const next = (stream: number): number => {
-    const nth = drawn.get(stream) ?? 0
-    drawn.set(stream, nth + 1)
-    return nth
+  const streams = new Map<number, { readonly id: number; draws: number }>()
+  /** Without `nth`, it is the next number of the stream. */
+  const roll = (name: number, node: number, nth?: number): number => {
+    const key = name * 0x1_0000 + node
+    let stream = streams.get(key)
+    if (!stream) {
+      stream = { id: streamOf(seed, String(node), words[name]), draws: 0 }
+      streams.set(key, stream)
+    }
+    return uniformIn(stream.id, nth ?? stream.draws++)
   }
-  const roll = (name: number, node: number, nth: number): number =>
-    uniform(seed, String(node), words[name] as string, nth)
-  let scan = { name: -1, node: 0, k: 0, roll: 0 }
   return {
     draw(_at, name, node, k, argument, compute, cap) {
       // The scan for a node repeats on every poll until it succeeds, and only the successful scan counts. Use one
       // random number per choice, so that a small change to a timeout does not change the next choice.
-      if (compute === uniformIntBelow) {
-        if (scan.name !== name || scan.node !== node || scan.k !== k)
-          scan = { name, node, k, roll: roll(name, node, k) }
-        return uniformIntBelow(scan.roll, argument, cap)
-      }
+      if (compute === uniformIntBelow) return uniformIntBelow(roll(name, node, k), argument, cap)
       // 0.5 gives a jitter factor of 1.
-      return compute(jitter ? roll(name, node, next(name * 0x1_0000 + node)) : 0.5, argument, cap)
+      return compute(jitter ? roll(name, node) : 0.5, argument, cap)
     },
     order(_at, name, keys) {
       const order = [...keys]
       for (let left = order.length - 1; left > 0; left--) {
-        const other = scaleToInt(roll(name, 0, next(name * 0x1_0000)), left + 1)
+        const other = scaleToInt(roll(name, 0), left + 1)
         const key = order[left] as number
         order[left] = order[other] as number
         order[other] = key

@@ -8,8 +8,12 @@ export type Simulation<Run extends { readonly trace: Trace } = { readonly trace:
   advance(entries: number): boolean
   /** The current simulated time in ms. */
   now(): number
-  /** Returns the result. The simulation cannot be used afterward. */
+  /** Returns the result. Only `continueTo` can follow. */
   finish(): Run
+  /** Moves the end of a run that has reached it, in ms. Returns false if a longer run would have differed earlier. */
+  continueTo?(until: number): boolean
+  /** About how many more events a run that has ended early would have taken. */
+  omittedEvents?(): number
 }
 
 /** Runs a simulation to completion and returns its result. */

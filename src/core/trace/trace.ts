@@ -125,10 +125,13 @@ export function restFieldsOf(trace: Trace, row: number): number[] {
   return rest
 }
 
-/** The rows of an event kind, in order. */
-export function rowsOfKind(trace: Trace, kind: number): number[] {
+/** The rows of up to 3 event kinds, in order. */
+export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): number[] {
   const rows: number[] = []
-  for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === kind) rows.push(row)
+  trace.chunks.forEach(({ kind: column }, n) => {
+    for (let slot = 0; slot < column.length; slot++)
+      if (column[slot] === kind || column[slot] === second || column[slot] === third) rows.push(n * CHUNK_SIZE + slot)
+  })
   return rows
 }
 

@@ -19,11 +19,11 @@ class Page {
     this.shorts = new Uint16Array(buffer, this.longs.byteLength)
   }
 
-  /** A copy of the first `rows` rows. */
-  copy(rows: number): Page {
-    const copy = new Page(rows)
-    for (let n = 0; n < 4; n++) copy.longs.set(this.long(n, rows), n * rows)
-    for (let n = 0; n < 3; n++) copy.shorts.set(this.short(n, rows), n * rows)
+  /** Copies as many rows as both pages have. */
+  copyTo(copy: Page): Page {
+    const rows = Math.min(this.rows, copy.rows)
+    for (let n = 0; n < 4; n++) copy.longs.set(this.long(n, rows), n * copy.rows)
+    for (let n = 0; n < 3; n++) copy.shorts.set(this.short(n, rows), n * copy.rows)
     return copy
   }
 
@@ -119,9 +119,13 @@ export class TraceWriter {
 
   private startNewPage(): void {
     this.pages.push(this.page)
-    this.page = new Page()
-    this.longs = this.page.longs
-    this.shorts = this.page.shorts
+    this.writeTo(new Page())
+  }
+
+  private writeTo(page: Page): void {
+    this.page = page
+    this.longs = page.longs
+    this.shorts = page.shorts
   }
 
   /** Appends a field to the current row. Fields must be written in the order that the event kind declares. */
@@ -167,15 +171,27 @@ export class TraceWriter {
     this.fields += 3
   }
 
-  /** Returns the finished trace. The writer cannot be used afterward. */
+  /** Returns the finished trace. Only `resume` can follow. */
   finish(until: number, ended: RunEndReason): Trace {
     const { rows, fields, subjects, pages, pools } = this
-    const chunks = [...pages, this.page.copy(rows - pages.length * CHUNK_SIZE)].map((page) => page.chunk())
-    const pool = [...pools, this.pool.slice(0, fields - pools.length * CHUNK_SIZE)]
     sparePage = this.page
     sparePool = this.pool
+    this.page = sparePage.copyTo(new Page(rows - pages.length * CHUNK_SIZE))
+    this.pool = sparePool.slice(0, fields - pools.length * CHUNK_SIZE)
+    const chunks = [...pages, this.page].map((page) => page.chunk())
+    const pool = [...pools, this.pool]
     const trace: Omit<Trace, 'digest'> = { lab: this.lab, rows, chunks, pool, fields, subjects, until, ended }
     return Object.defineProperty(trace, 'digest', lazyDigest) as Trace
+  }
+
+  /** Goes on after `finish`. The trace that it returned does not change. */
+  resume(): void {
+    const written = this.pool
+    this.writeTo(this.page.copyTo(sparePage ?? new Page()))
+    this.pool = sparePool ?? new Float64Array(CHUNK_SIZE)
+    this.pool.set(written)
+    sparePage = undefined
+    sparePool = undefined
   }
 }
 

@@ -1,5 +1,6 @@
 // The effective settings of a release, after Kafka's post-processing.
 
+import { memoize } from '../../core/memoize.ts'
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
 import { settingOf } from './settings.ts'
 import type { Component, Configured, Value } from './types.ts'
@@ -9,7 +10,16 @@ import { propertiesOf, validateProperties } from './validation.ts'
 export type EffectiveSettings = (key: string) => Value | undefined
 
 /** The configured or default values, after the rules that derive one setting from another (crossValidation.ts). */
-export function effectiveSettings({ kafka, config }: Configured, component: Component = 'producer'): EffectiveSettings {
+export function effectiveSettings(configured: Configured, component: Component = 'producer'): EffectiveSettings {
+  const known = settingsByComponent(configured)
+  known[component] ??= resolveSettings(configured, component)
+  return known[component]
+}
+
+/** The cases of a test share their variant. */
+const settingsByComponent = memoize((_: Configured): { [component in Component]?: EffectiveSettings } => ({}))
+
+function resolveSettings({ kafka, config }: Configured, component: Component): EffectiveSettings {
   const given = propertiesOf(config, component)
   const { effective } = validateProperties(kafka, given, component)
   return (key) => {

@@ -11,11 +11,10 @@ import { clientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
 export const engine: LabEngine = {
-  begin: ({ world, seed, jitter }: ClientInput, until) =>
-    simulate({ ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
+  begin: ({ world, seed, jitter }: ClientInput, until, endsEarly = false) =>
+    simulate({ endsEarly, ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
-  progress: (trace, { world }: ClientInput, faultsEndAt) =>
-    progressOf(trace, world, readingsOf(trace, leaderOf(world)), faultsEndAt),
+  progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, networkOf(world)) }),
 }
 

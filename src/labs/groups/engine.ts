@@ -8,7 +8,7 @@ import type { GroupWorld } from './scenario/world.ts'
 import { simulateGroup } from './simulation/group.ts'
 
 export const engine: LabEngine = {
-  begin: (world: GroupWorld, until) => simulateGroup({ ...world, until }),
+  begin: (world: GroupWorld, until, endsEarly) => simulateGroup({ ...world, until }, { endsEarly }),
   measure: (trace, world: GroupWorld) => readingsOf(measureGroup(trace, world)),
   progress: (trace, world: GroupWorld, faultsEndAt) => progressOf(measureGroup(trace, world), faultsEndAt),
   lanes: groupLanes,

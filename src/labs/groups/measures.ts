@@ -21,7 +21,7 @@ export const groupMeasures = {
   duplicates: { label: 'Records processed twice', column: 'Duplicates', place: 3, unit: 'count', better: 'less' },
   rebalances: { label: 'Rebalances', column: 'Rebalances', place: 4, unit: 'count', better: 'less' },
   stopped: { label: 'Time that other consumers stop', column: 'Others stop', unit: 'ms', better: 'less' },
-  lag: { label: 'Lag at the end', column: 'Lag', unit: 'count', better: 'less' },
+  lag: { label: 'Lag at the end', column: 'Lag', needsWholeRun: true, unit: 'count', better: 'less' },
 } as const satisfies Measures
 
 export type GroupMeasure = keyof typeof groupMeasures

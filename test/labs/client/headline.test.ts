@@ -44,13 +44,13 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only 1 backoff reaches its maximum',
     'rolling-restart',
     [0, 1],
-    'Restarts: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. No timeout shortens this wait. Backoff up to 10 s: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. The difference: reconnect.backoff.max.ms.',
+    'Restarts: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. Backoff up to 10 s: Broker 1 stops from 5 s to 15 s, and the result follows the length of the fault. reconnect.backoff.max.ms makes the difference.',
   ],
   [
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. send() blocks: max.block.ms=60000; since KIP-1102; the difference: reconnect.backoff.max.ms.',
+    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. send() blocks: max.block.ms=60000; since KIP-1102; reconnect.backoff.max.ms makes the difference.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)

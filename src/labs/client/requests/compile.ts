@@ -22,8 +22,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const world = worldOf(scenario, variant)
   const settings = effectiveSettings(spec, componentOf(world.workload))
   const client = compileClient(scenario, variant, settings, rowLimit)
-  if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, spec, world, client) }
+  if ('known' in world.workload) return { apiCall: compileApiCall(world.workload, spec, world, client), ...client }
   if (world.workload.kind !== 'produce') return client
   const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, endOf(scenario))
-  return { ...client, producer: { ...producer, reportsTopicError: reportsTopicError(spec.kafka) } }
+  return { producer: { reportsTopicError: reportsTopicError(spec.kafka), ...producer }, ...client }
 }

@@ -15,7 +15,7 @@ export const engine: LabEngine = {
   begin: ({ world, seed, jitter }: ClientInput, until) =>
     simulateRequests({ ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
-  progress: (trace, { world }: ClientInput, faultsEndAt) => progressOf(trace, world, faultsEndAt),
+  progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({
     builder: clientLanes(trace, networkOf(world), world.producer && producerLanes(trace, world.producer)),
   }),

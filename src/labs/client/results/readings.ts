@@ -43,15 +43,16 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
     ...(at !== undefined && (failed.length > 0 || send?.state === 'failed') && { tone: decider ?? 'plain' }),
   }
   return {
-    ...(leader === undefined
-      ? { metadata: { ...wait, predicate: 'waits # for metadata', never: 'never gets metadata' } }
-      : {
-          leader: {
-            ...wait,
+    metadata:
+      leader === undefined ? { predicate: 'waits # for metadata', never: 'never gets metadata', ...wait } : undefined,
+    leader:
+      leader === undefined
+        ? undefined
+        : {
             never: `never ${goal === 'reconnect' ? 're' : ''}connects to its leader`,
             predicate: leaderWords[goal][Number(at === undefined)],
+            ...wait,
           },
-        }),
     blocked: send && {
       value: send.waited,
       atLeast: send.state === 'blocked',

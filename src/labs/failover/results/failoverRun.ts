@@ -4,6 +4,7 @@ import { groupBy } from '../../../core/groupBy.ts'
 import { memoize } from '../../../core/memoize.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
+import { usualWaitOf } from '../scenario/world.ts'
 import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'
 import { leaderlessOf, lengthOf, longestOf, type Period, periodsOf } from './periods.ts'
 import type { ProducerWait } from './producerWaits.ts'
@@ -46,7 +47,6 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
   }
   const firstLost = outcomes.records.find(({ ended }) => ended === outcomes.lost[0])
   return {
-    ...outcomes,
     trace,
     input,
     usualWait,
@@ -63,13 +63,8 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
         periods: periods[outage.partition],
         records: byPartition.get(outage.partition) ?? [],
       }),
+    ...outcomes,
   }
-}
-
-/** A first record needs a connection, API_VERSIONS, its PRODUCE and a fetch: 4 round trips and 2 responses. */
-function usualWaitOf({ world, latency, producer }: FailoverInput): number {
-  const slack = 10
-  return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
 }
 
 /** The waits for a response to records that last until the request timeout. */

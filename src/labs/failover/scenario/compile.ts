@@ -36,11 +36,10 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const world = worldOf(ofClient, variant)
   const { length: brokers } = world.nodes
   const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
-  const client = { ...compileClient(ofClient, variant, setting, ownRows), cluster: { lab: scenario.lab } }
+  const client = { cluster: { lab: scenario.lab }, ...compileClient(ofClient, variant, setting, ownRows) }
   const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
   const config = configOf(setting, behavior, tickTime)
   return {
-    ...withRandomness(client, scenario, variant),
     producer: compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
     workload,
     firstRecordAt: 0,
@@ -56,6 +55,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
         on && node < brokers && isClusterFault(kind) ? { index, kind, broker: node, at, until } : [],
       )
       .sort((a, b) => a.at - b.at),
+    ...withRandomness(client, scenario, variant),
   }
 }
 

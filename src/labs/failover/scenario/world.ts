@@ -72,3 +72,12 @@ export type FailoverInput = ClientInput & {
   readonly timing?: Timing
   readonly metadataAge?: number
 }
+
+/**
+ * The longest wait for an acknowledgment in a healthy cluster. A first record needs a connection, API_VERSIONS, its
+ * PRODUCE and a fetch: 4 round trips and 2 responses.
+ */
+export function usualWaitOf({ world, latency, producer }: FailoverInput): number {
+  const slack = 10
+  return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
+}

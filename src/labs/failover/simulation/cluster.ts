@@ -74,6 +74,26 @@ export class Cluster implements Brokers {
     )
   }
 
+  /** Whether all partitions are writable, and each working broker has the latest metadata and all records. */
+  get isSteady(): boolean {
+    const { controller, context } = this
+    const { metadata } = controller
+    const isCurrent = (process: BrokerProcess): boolean =>
+      !process.isWorking ||
+      (process.metadata === metadata && controller.silenceOf(process.id) <= context.input.config.heartbeatInterval)
+    const isInSync = ({ process, partition, log, isBackingOff }: Replica): boolean => {
+      const { isr, leader } = metadata.partitions[partition]
+      if (!isr.includes(process.id)) return !process.isWorking || process.faults.cut > 0
+      return !isBackingOff && log.at(-1) === this.replicaOf(partition, leader)?.log.at(-1)
+    }
+    return (
+      this.writes.every((each) => each?.state === 'writable') &&
+      this.processes.every(isCurrent) &&
+      this.replicas.every((replicas) => replicas.every(isInSync)) &&
+      !this.isChanging
+    )
+  }
+
   /** By partition, the batches in the log of the leader. Without one, it is the log of the last leader. */
   get logs(): number[][] {
     return this.controller.metadata.partitions.map(({ lastLeader }, partition) =>

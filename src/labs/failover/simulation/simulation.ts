@@ -9,6 +9,7 @@ import { simulate } from '../../../models/client/simulation/simulation.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { Cluster } from './cluster.ts'
 import { Context, seededMetadataAge } from './context.ts'
+import { endWhenSteady } from './steady.ts'
 
 /** A record takes at least this many rows, so more records would exceed the row limit. */
 const ROWS_PER_RECORD = 2
@@ -16,22 +17,37 @@ const ROWS_PER_RECORD = 2
 const MAX_RECORDS = 750_000
 
 /** The run ends at `until` ms. Its trace also has `totals.isChanging`, and the final logs (`finalLogOf`). */
-export function simulateFailover(input: FailoverInput, until: number): Simulation {
-  const producer = { ...input.producer, calls: sendsOf(input, until) }
-  const metadata = { ...input.world.metadata, age: input.metadataAge ?? seededMetadataAge(input) }
+export function simulateFailover(input: FailoverInput, until: number, endsEarly = false): Simulation {
+  const calls: ProducerCall[] = []
+  addSends(calls, input, until)
+  const producer = { ...input.producer, calls }
+  const metadata = { age: input.metadataAge ?? seededMetadataAge(input), ...input.world.metadata }
   let cluster: Cluster
+  let omittedEvents = 0
   const simulation = simulate(
-    { ...input.world, metadata, producer, until: instant(until) },
+    { producer, ...input.world, metadata, until: instant(until) },
     seededRandomSource(input.seed, input.jitter),
     (world, engine, tracing, client) => {
       const context = new Context(input, engine, tracing)
       cluster = new Cluster(context, client.network)
-      context.at(producer.calls[MAX_RECORDS]?.at ?? Infinity, () => tracing.writer.reachLimit())
-      return new Producer(world, producer, engine, tracing, client, cluster)
+      context.at(sendTimeOf(input, MAX_RECORDS), () => tracing.writer.reachLimit())
+      const application = new Producer(world, producer, engine, tracing, client, cluster)
+      if (endsEarly)
+        endWhenSteady({ context, cluster, client, producer: application }, (events) => {
+          omittedEvents = events
+        })
+      return application
     },
   )
   return {
-    ...simulation,
+    advance: simulation.advance,
+    now: simulation.now,
+    omittedEvents: () => omittedEvents,
+    continueTo(later) {
+      omittedEvents = 0
+      addSends(calls, input, later)
+      return simulation.continueTo?.(later) ?? false
+    },
     finish() {
       const totals = { isChanging: Number(cluster.isChanging) }
       return { trace: Object.assign(simulation.finish().trace, { totals, series: { ...cluster.logs } }) }
@@ -39,15 +55,12 @@ export function simulateFailover(input: FailoverInput, until: number): Simulatio
   }
 }
 
-/** The partitions take turns. */
-function sendsOf(
-  { workload: { partitions, recordEvery }, firstRecordAt, world }: FailoverInput,
-  until: number,
-): ProducerCall[] {
-  const due = Math.floor(((until - firstRecordAt) * partitions) / recordEvery) + 1
-  return Array.from({ length: Math.min(due, world.rowLimit / ROWS_PER_RECORD, MAX_RECORDS + 1) }, (_, record) => ({
-    at: instant(firstRecordAt + Math.floor((record * recordEvery) / partitions)),
-    what: 'send',
-    partition: record % partitions,
-  }))
+const sendTimeOf = ({ workload: { partitions, recordEvery }, firstRecordAt }: FailoverInput, record: number): number =>
+  firstRecordAt + Math.floor((record * recordEvery) / partitions)
+
+/** Adds the calls up to the first one after `until` ms, with which a longer run goes on. The partitions take turns. */
+function addSends(calls: ProducerCall[], input: FailoverInput, until: number): void {
+  const most = Math.min(Math.floor(input.world.rowLimit / ROWS_PER_RECORD), MAX_RECORDS + 1)
+  for (let record = calls.length; record < most && sendTimeOf(input, record - 1) <= until; record++)
+    calls.push({ at: instant(sendTimeOf(input, record)), what: 'send', partition: record % input.workload.partitions })
 }

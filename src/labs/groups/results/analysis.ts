@@ -1,6 +1,5 @@
 // Measures a run from its trace. It has no texts, because the worker uses it too.
 
-import { groupBy } from '../../../core/groupBy.ts'
 import { memoize } from '../../../core/memoize.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import {
@@ -8,6 +7,7 @@ import {
   hasRule,
   kindOf,
   restFieldsOf,
+  rowsOfKind,
   subjectOf,
   type Trace,
   timeOfRow,
@@ -23,7 +23,7 @@ import type { Gap, GroupMetrics } from './metrics.ts'
 export const analyzeRun = memoize(measure)
 
 function measure(trace: Trace, world: GroupWorld): GroupMetrics {
-  const rowsOf = indexRows(trace)
+  const rowsOf = (...kinds: [number, number?, number?]): number[] => rowsOfKind(trace, ...kinds)
   const gaps = gapsOf(trace, world, rowsOf(FAULT, kind.LONG_BATCH, kind.READING))
   const repeats = rowsOf(kind.REPEATED)
   return {
@@ -42,12 +42,6 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     repeats,
     skips: rowsOf(kind.SKIPPED),
   }
-}
-
-/** Returns a function that lists the rows of some event kinds, in order. */
-function indexRows(trace: Trace): (...kinds: number[]) => number[] {
-  const byKind = groupBy(Array(trace.rows).keys(), (row) => kindOf(trace, row))
-  return (...kinds) => kinds.flatMap((each) => byKind.get(each) ?? []).sort((a, b) => a - b)
 }
 
 function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[] {

@@ -1,5 +1,6 @@
 // Finds the times in which nobody reads a partition, from the READING rows of a run.
 
+import { arrayOf } from '../../../core/arrays.ts'
 import type { Gap } from './metrics.ts'
 
 type GapStart = Pick<Gap, 'from' | 'consumer' | 'startRow'>
@@ -20,7 +21,7 @@ export class GapFinder {
     partitions: number,
     private readonly until: number,
   ) {
-    this.partitions = Array.from({ length: partitions }, () => ({ readers: 0, gaps: [] }))
+    this.partitions = arrayOf(partitions, () => ({ readers: 0, gaps: [] }))
   }
 
   /** A consumer starts. Time before the first such call does not count. */

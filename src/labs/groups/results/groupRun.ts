@@ -1,5 +1,6 @@
 // A run of a group together with its input and its measurements. The worker uses it too.
 
+import { memoize } from '../../../core/memoize.ts'
 import { causeOf, hasKind, hasRule, type Trace } from '../../../core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupTotals } from '../trace/events.ts'
@@ -19,13 +20,16 @@ export type GroupRun = GroupMetrics &
     readonly longestStop: Gap | undefined
   }
 
-export function measureGroup(trace: Trace, world: GroupWorld): GroupRun {
+/** Cached by trace. */
+export const measureGroup = memoize(measure)
+
+function measure(trace: Trace, world: GroupWorld): GroupRun {
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
     .filter(({ startRow }) => hasRule(trace, startRow, EAGER_REVOKE) || hasRule(trace, startRow, POLL_BLOCKS))
     .sort((a, b) => lengthOf(b) - lengthOf(a))
   const timeouts = metrics.removals.flatMap((row) => timeoutOf(trace, row) ?? [])
-  return { ...metrics, ...(trace.totals as GroupTotals), longestStop, trace, world, timeouts }
+  return { longestStop, trace, world, timeouts, ...metrics, ...(trace.totals as GroupTotals) }
 }
 
 function timeoutOf(trace: Trace, removal: number): number | undefined {

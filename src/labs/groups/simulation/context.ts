@@ -104,6 +104,8 @@ export type Coordinator = {
   isSteady(): boolean
   /** When the session timer of a member last restarted. Undefined unless it is in the current generation. */
   sessionStartOf(membership: Membership): number | undefined
+  /** The earliest of those times, among all members. */
+  oldestSessionStart(): number
   /** True if it is Empty or Loading, so that no offsets are committed. */
   isIdle(): boolean
 }

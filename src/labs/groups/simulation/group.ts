@@ -22,7 +22,8 @@ import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
 import { Faults } from './faults.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
 import { Channel, type Connection } from './network.ts'
-import { skipSteadyTime } from './skip.ts'
+import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
+import { endWhenSteady } from './steady.ts'
 
 const RUN_ROW = 0
 const LAG_SAMPLES = 200
@@ -43,6 +44,9 @@ const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
   ...consumers.map((_, host): Subject => ({ kind: 'client', name: `consumer ${host + 1}`, host })),
 ]
 
+/** `singlePolls` turns off fast-forwarding, which gives the same run in more steps. */
+type Options = { readonly singlePolls?: boolean; readonly endsEarly?: boolean | undefined }
+
 class Group implements GroupContext {
   readonly clock: Clock
   readonly offsets: Offsets
@@ -51,6 +55,7 @@ class Group implements GroupContext {
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
   changedAt = 0
+  private endTimer: Timer | undefined
   private readonly writer: TraceWriter
   private readonly drawCounts: readonly Map<string, number>[]
   /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
@@ -67,7 +72,7 @@ class Group implements GroupContext {
 
   constructor(
     readonly world: GroupWorld,
-    private readonly singlePolls: boolean,
+    private readonly options: Options,
   ) {
     const byPartition = (): Int32Array => new Int32Array(world.partitions)
     this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
@@ -95,12 +100,14 @@ class Group implements GroupContext {
 
   private begin(): void {
     this.write(RUN_SUBJECT, RUN, NO_RULE, -1)
-    this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER).set(this.world.until)
+    this.endTimer = this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER)
+    this.endTimer.set(this.world.until)
     const faults = new Faults(this, RUN_ROW)
     const running = [...this.consumers.keys()].filter((index) => faults.hasStarted(index))
     const memberships = this.coordinator.start(this.world.rejectsSession ? [] : running, RUN_ROW)
     for (const [n, index] of running.entries()) this.consumers[index]?.start(RUN_ROW, memberships[n])
     skipSteadyTime(this, RUN_ROW)
+    if (this.options.endsEarly) endWhenSteady(this, () => this.end('until'))
   }
 
   get now(): number {
@@ -147,7 +154,7 @@ class Group implements GroupContext {
   private sampleLag(isChange = false): void {
     const at = this.clock.scenarioTime
     if ((at < this.nextSampleAt && !isChange) || this.series.lag.at(-2) === at) return
-    this.nextSampleAt = at + this.world.until / LAG_SAMPLES
+    this.nextSampleAt = at + this.clock.until / LAG_SAMPLES
     this.series.lag.push(at, this.lag() + this.skipped.lag)
   }
 
@@ -177,7 +184,7 @@ class Group implements GroupContext {
     const { coordinator, clock, now } = this
     const { sessionTimeout, maxPollInterval } = this.world.config
     const sessionStart = coordinator.sessionStartOf(membership)
-    if (sessionStart === undefined || this.singlePolls) return now
+    if (sessionStart === undefined || this.options.singlePolls) return now
     if (this.settledUntil <= now && coordinator.isSteady())
       this.settledUntil = this.consumers.reduce((at, each) => Math.min(at, each.staleReadAt(coordinator)), Infinity)
     // A rebalance that starts now waits max.poll.interval.ms for this member.
@@ -195,6 +202,23 @@ class Group implements GroupContext {
     if (clock.advance(Math.min(entries, entryLimit - clock.entries)) === 'jammed') this.end('events an instant')
     if (clock.entries >= entryLimit) this.end('steps')
     return this.ended !== undefined
+  }
+
+  /** A long run skips time, and the growth of a backlog is read from samples whose distance depends on the end. */
+  continueTo(until: number): boolean {
+    if (this.ended !== 'until' || until > LONGEST_FULL_RUN || this.world.backlog > 0) return false
+    this.ended = undefined
+    this.clock.continueTo(instant(until))
+    this.endTimer?.set(until)
+    this.writer.resume()
+    return true
+  }
+
+  omittedEvents(): number {
+    const { entries, now, until } = this.clock
+    return this.ended === 'until' && now < until && until <= LONGEST_FULL_RUN
+      ? Math.floor((entries * (until - now)) / now)
+      : 0
   }
 
   private end(reason: NonNullable<Group['ended']>): void {
@@ -235,26 +259,27 @@ class Group implements GroupContext {
     const reason = this.ended ?? 'rows'
     const limits = { rows: this.world.rowLimit, steps: this.clock.entries, 'events an instant': MAX_EVENTS_PER_INSTANT }
     if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limits[reason]])
+    const until = reason === 'until' ? this.clock.until : this.clock.scenarioTime
+    const series: GroupSeries = { lag: [...this.series.lag], commits: [...this.series.commits] }
     return {
-      trace: Object.assign(this.writer.finish(this.clock.scenarioTime, reason), { totals, series: this.series }),
+      trace: Object.assign(this.writer.finish(until, reason), { totals, series }),
       offsets: this.offsets,
     }
   }
 }
 
-/**
- * Creates a simulation that the caller advances in steps. `offsets` shows the offsets between the steps.
- * `singlePolls` turns off fast-forwarding, which gives the same run in more steps.
- */
+/** Creates a simulation that the caller advances in steps. `offsets` shows the offsets between the steps. */
 export function simulateGroup(
   world: GroupWorld,
-  { singlePolls = false } = {},
+  options: Options = {},
 ): Simulation<GroupOutput> & { readonly offsets: Offsets } {
-  const group = new Group(world, singlePolls)
+  const group = new Group(world, options)
   return {
     offsets: group.offsets,
     advance: (entries) => group.advance(entries),
     now: () => group.clock.scenarioTime,
+    continueTo: (until) => group.continueTo(until),
+    omittedEvents: () => group.omittedEvents(),
     finish: () => group.finish(),
   }
 }

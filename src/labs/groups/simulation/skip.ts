@@ -1,16 +1,17 @@
 // Skips the time in which a group only repeats its polls, heartbeats and commits, so that a day runs as fast as its
 // faults. The phases of the timers after a skip are as valid as those of another seed.
 
+import type { GroupWorld } from '../scenario/world.ts'
 import { COORDINATOR_SUBJECT, SKIPPED } from '../trace/events.ts'
 import { STEADY } from '../trace/rules.ts'
 import type { Clock } from './clock.ts'
 import type { Consumer, Coordinator, GroupContext } from './context.ts'
 
 /** In ms. A run up to this length is simulated in full. */
-const LONGEST_FULL_RUN = 30 * 60_000
+export const LONGEST_FULL_RUN = 30 * 60_000
 const SHORTEST_SKIP = 60_000
 
-type SkippableGroup = GroupContext & {
+export type SkippableGroup = GroupContext & {
   readonly clock: Clock
   /** When the last row other than a routine one was written. */
   readonly changedAt: number
@@ -19,6 +20,9 @@ type SkippableGroup = GroupContext & {
   /** Counts the records that would have arrived in `length` skipped ms. */
   countSkipped(length: number): void
 }
+
+export const longestRoundTripOf = ({ latency, faults }: GroupWorld): number =>
+  2 * (latency + Math.max(0, ...faults.map(({ slower }) => slower)))
 
 const timeToNextChange = ({ clock, consumers }: SkippableGroup): number =>
   Math.min(clock.timeToScenarioEvent(), ...consumers.map((consumer) => consumer.longBatchLeft()))
@@ -42,8 +46,7 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
   if (world.until <= LONGEST_FULL_RUN || dependsOnJitter) return
   const autoCommits = world.consumers.some(({ commitsSync }) => !commitsSync)
   const margin = 2 * Math.max(heartbeatInterval, autoCommits ? autoCommitInterval : 0)
-  const longestRoundTrip = 2 * (world.latency + Math.max(0, ...world.faults.map(({ slower }) => slower)))
-  const quietTime = sessionTimeout + longestRoundTrip + world.recordEvery + margin
+  const quietTime = sessionTimeout + longestRoundTripOf(world) + world.recordEvery + margin
   const check = clock.timer(() => {
     check.set(clock.now + margin)
     if (clock.now - group.changedAt < quietTime || !isSteady(group)) return

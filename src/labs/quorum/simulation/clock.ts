@@ -63,7 +63,7 @@ export class Clock {
   private sendCount = 0
 
   constructor(
-    private readonly until: Instant,
+    public until: Instant,
     private readonly maxEntriesPerInstant: number,
     private readonly handlers: Handlers,
   ) {
@@ -86,7 +86,7 @@ export class Clock {
   }
 
   scheduleEvent(at: Instant, kind: number, a: number, b: number): void {
-    if (at <= this.until) this.events.push(at, 0, 0, kind, a, b, -1)
+    if (at < NEVER) this.events.push(at, 0, 0, kind, a, b, -1)
   }
 
   /** Schedules the expiry of a waiting Fetch. Calls must be in order of `at`. */
@@ -105,7 +105,7 @@ export class Clock {
 
   /** Messages with the same arrival time are delivered in send order. */
   scheduleArrival(at: number, message: Message): void {
-    if (at > this.until) return
+    if (at >= MAX_TIME) return
     if (this.size === this.keys.length) this.growArrivals()
     const key = at * MAX_MESSAGES + this.sendCount++
     const { keys, messages } = this

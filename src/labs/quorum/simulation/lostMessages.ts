@@ -2,6 +2,7 @@
 // Kafka       nothing; this is an injected fault.
 // Leaves out  nothing.
 
+import { arrayOf } from '../../../core/arrays.ts'
 import type { MessageLoss } from '../scenario/world.ts'
 import { MESSAGE_KIND_COUNT } from './codes.ts'
 
@@ -19,7 +20,7 @@ type LossCounter = {
 
 export class Losses {
   /** By kind of message. */
-  private readonly counters: readonly LossCounter[][] = Array.from({ length: MESSAGE_KIND_COUNT }, () => [])
+  private readonly counters: readonly LossCounter[][] = arrayOf(MESSAGE_KIND_COUNT, () => [])
 
   add(kind: number, loss: MessageLoss): void {
     const { since, until, nth } = loss

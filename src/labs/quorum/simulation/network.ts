@@ -2,6 +2,7 @@
 // Kafka       raft/KafkaNetworkChannel, as seen by the Raft thread.
 // Leaves out  connections, their setup and their backoff.
 
+import { arrayOf } from '../../../core/arrays.ts'
 import { type Instant, NEVER } from '../../../core/time.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import type { TraceWriter } from '../../../core/trace/writer.ts'
@@ -39,7 +40,7 @@ export class Network {
     private readonly messages: MessagePool,
     private readonly faultRow: (fault: number) => number,
   ) {
-    this.links = Array.from({ length: ids.length * ids.length }, () => new DirectedLink(world.latency))
+    this.links = arrayOf(ids.length * ids.length, () => new DirectedLink(world.latency))
     this.scheduleLatencies(world)
     this.scheduleCuts(world)
     this.registerLosses(world)

@@ -347,10 +347,17 @@ export function simulateQuorum(world: QuorumWorld, random: RandomSource): Simula
       return true
     },
     now: () => clock.now,
+    continueTo(until) {
+      if (ended !== 'until') return false
+      ended = undefined
+      clock.until = until as Instant
+      writer.resume()
+      return true
+    },
     finish() {
       const how = ended ?? 'rows'
       if (how === 'rows' || how === 'events an instant') quorum.traceLimit(how)
-      const end: Instant = how === 'until' ? world.until : clock.now
+      const end: Instant = how === 'until' ? clock.until : clock.now
       return { end: quorum.finalStates(), trace: writer.finish(end, how) }
     },
   }

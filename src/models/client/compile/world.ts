@@ -282,6 +282,8 @@ export type ApiCall = {
 export type ScriptedBroker = (writtenAt: Instant, service: Ms, previousAt: Instant) => Instant
 
 export type ClientWorld = {
+  /** The trace leaves out the time after a caller without a leader has its metadata and its producer ID. */
+  readonly endsEarly?: boolean
   readonly until: Instant
   readonly behavior: ClientBehavior | LegacyBehavior
   readonly config: ClientConfig

@@ -35,24 +35,24 @@ export type QueueHeadHistory = {
 export type RecordIndex = {
   readonly count: number
   // Indexed by record.
-  readonly called: Int32Array
-  readonly awaits: Int32Array
+  readonly called: readonly number[]
+  readonly awaits: readonly number[]
   /** The row at which it starts to wait for memory. */
-  readonly memory: Int32Array
-  readonly appended: Int32Array
+  readonly memory: readonly number[]
+  readonly appended: readonly number[]
   /** The row of its CALLBACK, or of the exception that send() threw. */
-  readonly ended: Int32Array
-  readonly batch: Int32Array
+  readonly ended: readonly number[]
+  readonly batch: readonly number[]
   // Indexed by batch.
   readonly batches: number
-  readonly opened: Int32Array
+  readonly opened: readonly number[]
   /** The number of records in the batch. */
-  readonly size: Int32Array
+  readonly size: readonly number[]
   /** The row of its latest append to the log, and the number of copies in the log. */
-  readonly written: Int32Array
-  readonly copies: Int32Array
+  readonly written: readonly number[]
+  readonly copies: readonly number[]
   /** The row at which a broker recognized it as a duplicate and did not append it. */
-  readonly knownAgain: Int32Array
+  readonly knownAgain: readonly number[]
   /** The rows of its state changes and PRODUCE requests, in ascending order. */
   readonly rowsOf: (batch: number) => readonly number[]
   /** Keyed by the partition's subject index. */
@@ -137,18 +137,18 @@ class RecordIndexBuilder {
     const { rows, called, opened } = this
     return {
       count: called.length,
-      called: Int32Array.from(called),
-      awaits: Int32Array.from(this.awaits),
-      memory: Int32Array.from(this.memory),
-      appended: Int32Array.from(this.appended),
-      ended: Int32Array.from(this.ended),
-      batch: Int32Array.from(this.batch),
+      called,
+      awaits: this.awaits,
+      memory: this.memory,
+      appended: this.appended,
+      ended: this.ended,
+      batch: this.batch,
       batches: opened.length,
-      opened: Int32Array.from(opened),
-      size: Int32Array.from(this.size),
-      written: Int32Array.from(this.written),
-      copies: Int32Array.from(this.copies),
-      knownAgain: Int32Array.from(this.knownAgain),
+      opened,
+      size: this.size,
+      written: this.written,
+      copies: this.copies,
+      knownAgain: this.knownAgain,
       rowsOf: (batch) => rows[batch] ?? noRows,
       fronts: this.queues,
     }

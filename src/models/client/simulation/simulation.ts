@@ -4,7 +4,7 @@
 import { Engine, RANK_PROCESS } from '../../../core/engine/engine.ts'
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
-import { START } from '../../../core/time.ts'
+import { instant, START } from '../../../core/time.ts'
 import { LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
 import type { RunEndReason, Trace } from '../../../core/trace/trace.ts'
 import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
@@ -62,10 +62,17 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
       return true
     },
     now: () => engine.now,
+    continueTo(until) {
+      if (ended !== 'until') return false
+      ended = undefined
+      engine.continueTo(instant(until))
+      tracing.writer.resume()
+      return true
+    },
     finish() {
       const how = ended ?? 'rows'
       if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, how)
-      const trace = tracing.writer.finish(how === 'until' ? world.until : engine.now, how)
+      const trace = tracing.writer.finish(how === 'until' ? engine.until : engine.now, how)
       return { end: finalStateOf(client, producer), trace }
     },
   }
@@ -107,11 +114,11 @@ function recordLimit(engine: Engine, tracing: TraceContext, what: 'rows' | 'even
 
 function finalStateOf(client: PollingClient, producer: Producer | undefined): FinalClientState {
   return {
-    ...(producer && { producer: producer.finalState() }),
     at: producer ? producer.lastActivityAt() : client.selectAt,
     connections: client
       .connectionEnds()
-      .map((end) => ({ ...end, inFlight: client.inFlight.get(end.node)?.length ?? 0 })),
+      .map((end) => ({ inFlight: client.inFlight.get(end.node)?.length ?? 0, ...end })),
     metadata: client.metadataEnd(),
+    ...(producer && { producer: producer.finalState() }),
   }
 }

@@ -97,7 +97,7 @@ describe('a broker that does not respond to InitProducerId', () => {
   test('an overdue record expires when the ID arrives', () => {
     const healed = updateFault(scenario, 0, { until: 140_000 })
     expect(headlineLine(healed)).toMatchInlineSnapshot(
-      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. Kafka 3.9: delivery.timeout.ms=120000 ends the wait only when the producer has its ID. The difference: enable.idempotence. Kafka 3.9 without idempotence: delivery.timeout.ms=120000 ends the wait. 1 failed record is in the log with Kafka 3.9."`,
+      `"The record fails after 151 s with Kafka 3.9, and after 120 s with Kafka 3.9 without idempotence | Broker 1 stops responding (except to API_VERSIONS and METADATA) from 0 s to 140 s. Kafka 3.9: delivery.timeout.ms=120000 ends the wait only when the producer has its ID. enable.idempotence makes the difference. Kafka 3.9 without idempotence: delivery.timeout.ms=120000 ends the wait. 1 failed record is in the log with Kafka 3.9."`,
     )
     const late = traceOf(healed)
     expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`

@@ -1,5 +1,6 @@
 // Reads the measures of a run in the Requests lab, and whether its outcome is known.
 
+import { arrayOf } from '../../../../core/arrays.ts'
 import type { Progress, Reading, Readings, Severity } from '../../../../core/measure.ts'
 import { countReading } from '../../../../core/measure.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
@@ -36,7 +37,7 @@ const endings: { readonly [status in Status]: readonly [predicate: string, figur
 /** A record is delayed if it takes `notable` ms or more. */
 function recordReadings(trace: Trace, notable: number): RequestReadings {
   const { count, called, ended } = recordIndexOf(trace)
-  const records = Array.from({ length: count }, (_, record) => ({
+  const records = arrayOf(count, (record) => ({
     status: statusOf(trace, record),
     ms: durationOf(trace, record),
     row: ended[record] < 0 ? called[record] : ended[record],
@@ -88,7 +89,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
             figure: exception,
             outcome: exception,
           }
-        : { ...failed, outcome: exception },
+        : { outcome: exception, ...failed },
     unwritten: counted(
       ['unwritten'],
       'failure',
@@ -128,7 +129,7 @@ export function longestCallOf(
   trace: Trace,
 ): (Omit<BlockingCall, 'at' | 'isForced'> & { readonly record?: number }) | undefined {
   const { count, called, appended, ended } = recordIndexOf(trace)
-  const sends = Array.from({ length: count }, (_, record) => {
+  const sends = arrayOf(count, (record) => {
     const end = appended[record] >= 0 ? appended[record] : ended[record]
     const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, called[record])
     const outcome: BlockingCall['outcome'] = end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : 'throws'
@@ -154,16 +155,16 @@ function callReading({
 }: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): Reading {
   const common = { value: ms, row: end < 0 ? row : end, subject: name, never: 'never returns' }
   if (outcome === 'blocks')
-    return { ...common, atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #` }
+    return { atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #`, ...common }
   if (outcome === 'throws')
-    return { ...common, fails: true, severity: 'failure', predicate: 'fails after #', figure: `${name} failed after #` }
-  if (ms === 0) return { ...common, severity: 'none', predicate: 'does not block', figure: `${name} did not block` }
+    return { fails: true, severity: 'failure', predicate: 'fails after #', figure: `${name} failed after #`, ...common }
+  if (ms === 0) return { severity: 'none', predicate: 'does not block', figure: `${name} did not block`, ...common }
   return {
-    ...common,
     severity: 'ordinary',
     tone: 'plain',
     predicate: 'returns after #',
     figure: `${name} returned after #`,
+    ...common,
   }
 }
 
@@ -197,9 +198,9 @@ function callReadings(trace: Trace): RequestReadings {
 const KERNEL_DATA_MS = 1_000_000
 
 /** The client has settled when the application has made all its calls, and all calls and records have ended. */
-export function progressOf(trace: Trace, world: ClientWorld, faultsEndAt: number): Progress {
+export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
   const { producer, apiCall } = world
-  const { pending, blocked, slowest: record } = readingsOf(trace, world)
+  const { pending, blocked, slowest: record } = readings
   const planned = apiCall?.consumer?.calls ?? []
   const made = apiCall ? apiCallsIn(trace) : []
   const calledAt = producer?.lastCallAt ?? planned.reduce((last, { at }) => Math.max(last, at), 0)

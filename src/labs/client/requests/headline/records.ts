@@ -1,5 +1,6 @@
 // What became of each record of a run. The worker uses it too.
 
+import { arrayOf } from '../../../../core/arrays.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
@@ -37,6 +38,6 @@ export function durationOf(trace: Trace, record: number): number {
 
 /** The first of the records that take longest, or -1. */
 export function slowestRecordOf(trace: Trace): number {
-  const times = Array.from({ length: recordIndexOf(trace).count }, (_, record) => durationOf(trace, record))
+  const times = arrayOf(recordIndexOf(trace).count, (record) => durationOf(trace, record))
   return times.indexOf(times.reduce((a, b) => Math.max(a, b), 0))
 }

@@ -49,7 +49,7 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichT
  */
 function describeLogCopies(trace: Trace): RichTextPart[][] {
   const { copies, written, knownAgain } = recordIndexOf(trace)
-  const clause = (rows: Int32Array, one: string, many: string, rest: string): RichTextPart[] =>
+  const clause = (rows: readonly number[], one: string, many: string, rest: string): RichTextPart[] =>
     rows.length === 0 ? [] : [linkedText(`${formatCount(rows.length, one, many)} ${rest}`, rows.at(-1) ?? -1)]
   const duplicated = written.filter((_, batch) => copies[batch] > 1)
   const deduplicated = knownAgain.filter((row) => row >= 0)

@@ -25,7 +25,7 @@ export function joinClassic(self: Process, rule: number, task: Task): void {
   const committing = behavior.asyncJoinCommit && self.joinPrepared === 'not' ? commitFirst(self, task) : undefined
   if (committing) {
     self.joinPrepared = 'committed'
-    self.join = { ...committing, rule }
+    self.join = { row: committing.row, at: committing.at, rule }
     if (isEager(self) && !behavior.eagerReadsDuringCommit) stopReading(self, EAGER_REVOKE, committing.row)
     return
   }
@@ -83,5 +83,5 @@ export function completeJoin(self: Process, partitions: readonly number[], task:
   assign(self, partitions, ASSIGNMENT_COMPLETE, next)
   self.joinPrepared = 'not'
   restartAutoCommit(self)
-  if (next !== task) self.join = { ...next, rule: INCREMENTAL_REVOKE }
+  if (next !== task) self.join = { row: next.row, at: next.at, rule: INCREMENTAL_REVOKE }
 }

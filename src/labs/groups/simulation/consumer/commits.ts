@@ -106,7 +106,7 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
   if (isAwaited && !self.commitsSync) {
     const task = writeResponse(self, response, LATENCY)
     if (self.reconciliation) self.reconciliation = { ...self.reconciliation, ...task }
-    else self.join = { ...task, rule: JOIN }
+    else self.join = { row: task.row, at: task.at, rule: JOIN }
   }
   if (error === 'NONE') return
   const rule = endsMembership(error) ? NOT_A_MEMBER : JOIN

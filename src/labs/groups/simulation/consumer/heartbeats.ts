@@ -136,5 +136,5 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
     reportActivity(self, LATENCY, row)
   }
   if (error === 'REBALANCE_IN_PROGRESS')
-    self.join ??= { ...writeResponse(self, response, HEARTBEAT_INTERVAL), rule: JOIN }
+    self.join ??= { rule: JOIN, ...writeResponse(self, response, HEARTBEAT_INTERVAL) }
 }

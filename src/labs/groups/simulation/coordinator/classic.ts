@@ -52,7 +52,7 @@ export class ClassicCoordinator implements Coordinator {
     this.config = context.world.config
     this.members = new Members<ClassicMember>(
       context,
-      (member) => ({ ...member, waiting: undefined, owned: [], owesSync: false }),
+      (member) => ({ waiting: undefined, owned: [], owesSync: false, ...member }),
       (_, row) => this.rebalance(row),
     )
     this.rebalanceTimer = context.timer(() =>
@@ -106,6 +106,10 @@ export class ClassicCoordinator implements Coordinator {
 
   sessionStartOf({ member, generation }: Membership): number | undefined {
     return generation === this.generation ? this.members.get(member)?.sessionStartedAt : undefined
+  }
+
+  oldestSessionStart(): number {
+    return Math.min(...this.members.all.map(({ sessionStartedAt }) => sessionStartedAt))
   }
 
   isIdle(): boolean {

@@ -60,7 +60,6 @@ export class ConsumerProtocolCoordinator implements Coordinator {
 
   private extend(base: Member): ReconcilingMember {
     const member: ReconcilingMember = {
-      ...base,
       epoch: JOIN_EPOCH,
       target: [],
       revoking: [],
@@ -68,6 +67,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
       rebalanceTimer: this.context.timer(() => this.remove(member, REBALANCE_TIMEOUT, member.revokingRow)),
       hasLeft: false,
       successor: undefined,
+      ...base,
     }
     return member
   }
@@ -112,6 +112,10 @@ export class ConsumerProtocolCoordinator implements Coordinator {
 
   sessionStartOf({ member, generation }: Membership): number | undefined {
     return generation === this.epoch ? this.members.get(member)?.sessionStartedAt : undefined
+  }
+
+  oldestSessionStart(): number {
+    return Math.min(...this.members.all.map(({ sessionStartedAt }) => sessionStartedAt))
   }
 
   isIdle(): boolean {

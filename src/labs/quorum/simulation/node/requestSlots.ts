@@ -2,6 +2,8 @@
 // Kafka       raft/RequestManager and its ConnectionState: keyed by id up to 3.7, by node from 3.8.
 // Leaves out  the underlying connections.
 
+import { arrayOf } from '../../../../core/arrays.ts'
+
 export const READY = 0
 export const AWAITING = 1
 export const BACKING_OFF = 2
@@ -53,7 +55,7 @@ export class RequestSlots {
     private readonly requestTimeout: number,
     private readonly retryBackoff: number,
   ) {
-    this.all = Array.from({ length: nodes }, (_, to) => new Slot(to))
+    this.all = arrayOf(nodes, (to) => new Slot(to))
   }
 
   of(to: number): Slot {

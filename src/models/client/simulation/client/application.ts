@@ -22,6 +22,7 @@ export const metadataWaitRulesOf = ({ caller }: ClientWorld): { readonly blocks:
     : { blocks: rule.SEND_BLOCKS, timedOut: rule.SEND_TIMED_OUT }
 
 export class Application {
+  private hasMetadata = false
   private nextCall = 0
   private outbox: QueuedRequest[] = []
   protected blockedRow = -1
@@ -52,6 +53,13 @@ export class Application {
   /** Unblocks send(). */
   metadataArrived(cause: number): void {
     this.unblock(word('metadata'), rule.SEND_CONTINUES, cause, -1)
+    this.hasMetadata = true
+    this.maybeEndRun()
+  }
+
+  protected maybeEndRun(): void {
+    const { endsEarly, caller } = this.world
+    if (endsEarly && this.hasMetadata && caller.leader === undefined) this.engine.stop()
   }
 
   /**

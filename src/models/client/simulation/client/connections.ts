@@ -63,6 +63,10 @@ export class Connections {
     return fresh
   }
 
+  hasConnecting(): boolean {
+    return this.connecting.size > 0
+  }
+
   /** Applies an event to a connection's state machine. */
   applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
     this.reason = { rule, cause, armedBy }
@@ -83,7 +87,7 @@ export class Connections {
    * (KAFKA-12948).
    */
   hasStrayConnecting(): boolean {
-    return this.connecting.size > 0 && this.connecting.keys().some((node) => this.of(node).state !== 'CONNECTING')
+    return this.connecting.keys().some((node) => this.of(node).state !== 'CONNECTING')
   }
 
   /** nodesWithConnectionSetupTimeout, in hash order. */

@@ -328,7 +328,8 @@ export class MetadataUpdater {
     if (lastRefreshAt !== this.cachedSince) this.cachedDraws.clear()
     this.cachedSince = lastRefreshAt
     const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
-    const value = kept ?? client.drawBackoff('metadata', NONE, failures, b)
+    if (kept !== undefined) return kept
+    const value = client.drawBackoff('metadata', NONE, failures, b)
     this.cachedDraws.set(failures, value)
     return value
   }

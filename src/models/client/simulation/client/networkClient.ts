@@ -193,6 +193,12 @@ export class NetworkClient extends PollingClient {
     return { wait, rule: c.state === 'CONNECTING' ? rule.WAIT_SETUP : rule.WAIT_RECONNECT, armedBy: c.row }
   }
 
+  override quietUntil(): number {
+    const { requested, partial, lastSuccessAt } = this.updater.metadata
+    if (requested || partial || this.inFlight.values().some(({ length }) => length > 0)) return this.engine.now
+    return Math.min(lastSuccessAt + this.world.config.metadataMaxAge, this.network.quietUntil())
+  }
+
   // The poll loop.
 
   protected selectReturned(): void {
@@ -276,7 +282,7 @@ export class NetworkClient extends PollingClient {
   }
 
   private handleTimedOutConnections(): void {
-    if (this.behavior.setupTimeout !== 'each poll') return
+    if (this.behavior.setupTimeout !== 'each poll' || !this.connections.hasConnecting()) return
     if (this.connections.hasStrayConnecting()) {
       this.throw('IllegalStateException', rule.CONNECTING_SET_BUG, this.cause)
       return
@@ -293,8 +299,8 @@ export class NetworkClient extends PollingClient {
   }
 
   private handleTimedOutRequests(): void {
-    if (this.inFlight.size === 0) return
     const { now } = this.engine
+    if (now <= this.earliestDeadline) return
     const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behavior
     const late = (request: InFlightRequest) =>
       isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)
@@ -311,6 +317,8 @@ export class NetworkClient extends PollingClient {
       this.processDisconnection(node, rule.RECONNECT_BACKOFF, row, { outcome, rejected: false })
     }
     if (nodes.length > 0) this.updater.afterDisconnects(this.cause)
+    this.earliestDeadline = Infinity
+    for (const requests of this.inFlight.values()) for (const request of requests) this.noteDeadline(request)
   }
 
   /** KIP-1102: rebootstraps if there has been no metadata for longer than the trigger. */

@@ -3,6 +3,7 @@
 // Kafka       clients/NetworkClient: poll, doSend, completeResponses. KafkaClient is the interface for callers.
 // Leaves out  the release-specific steps of poll, which subclasses implement.
 
+import { clear } from '../../../../core/arrays.ts'
 import { type Engine, RANK_PROCESS } from '../../../../core/engine/engine.ts'
 import { jittered, type RandomSource } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
@@ -20,6 +21,7 @@ import type { TopicMetadata } from '../producer/topicMetadata.ts'
 import { CLIENT_SUBJECT, type TraceContext } from '../subjects.ts'
 import { type Backoff, nominalBackoff } from './backoff.ts'
 import type { Api, InFlightRequest, ProducePayload } from './inFlightRequests.ts'
+import { deadlineOf } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 
 /** The outcome of a request, as reported to the caller. */
@@ -117,14 +119,14 @@ export abstract class PollingClient {
   protected pollRow = -1
   /** The requests completed in this poll, in order. */
   readonly completions: Completion[] = []
+  /** No request in flight expires before this, so most polls need not check them. */
+  protected earliestDeadline = Infinity
   private caller: Caller | undefined
   private correlation = 0
-  private selectGeneration = 0
   private wokenAt = -1
   private selecting = false
   private sleeping = false
   private wakeupPending = false
-  private readonly onWake: number
   private readonly onSleepEnd: number
 
   constructor(
@@ -133,16 +135,14 @@ export abstract class PollingClient {
     readonly tracing: TraceContext,
     readonly random: RandomSource,
   ) {
-    this.network = new Selector(world, engine, tracing, (row) => this.wakeSelect(row))
-    this.onWake = engine.on((generation) => {
-      if (generation !== this.selectGeneration) return
-      this.selectGeneration++
+    this.network = new Selector(world, engine, tracing, () => this.wakeSelect())
+    engine.onWake = () => {
       this.selecting = false
       this.network.endSelect()
       this.caller?.written?.(this.network.written)
       this.selectReturned()
       if (!this.thrown) this.runNextIteration()
-    })
+    }
     this.onSleepEnd = engine.on(() => {
       this.sleeping = false
       this.runNextIteration()
@@ -176,8 +176,8 @@ export abstract class PollingClient {
   }
 
   /** KafkaClient.wakeup: makes the current select, or else the next one, return immediately. */
-  wakeup(row: number): void {
-    if (this.selecting) this.wakeSelect(row)
+  wakeup(): void {
+    if (this.selecting) this.wakeSelect()
     else this.wakeupPending = true
   }
 
@@ -225,6 +225,11 @@ export abstract class PollingClient {
   abstract connectionEnds(): FinalConnectionState[]
   abstract metadataEnd(): FinalMetadataState
 
+  /** Until when the client does nothing on its own: no timeout expires, and no update is due. */
+  quietUntil(): number {
+    return this.engine.now
+  }
+
   // Release-specific steps.
 
   protected abstract begin(cause: number): void
@@ -238,11 +243,11 @@ export abstract class PollingClient {
   protected abstract turn(caller: Caller): boolean
 
   /** Ends the current select because of a network event or a wakeup. */
-  private wakeSelect(row: number): void {
+  private wakeSelect(): void {
     if (this.sleeping) this.network.idleAt = this.engine.now
     if (this.sleeping || this.wokenAt === this.engine.now) return
     this.wokenAt = this.engine.now
-    this.engine.schedule(this.engine.now, RANK_PROCESS, this.onWake, this.selectGeneration, 0, row)
+    this.engine.wakeBy(this.engine.now)
   }
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
@@ -260,13 +265,11 @@ export abstract class PollingClient {
     const wakesAt = atOnce ? now : called ? nextCallAt : full
     const why = atOnce ? rule.WAIT_NOTHING : called ? rule.WAIT_CALL : spins ? rule.WAIT_SPIN : winner.rule
     this.pollRow = tracing.writer.row(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
-    tracing.writer.field(caller.wait)
-    tracing.writer.field(timeout)
-    tracing.writer.field(wakesAt)
+    tracing.writer.threeFields(caller.wait, timeout, wakesAt)
     this.selectAt = now
     this.wokenAt = -1
     this.selecting = true
-    engine.schedule(wakesAt, RANK_PROCESS, this.onWake, this.selectGeneration, 0, this.pollRow)
+    engine.wakeBy(wakesAt)
   }
 
   /** Allocates the next correlation id. */
@@ -311,8 +314,13 @@ export abstract class PollingClient {
     const queue = this.inFlight.get(node)
     if (queue) queue.push(sent)
     else this.inFlight.set(node, [sent])
+    this.noteDeadline(sent)
     this.network.send(node, sent)
     return row
+  }
+
+  protected noteDeadline(request: InFlightRequest): void {
+    this.earliestDeadline = Math.min(this.earliestDeadline, deadlineOf(request))
   }
 
   /** Selector.close. Writes and returns a CLOSE row if there was a channel. Otherwise returns `cause`. */
@@ -335,7 +343,7 @@ export abstract class PollingClient {
       for (const error of this.caller?.errors?.(completion) ?? []) tracing.writer.field(word(error))
       this.caller?.completed?.(completion, told)
     }
-    completions.length = 0
+    clear(completions)
   }
 
   /** Writes a METADATA row. `order` is the node list of a new cluster. */

@@ -5,7 +5,7 @@
 import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import type { Instant } from '../../../../core/time.ts'
 import type { KernelTimers } from '../../../../kafka/kernel/types.ts'
-import type { HostCondition, ScriptedBroker } from '../../compile/world.ts'
+import type { ScriptedBroker } from '../../compile/world.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { TraceContext } from '../subjects.ts'
 import { Broker, expectsResponse, respondsTo, serviceTimeOf } from './broker.ts'
@@ -19,7 +19,7 @@ import type { Reachability } from './unreachable.ts'
 export type ExchangeListener = {
   arrived(answer: BrokerResponse): void
   /** An event had no effect. */
-  idle(row: number): void
+  idle(): void
   /** The connection was lost, with the given rule, cause and error. */
   gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
 }
@@ -44,10 +44,10 @@ export class Exchange {
     channels: readonly Channel[],
     unreachables: Reachability,
   ) {
-    this.onResponseArrival = engine.on((index, _, cause) => {
+    this.onResponseArrival = engine.on((index) => {
       const answer = this.responses[index] as BrokerResponse
       if (answer.channel.open) selector.arrived(answer)
-      else selector.idle(cause)
+      else selector.idle()
     })
     this.onProduce = engine.on((index) => this.produce(this.responses[index]))
     const broker = new Broker(hosts, engine, tracing, this.responses, {
@@ -74,12 +74,19 @@ export class Exchange {
     const { engine, hosts } = this
     const condition = hosts.conditionAt(channel, engine.now)
     const index = this.responses.length
-    const contents = this.contents(request, condition)
+    const { brokers, rebootstrapRequired } = hosts.metadataAt(engine.now)
+    // The contents follow from the broker's state when the request is written.
     const answer: BrokerResponse = {
       index,
       channel,
       request,
-      ...contents,
+      newestVersion: condition.apiVersionsMax,
+      unsupported: request.api === 'API_VERSIONS' && request.version > condition.apiVersionsMax,
+      throttle: condition.throttle,
+      brokers,
+      rebootstrapRequired,
+      leaders: undefined,
+      codes: [],
       row: request.row,
       sentAt: engine.now,
       isThere: false,
@@ -104,21 +111,7 @@ export class Exchange {
     this.addMetadata(answer)
     if (answer.channel.open) return this.transport.send(answer, 'answer')
     this.transport.sendAfterClose(answer.channel)
-    this.selector.idle(answer.row)
-  }
-
-  /** The response contents, based on the broker's state when the request is written. */
-  private contents(request: InFlightRequest, condition: HostCondition) {
-    const { brokers, rebootstrapRequired } = this.hosts.metadataAt(this.engine.now)
-    return {
-      newestVersion: condition.apiVersionsMax,
-      unsupported: request.api === 'API_VERSIONS' && request.version > condition.apiVersionsMax,
-      throttle: condition.throttle,
-      brokers,
-      rebootstrapRequired,
-      leaders: undefined,
-      codes: [],
-    }
+    this.selector.idle()
   }
 
   private scheduleProduce(at: Instant, answer: BrokerResponse): void {

@@ -31,6 +31,7 @@ export type HostAddress = {
 
 export class Hosts {
   private readonly byNode = new Map<number, number>()
+  private readonly brokers: number[] = []
   private readonly faultRows: number[] = []
   /** The number of messages that have matched each loss so far. */
   private readonly messageCounts = new Map<MessageLoss, number>()
@@ -44,6 +45,7 @@ export class Hosts {
     private readonly tracing: TraceContext,
   ) {
     world.hosts.forEach(({ boot, broker }, host) => {
+      if (broker !== undefined) this.brokers.push(broker)
       for (const node of [boot, broker]) if (node !== undefined) this.byNode.set(node, host)
     })
     this.resets = world.hosts.map(({ resets }) => [...resets])
@@ -146,7 +148,7 @@ export class Hosts {
   /** The content of a metadata response written at `at`: the scripted entry, or else all brokers. */
   metadataAt(at: Instant): Pick<MetadataResponse, 'brokers' | 'rebootstrapRequired'> {
     const scripted = this.world.metadata.answers.findLast((answer) => answer.at <= at)
-    return scripted ?? { brokers: this.world.hosts.flatMap(({ broker }) => broker ?? []), rebootstrapRequired: false }
+    return scripted ?? { brokers: this.brokers, rebootstrapRequired: false }
   }
 
   private scheduleFaults(): void {

@@ -2,6 +2,7 @@
 // Kafka       common/network/Selector (what one select reports); the kernel: RFC 9293, Linux tcp_retransmit_timer.
 // Leaves out  differences between releases in how idle connections are closed.
 
+import { clear } from '../../../../core/arrays.ts'
 import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../../../core/engine/engine.ts'
 import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
@@ -65,13 +66,13 @@ export class Selector {
     private readonly world: ClientWorld,
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
-    private readonly wake: (row: number) => void,
+    private readonly wake: () => void,
   ) {
     this.sharedSynSchedule = world.kernel.wheel ? undefined : attemptSchedule(world.kernel)
     this.hosts = new Hosts(world, engine, tracing)
     const selector = {
       arrived: (answer: BrokerResponse) => this.queueResponse(answer),
-      idle: (row: number) => this.handleIdleEvent(row),
+      idle: () => this.handleIdleEvent(),
       gone: (channel: Channel, why: number, cause: number, armedBy: number, error: number) =>
         this.reportDisconnect(channel, event.DROPPED, why, cause, armedBy, error),
     }
@@ -102,6 +103,16 @@ export class Selector {
   /** Whether any connection attempt has been made. */
   hasAttempts(): boolean {
     return this.channels.length > 0
+  }
+
+  /** Until when no connection ends on its own, and no broker reads a request of a closed one. */
+  quietUntil(): number {
+    const { now } = this.engine
+    const { config, kernel } = this.world
+    return this.channels.reduce((until, { open, ready, unread, busyUntil, activeAt, heardAt }) => {
+      if ((unread.length > 0 && busyUntil < NEVER) || (open && !ready)) return now
+      return open ? Math.min(until, activeAt + (config.maxIdle ?? Infinity), heardAt + kernel.keepalive.idle) : until
+    }, Infinity)
   }
 
   /** Selector.connect: opens a socket to the node's n-th address. */
@@ -170,7 +181,7 @@ export class Selector {
       this.exchange.write(channel, request)
       if (request.produce?.acknowledged === false) this.written.push(write)
     }
-    if (wrote) this.writes.length = 0
+    clear(this.writes)
     return wrote || had || this.arrived.length > 0
   }
 
@@ -182,12 +193,10 @@ export class Selector {
   }
 
   private clearResults(): void {
-    // Most selects have no results, and setting a length is slow.
-    if (this.connected.length + this.disconnected.length + this.received.length + this.written.length === 0) return
-    this.connected.length = 0
-    this.disconnected.length = 0
-    this.received.length = 0
-    this.written.length = 0
+    clear(this.connected)
+    clear(this.disconnected)
+    clear(this.received)
+    clear(this.written)
   }
 
   /**
@@ -197,6 +206,7 @@ export class Selector {
   endSelect(): void {
     const { maxIdle } = this.world.config
     if (maxIdle !== undefined) this.closeIdleChannel(maxIdle)
+    if (this.arrived.length === 1) this.deliverResponse(this.arrived.pop() as BrokerResponse)
     if (this.arrived.length === 0) return
     const rest: BrokerResponse[] = []
     const handed = new Set<number>()
@@ -213,7 +223,7 @@ export class Selector {
     const { now } = this.engine
     for (const channel of this.connected) channel.activeAt = now
     for (const { channel } of this.arrived) channel.activeAt = now
-    const channel = expiredChannel(this.byNode.values(), maxIdle, now)
+    const channel = now >= maxIdle && expiredChannel(this.byNode.values(), maxIdle, now)
     if (!channel) return
     this.close(channel.node)
     const row = this.recordEvent(channel, event.CLOSE, rule.IDLE_EXPIRED, channel.row)
@@ -232,7 +242,7 @@ export class Selector {
 
   private queueResponse(answer: BrokerResponse): void {
     this.arrived.push(answer)
-    this.wake(answer.row)
+    this.wake()
   }
 
   /** Registers a handler for channel events. Events for closed channels are ignored. */
@@ -240,14 +250,14 @@ export class Selector {
     return this.engine.on((id, b, cause) => {
       const channel = this.channels[id] as Channel
       if (channel.open) handle(channel, b, cause)
-      else this.handleIdleEvent(cause)
+      else this.handleIdleEvent()
     })
   }
 
   /** Handles an event that had no effect. A scripted select returns anyway, except in a producer run. */
-  private handleIdleEvent(cause: number): void {
+  private handleIdleEvent(): void {
     this.idleAt = this.engine.now
-    if (this.world.scripted && !this.world.producer) this.wake(cause)
+    if (this.world.scripted && !this.world.producer) this.wake()
   }
 
   /** A broker's process closes its port and its connections now. If the host cannot send RST, it does so on demand. */
@@ -270,7 +280,7 @@ export class Selector {
       if (channel.host === host && channel.address === (reset.address ?? channel.address))
         this.resetOne(channel, reset, cause)
     }
-    this.handleIdleEvent(cause)
+    this.handleIdleEvent()
   }
 
   private resetOne(channel: Channel, { what, fault, since }: Reset, cause: number): void {
@@ -366,7 +376,7 @@ export class Selector {
       this.recordEvent(channel, event.STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
     else if (condition.channel === 'ready' && condition.handshake === 0) channel.ready = true
     else engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, row)
-    this.wake(row)
+    this.wake()
   }
 
   private finishHandshake(channel: Channel, cause: number): void {
@@ -378,7 +388,8 @@ export class Selector {
     }
     channel.ready = true
     channel.activeAt = engine.now
-    this.wake(this.recordEvent(channel, event.CHANNEL_READY, rule.NO_RULE, cause))
+    this.recordEvent(channel, event.CHANNEL_READY, rule.NO_RULE, cause)
+    this.wake()
   }
 
   /** Removes the channel and queues a disconnect for the select to report. */
@@ -395,7 +406,7 @@ export class Selector {
     const row = tracing.writer.row(engine.now, tracing.connection(channel.node), kind, why, cause, armedBy)
     if (error !== undefined) tracing.writer.field(error)
     this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, row })
-    this.wake(row)
+    this.wake()
   }
 
   /** Unsent requests and unread responses are discarded with the channel, so they do not end the next select. */

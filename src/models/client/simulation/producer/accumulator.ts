@@ -3,6 +3,7 @@
 //             reenqueue.
 // Leaves out  the partitioner, transactions.
 
+import { arrayOf } from '../../../../core/arrays.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -85,11 +86,11 @@ export class Accumulator {
   ) {
     const { behavior, partitions } = producer
     const { config } = world
-    const ascending = Array.from({ length: partitions }, (_, partition) => partition)
+    const ascending = arrayOf(partitions, (partition) => partition)
     this.queues = ascending.map(() => [])
     this.order = behavior.partitions === 'lowest first' ? ascending : ascending.toReversed()
     this.brokers = world.hosts.flatMap(({ broker }) => broker ?? [])
-    this.expiryConfig = { ...producer.config, requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff }
+    this.expiryConfig = { requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff, ...producer.config }
     this.backoff = new RetryBackoff(client, behavior)
     this.sequences = producer.config.idempotent ? new Sequences(partitions) : undefined
     this.context = { now: client.engine.now, became: (batch, from) => this.onStateChange(batch, from) }
@@ -137,7 +138,7 @@ export class Accumulator {
 
   /** RecordAccumulator.ready. */
   ready(): ReadyCheckResult {
-    const nodes = new Set<number>()
+    const nodes: number[] = []
     let wait: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
     let leaderUnknown = false
     // Clearing allocates a new table, even if the old one is empty.
@@ -151,24 +152,28 @@ export class Accumulator {
       if (waits && waits.wait < wait.wait) wait = waits
     }
     // Use broker order, not hash order.
-    return { nodes: this.brokers.filter((node) => nodes.has(node)), wait, leaderUnknown }
+    return {
+      nodes: nodes.length > 1 ? this.brokers.filter((node) => nodes.includes(node)) : nodes,
+      wait,
+      leaderUnknown,
+    }
   }
 
   /**
    * partitionReady, batchReady: adds the leader to `nodes` if the batch is ready, or returns its remaining linger or
    * backoff.
    */
-  private checkReady(batch: Batch, leader: number | undefined, nodes: Set<number>): Wait | undefined {
+  private checkReady(batch: Batch, leader: number | undefined, nodes: number[]): Wait | undefined {
     const { linger } = this.producer.config
     const changed = this.leaderChanged(batch)
     const waitedFor = waitedTimeMs(batch, this.client.engine.now)
     const backingOff = this.shouldBackOff(batch, changed, waitedFor)
     if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataRow())
     else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
-    else if (!nodes.has(leader)) {
+    else if (!nodes.includes(leader)) {
       const length = backingOff ? this.backoff.draw(batch.attempts) : linger
       const goes = waitedFor >= length || this.isFull(batch) || this.skipsLinger
-      if (goes && !backingOff) nodes.add(leader)
+      if (goes && !backingOff) nodes.push(leader)
       else {
         this.hold(batch, backingOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, batch.row)
         const why = backingOff ? producing.WAIT_BATCH_BACKOFF : producing.WAIT_LINGER
@@ -256,7 +261,7 @@ export class Accumulator {
    */
   findNextExpiry(found: { at: Instant; row: number }): void {
     if (this.producer.behavior.batchExpiry !== 'delivery timeout') return
-    for (const [batch] of this.queues) if (batch) this.maybeUpdateNextExpiry(batch, found)
+    for (const queue of this.queues) if (queue.length > 0) this.maybeUpdateNextExpiry(queue[0], found)
   }
 
   /** maybeUpdateNextBatchExpiryTime. */

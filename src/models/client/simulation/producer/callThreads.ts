@@ -15,15 +15,18 @@ export type CallThreads = {
 
 type MakeCall = (call: ProducerCall, cause: number) => void
 
-/** Each call starts at its time, even if earlier ones still block. */
+/** Each call starts at its time, even if earlier ones still block. The calls are sorted by time. */
 export function threadPerCall(calls: readonly ProducerCall[], engine: Engine, makeCall: MakeCall): CallThreads {
-  const onCall = engine.on((nth, _, cause) => makeCall(calls[nth], cause))
-  calls.forEach(({ at }, nth) => {
-    if (at > engine.now) engine.schedule(at, RANK_CALLS, onCall, nth, 0, 0)
+  const schedule = (nth: number): void => engine.schedule(calls[nth]?.at ?? NEVER, RANK_CALLS, onCall, nth, 0, 0)
+  const onCall = engine.on((nth, _, cause) => {
+    schedule(nth + 1)
+    makeCall(calls[nth], cause)
   })
   return {
     start(cause) {
-      for (const call of calls) if (call.at <= engine.now) makeCall(call, cause)
+      let next = 0
+      while (calls[next]?.at <= engine.now) makeCall(calls[next++], cause)
+      schedule(next)
     },
     callReturned() {},
   }

@@ -123,7 +123,7 @@ export class ProducerMemory {
     const [oldest = NONE] = this.holders
     for (const field of [send.record, deadline, this.size, this.pool.left, oldest, this.blocked.size])
       writer.field(field)
-    this.blocked.set(send.record, { ...send, row })
+    this.blocked.set(send.record, { row, ...send })
     addWaiter(this.pool, send.record, this.size)
     this.engine.schedule(deadline, RANK_NETWORK, this.onTimeout, send.record, 0, row)
   }

@@ -39,7 +39,7 @@ export class NewProducer extends Application {
 
   /** A send() that continues opens a batch, which wakes up the Sender. */
   override metadataArrived(cause: number): void {
-    if (this.blockedRow >= 0) this.client.wakeup(cause)
+    if (this.blockedRow >= 0) this.client.wakeup()
     super.metadataArrived(cause)
   }
 
@@ -55,5 +55,10 @@ export class NewProducer extends Application {
 
   completed(completion: Completion, row: number): void {
     if (this.idRequest?.completed(completion, row)) this.idRequest = undefined
+    this.maybeEndRun()
+  }
+
+  protected override maybeEndRun(): void {
+    if (!this.idRequest) super.maybeEndRun()
   }
 }

@@ -70,6 +70,7 @@ export class Producer implements Caller {
   private stopped = false
   private closeRow = -1
   private records = 0
+  private succeeded = 0
   private readonly threads: CallThreads
   private readonly onMaxBlock: number
   private readonly onForce: number
@@ -152,6 +153,7 @@ export class Producer implements Caller {
 
   /** Completes the futures and callbacks of a batch's records, in append order. */
   done({ records, row }: Batch, outcome: Word): void {
+    if (outcome === 'ok') this.succeeded += records.length
     for (const record of records) this.recordOutcome(CALLBACK, rule.NO_RULE, row, record, outcome)
   }
 
@@ -161,6 +163,12 @@ export class Producer implements Caller {
   lastActivityAt(): number {
     const { selectAt, network } = this.client
     return Math.max(selectAt, this.calledAt, this.stopped ? 0 : network.idleAt)
+  }
+
+  /** The number of failed records. Undefined while a record is pending. */
+  failuresIfIdle(): number | undefined {
+    const isIdle = this.accumulator.incomplete.size + this.waiting.size === 0 && !this.memory?.hasWaiters
+    return isIdle ? this.records - this.succeeded : undefined
   }
 
   finalState(): FinalProducerState {
@@ -222,7 +230,7 @@ export class Producer implements Caller {
   private requestTopicMetadata(cause: number): void {
     this.topic.requestUpdate(rule.UPDATE_REQUESTED, cause)
     this.topic.added = true
-    this.client.wakeup(cause)
+    this.client.wakeup()
   }
 
   private append(send: PendingSend, cause: number): void {
@@ -247,12 +255,12 @@ export class Producer implements Caller {
   private appendToBatch({ record, partition }: PendingSend, cause: number): void {
     const { batch, wakes } = this.accumulator.append(record, partition, cause)
     const { writer } = this.tracing
-    const row = writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
+    writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
     writer.field(record)
     writer.field(batch.number)
     if (this.idRequest && this.accumulator.firstBatches.includes(batch))
       this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
-    if (wakes) this.client.wakeup(row)
+    if (wakes) this.client.wakeup()
     this.threads.callReturned()
   }
 
@@ -275,7 +283,7 @@ export class Producer implements Caller {
       this.flushes.push({ batches, row })
       this.accumulator.flushes++
     }
-    this.client.wakeup(row)
+    this.client.wakeup()
   }
 
   private close({ timeout }: ProducerCall & { what: 'close' }, cause: number): void {
@@ -291,14 +299,14 @@ export class Producer implements Caller {
     this.memory?.close(this.closeRow)
     if (timeout === 0) this.forceClose(this.closeRow)
     else this.engine.schedule(forcedAt, RANK_NETWORK, this.onForce, 0, 0, this.closeRow)
-    this.client.wakeup(this.closeRow)
+    this.client.wakeup()
   }
 
   private forceClose(cause: number): void {
     if (this.stopped) return
     this.forced = true
     this.closeRow = this.recordEvent(FORCE, producing.CLOSE_FORCED, cause)
-    this.client.wakeup(this.closeRow)
+    this.client.wakeup()
   }
 
   /** Whether the Sender's loop ends after close(): it was forced, or nothing is queued or in flight. */
@@ -341,6 +349,7 @@ export class Producer implements Caller {
   }
 
   private completeFlushes(): void {
+    if (this.flushes.length === 0) return
     this.flushes = this.flushes.filter(({ batches, row }) => {
       if (batches.some((batch) => this.accumulator.incomplete.has(batch))) return true
       this.accumulator.flushes--

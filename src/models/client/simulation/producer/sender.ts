@@ -2,6 +2,7 @@
 // Kafka       producer/internals/Sender: runOnce, sendProducerData, completeBatch, canRetry, failBatch.
 // Leaves out  transactions, batch splitting, node latency statistics.
 
+import { arrayOf } from '../../../../core/arrays.ts'
 import { type Instant, ms, NEVER, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import type { Word } from '../../../../core/trace/words.ts'
@@ -87,7 +88,7 @@ export class Sender {
     private readonly topic: TopicMetadata,
     private readonly records: BatchListener,
   ) {
-    this.inFlightBatches = Array.from({ length: producer.partitions }, () => [])
+    this.inFlightBatches = arrayOf(producer.partitions, () => [])
     this.guaranteeMessageOrder = world.config.maxInFlight === 1 && producer.behavior.mutes
   }
 
@@ -99,6 +100,7 @@ export class Sender {
     const found = accumulator.ready()
     if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.lastMetadataRow())
     let least = found.wait
+    if (incomplete === 0) return least
     const ready: number[] = []
     for (const node of found.nodes) {
       if (this.client.ready(node, this.causeFor(node))) ready.push(node)
@@ -112,8 +114,8 @@ export class Sender {
     const expiry = this.expire()
     const untilExpiry = remaining(expiry.at, this.client.engine.now)
     if (untilExpiry < least.wait) least = { wait: untilExpiry, rule: producing.WAIT_DELIVERY, armedBy: expiry.row }
-    for (const { node, batches } of drained.sort((a, b) => a.node - b.node))
-      if (batches.length > 0) this.send(node, batches)
+    if (drained.length > 1) drained.sort((a, b) => a.node - b.node)
+    for (const { node, batches } of drained) if (batches.length > 0) this.send(node, batches)
     if (ready.length === 0) return least
     const isIdle = accumulator.incomplete.size === incomplete && drained.every(({ batches }) => batches.length === 0)
     return isIdle && this.isHeldBySequence() && !this.world.scripted ? this.busyWait(ready, least) : NO_WAIT
@@ -130,7 +132,7 @@ export class Sender {
     const { now } = client.engine
     this.idle = { at: now, iterations: this.idle.at === now ? this.idle.iterations + 1 : 1 }
     if (producer.behavior.drainIndex === 'shared' && this.idle.iterations < producer.partitions)
-      return { ...NO_WAIT, once: true }
+      return { once: true, ...NO_WAIT }
     for (const node of ready) this.holdUndrained(node)
     return busyLoopWait(client, ms(Math.min(least.wait, this.accumulator.earliestBackoffEnd())))
   }
@@ -187,7 +189,9 @@ export class Sender {
     const { accumulator } = this
     const next = { at: NEVER, row: -1 }
     const inFlight: Batch[] = []
-    for (const batches of this.inFlightBatches.toReversed()) {
+    for (let partition = this.inFlightBatches.length - 1; partition >= 0; partition--) {
+      const batches = this.inFlightBatches[partition]
+      if (batches.length === 0) continue
       while (batches[0] && accumulator.hasReachedDeliveryTimeout(batches[0])) inFlight.push(batches.shift() as Batch)
       if (batches[0] && this.producer.behavior.batchExpiry === 'delivery timeout')
         accumulator.maybeUpdateNextExpiry(batches[0], next)
@@ -196,7 +200,9 @@ export class Sender {
       this.producer.behavior.batchExpiry === 'delivery timeout'
         ? producing.BATCH_EXPIRED
         : producing.BATCH_EXPIRED_UNSENT
-    for (const batch of [...accumulator.removeExpired(), ...inFlight]) {
+    const expired = accumulator.removeExpired()
+    for (const batch of inFlight) expired.push(batch)
+    for (const batch of expired) {
       accumulator.sequences?.expired(batch)
       this.finish(batch, 'failed', 'TimeoutException', why, batch.row, batch.openedRow)
     }
@@ -205,7 +211,7 @@ export class Sender {
   }
 
   private send(node: number, drained: readonly Batch[]): void {
-    const batches = drained.toSorted((a, b) => b.partition - a.partition)
+    const batches = drained.length > 1 ? drained.toSorted((a, b) => b.partition - a.partition) : drained
     const produce = {
       batches: batches.map(({ number }) => number),
       partitions: batches.map(({ partition }) => partition),

@@ -3,6 +3,7 @@
 // Leaves out  UNKNOWN_PRODUCER_ID, epoch overflow, transactions. Releases before 2.5 (KIP-360) request a new producer ID
 //             where this model bumps the epoch.
 
+import { arrayOf } from '../../../../core/arrays.ts'
 import * as producing from '../../trace/producerRules.ts'
 import type { Batch, Sequence } from './batch.ts'
 
@@ -28,7 +29,7 @@ export class Sequences {
   private readonly rewritten = new Set<Batch>()
 
   constructor(partitions: number) {
-    this.entries = Array.from({ length: partitions }, () => ({
+    this.entries = arrayOf(partitions, () => ({
       epoch: 0,
       next: 0,
       lastAcknowledged: -1,
