@@ -107,7 +107,8 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[hash].js',
-
+        // V8 folds a `const` into the code that uses it, but reads a `var` each time.
+        topLevelVar: false,
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
           groups: [
@@ -115,7 +116,10 @@ export default defineConfig({
             // Each of these would be a script of a few hundred bytes.
             {
               name: 'shared',
-              test: (id) => /^core\/.*(fnv|memoize|grammar|randomSource|laneBuilder|measure)\.ts$/.test(inSource(id)),
+              test: (id) =>
+                /^core\/.*(arrays|columns|engine|javaHashMap|groupBy|fnv|memoize|grammar|randomSource|laneBuilder|measure)\.ts$/.test(
+                  inSource(id),
+                ),
             },
           ],
         },
@@ -140,7 +144,14 @@ export default defineConfig({
         postBanner: COMPILE_HINT,
         // One script for all that the first screen needs of shared code: it compresses better.
         codeSplitting: {
-          groups: [{ name: 'page', tags: ['$initial'] }],
+          groups: [
+            { name: 'page', tags: ['$initial'] },
+            // Each of these would be a script of a few hundred bytes.
+            {
+              name: 'shared',
+              test: /\/(settings\/effective|src\/results\/result|src\/scenario\/faultRemarks|keepalive)\.ts$/,
+            },
+          ],
         },
       },
     },

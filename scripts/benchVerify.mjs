@@ -21,7 +21,7 @@ function buildBaseline() {
 }
 
 const rateOf = (folder, lab) =>
-  Number(
+  JSON.parse(
     execFileSync(process.execPath, [
       join(root, 'scripts/verifyRate.mjs'),
       join(folder, 'lib/index.js'),
@@ -31,8 +31,12 @@ const rateOf = (folder, lab) =>
 
 function compare(lab) {
   const rounds = Array.from({ length: ROUNDS }, () => [rateOf(baseline, lab), rateOf(root, lab)])
-  const [before, now] = rounds.sort(([a, b], [c, d]) => b / a - d / c)[ROUNDS >> 1]
-  return { '1.0.0': before, now, ratio: Number((now / before).toFixed(2)) }
+  return ['cold', 'warm'].map((state, n) => {
+    const [before, now] = rounds.map((pair) => pair.map((rates) => rates[n])).sort(([a, b], [c, d]) => b / a - d / c)[
+      ROUNDS >> 1
+    ]
+    return [`${lab}, ${state}`, { '1.0.0': before, now, ratio: Number((now / before).toFixed(2)) }]
+  })
 }
 
 buildBaseline()
@@ -40,4 +44,4 @@ await buildLib()
 const labs =
   process.argv.length > 2 ? process.argv.slice(2) : readdirSync(scenarios).map((file) => basename(file, '.json'))
 console.log('\nverify(), runs per CPU second')
-console.table(Object.fromEntries(labs.map((lab) => [lab, compare(lab)])))
+console.table(Object.fromEntries(labs.flatMap(compare)))

@@ -25,7 +25,7 @@ try {
       target: 'node20',
       // Keep names readable in stack traces.
       minify: false,
-      rolldownOptions: { output: { entryFileNames: file, codeSplitting: false } },
+      rolldownOptions: { output: { entryFileNames: file, codeSplitting: false, topLevelVar: false } },
     },
   })
   // Date the bundle to the start of the build, so that an edit made during the build counts as newer.

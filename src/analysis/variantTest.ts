@@ -40,7 +40,13 @@ export class VariantTest {
     const asShown = { until: run.until, extend: run.scenario.until === 'auto' && base.isSettled }
     this.testers = {
       seeds: new Tester(run.model, asShown, cost, share * BUDGET.seeds),
-      cause: new Tester(run.model, length, cost, share * BUDGET.cause),
+      cause: new Tester(
+        run.model,
+        length,
+        cost,
+        share * BUDGET.cause,
+        [...subjects.values()].map(({ measure }) => measure),
+      ),
     }
     // A variant with a seed of its own gets the same other cases as the rest.
     this.cases = new Cases(run.model, { ...this.subject.scenario, seed: run.scenario.seed })

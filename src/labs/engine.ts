@@ -7,8 +7,7 @@ import type { Range } from '../core/range.ts'
 import type { Trace } from '../core/trace/trace.ts'
 
 /**
- * What `LabModel.compile` returns. Only the lab's own engine reads it. Inputs with the same JSON count as the same, so
- * it must not contain a Map or a Set.
+ * What `LabModel.compile` returns. Only the lab's own engine reads it. It is plain data for a worker.
  */
 export type RunInput = object
 

@@ -37,6 +37,8 @@ const EVENTS_PER_RUN = 200
 const SHORTEST_RUN_MS = 1000
 /** Each attempt is this many times as long as the one before. */
 const GROWTH = 5
+/** A lab's `tryUntil` can move with the end of the run. It is followed this often, or there would be hundreds of attempts. */
+const MAX_MOVED_LIMITS = 4
 /** No longer attempt follows one that has more events than this in all variants. */
 const MAX_EXTENDED_ROWS = 60_000
 
@@ -110,8 +112,11 @@ function* runUntilSettled(runner: Runner, shortest: number): Steps<Attempt> {
 /** Continues an attempt with a growing length, while it has not settled and has taken at most `maxEvents` events. */
 export function* extend(runner: Runner, first: Attempt, maxEvents: number = Number.POSITIVE_INFINITY): Steps<Attempt> {
   let attempt = first
+  let limitsReached = 0
   while (isWorthExtending(attempt) && Math.max(...attempt.events) <= maxEvents && attempt.until < limitOf(attempt)) {
-    const longer = yield* runner.runFor(roundedUp(Math.min(GROWTH * attempt.until, limitOf(attempt))))
+    const grown = GROWTH * attempt.until
+    const isLimited = limitOf(attempt) < grown && limitsReached++ < MAX_MOVED_LIMITS
+    const longer = yield* runner.runFor(roundedUp(isLimited ? limitOf(attempt) : grown))
     if (reachesLimit(longer)) break
     attempt = longer
   }

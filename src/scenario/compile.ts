@@ -43,9 +43,9 @@ export function planOf(model: LabModel, scenario: Scenario, { rowLimit, extend =
 /** When the last fault of any variant starts or ends, in ms. */
 export function faultsEndOf(scenario: Scenario): number {
   const { variants, world } = scenario
-  const faults = variants.flatMap((_, variant) => worldOf(scenario, variant).faults)
-  return Math.max(
-    0,
-    ...faults.flatMap(({ on, node, at, until = at }) => (on && node < world.nodes.length ? until : [])),
-  )
+  let end = 0
+  for (const variant of variants.keys())
+    for (const { on, node, at, until = at } of worldOf(scenario, variant).faults)
+      if (on && node < world.nodes.length) end = Math.max(end, until)
+  return end
 }

@@ -133,15 +133,17 @@ test('the effect is shown in the table and at the fault, and is announced', asyn
   vi.useRealTimers()
 })
 
-test('undo and redo are announced until the next edit', () => {
+test('undo and redo are announced until the next edit', async () => {
   render(<Announcements />)
   const textOf = () => screen.getAllByRole('status')[0]?.textContent
   act(() => edit((scenario) => setUntil(scenario, 20_000)))
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
   expect(textOf()).toBe('')
   act(undo)
+  await act(() => vi.dynamicImportSettled())
   expect(textOf()).toBe('Undo: removed the fault “broker 3 drops all packets from 0 s”')
   act(redo)
+  await act(() => vi.dynamicImportSettled())
   expect(textOf()).toBe('Redo: added the fault “broker 3 drops all packets from 0 s”')
   act(() => edit((scenario) => updateFault(scenario, 2, { until: 9_000 })))
   expect(textOf()).toBe('')

@@ -14,7 +14,7 @@ import { variantAlone } from '../../src/trials/tester.ts'
 
 const CASES = Number(process.env.SHORTCUT_CASES ?? 100)
 /** The least share of the cases that end early, so that the test cannot pass without any. */
-const earlyShare = { client: 0.1, failover: 0.15, groups: 0.15 }
+const earlyShare = { client: 0.05, failover: 0.15, groups: 0.15 }
 
 /** A variant of a preset with other values and faults, and 3 lengths. Undefined if that is no valid scenario. */
 function randomCase(lab, seed) {

@@ -3,20 +3,17 @@
 import { expect, test, vi } from 'vitest'
 import { finish } from '../../src/runs/outcome.ts'
 import { runTrials } from '../../src/runs/trials.ts'
-import { planOf } from '../../src/scenario/compile.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
 import { trialOf, variantAlone } from '../../src/trials/tester.ts'
-import { corpus } from '../support/corpus.ts'
 import { engineFor, modelOf, presetScenario } from '../support/run.ts'
 
 const scenario = variantAlone(presetScenario('two-dead-of-three'), 0)
 
 /** The result of a trial, and whether it was simulated. */
-function tried(changes, until = 300_000, plan = {}) {
+function tried(changes, until = 300_000) {
   const trial = trialOf(modelOf(scenario), { scenario, ...changes }, { until, extend: false }, 100_000)
   const engine = engineFor(trial.plan.inputs[0])
   const begin = vi.fn(engine.begin)
-  const [result] = finish(runTrials({ ...engine, begin }, [{ ...trial, plan: { ...trial.plan, ...plan } }]))
+  const [result] = finish(runTrials({ ...engine, begin }, [trial]))
   return { result, ran: begin.mock.calls.length > 0 }
 }
 
@@ -32,17 +29,15 @@ test('a trace is not kept', () =>
   expect([1, 2].map(() => tried({ seed: 9003, withTrace: true }).ran)).toEqual([true, true]))
 
 test('the oldest results are dropped when the limit is reached', () => {
-  const tryLarge = (seed) => tried({ seed }, 300_000, { padding: 'x'.repeat(3_000_000) }).ran
+  const tryLarge = (seed) => tried({ seed, scenario: { ...scenario, title: 'x'.repeat(3_000_000) } }).ran
   for (const seed of [9004, 9005, 9006, 9007]) tryLarge(seed)
   expect([9007, 9004].map(tryLarge)).toEqual([false, true])
 })
 
-test('the input of each preset and each old link has only values that JSON can tell apart', () => {
-  const kinds = new Set()
-  for (const { scenario } of [...allPresets, ...corpus])
-    JSON.stringify(planOf(modelOf(scenario), scenario), (_, value) => {
-      kinds.add(Number.isNaN(value) || value === -Infinity ? value : value?.constructor.name)
-      return value
-    })
-  expect(kinds).toEqual(new Set(['Object', 'Array', 'String', 'Number', 'Boolean', undefined]))
+test('a limit that moves with the end of the run leads to few attempts', () => {
+  const trial = trialOf(modelOf(scenario), { scenario, seed: 9008 }, { until: 300_000, extend: true }, 100_000)
+  const progress = vi.fn(({ until }) => ({ ongoing: 'a backlog', tryUntil: until + 1000 }))
+  const [{ measured }] = finish(runTrials({ ...engineFor(trial.plan.inputs[0]), progress }, [trial]))
+  expect(measured.until).toBe(86_400_000)
+  expect(progress.mock.calls.length).toBeLessThan(12)
 })

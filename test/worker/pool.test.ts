@@ -74,7 +74,9 @@ test('a paused job continues where it was', async () => {
 
 test('an exception fails its job only', async () => {
   const { pool } = poolOf(1)
-  await expect(pool.runTrials([{ ...trial, plan: { ...trial.plan, inputs: [{}] } }])).rejects.toThrow()
+  await expect(
+    pool.runTrials([{ ...trial, source: 'broken', plan: { ...trial.plan, inputs: [{}] } }]),
+  ).rejects.toThrow()
   expect(await pool.runTrials([trial])).toHaveLength(1)
 })
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { useChanges } from '../results/useChanges.ts'
+import { reportLoadError } from '../state/loadError.ts'
 import { useAppState } from '../state/state.ts'
-import { describeEdit } from './describeEdit.ts'
 
 /** How long the results must stay unchanged before they are announced. */
 const DEBOUNCE_MS = 700
@@ -41,7 +41,12 @@ function useUndoAnnouncement(): string {
         const isUndo = now.draft === was.past.at(-1) && now.future[0] === was.draft
         const isRedo = now.draft === was.future[0] && now.past.at(-1) === was.draft
         const done = isUndo ? 'Undo' : isRedo ? 'Redo' : undefined
-        setWords(done ? `${done}: ${describeEdit(was.draft.scenario, now.draft.scenario)}` : '')
+        setWords('')
+        if (done)
+          import('./describeEdit.ts').then(
+            ({ describeEdit }) => setWords(`${done}: ${describeEdit(was.draft.scenario, now.draft.scenario)}`),
+            reportLoadError,
+          )
       }),
     [],
   )

@@ -93,7 +93,7 @@ export function AnswerTable({ run, isEditable }: { readonly run: Run; readonly i
                   onClick={() => explainCell(run, variant, id)}
                 >
                   {tone === 'good' || value === '0' ? <span>{value}</span> : <b className={`tone-${tone}`}>{value}</b>}{' '}
-                  <small>{range}</small>
+                  <small>{range && columns[n].unit === 'count' ? `(${range})` : range}</small>
                 </td>
               ))}
               <td className="decided" data-column="Decided by">

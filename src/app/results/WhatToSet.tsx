@@ -5,7 +5,7 @@ import { variantName } from '../../results/variantNames.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
-import { useAnalysis } from '../state/analysis.ts'
+import { useAnalysis, useRunCount } from '../state/analysis.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -15,6 +15,9 @@ type Props = { readonly run: Run; readonly variant: number }
 export function WhatToSet({ run, variant }: Props) {
   const changes = useAnalysis(({ analysis }) => analysis?.advice?.[variant])
   const isCurrent = useAppState((state) => state.run === run && state.draft.scenario === run.scenario)
+  const isTesting = useAnalysis((state) => state.isTesting)
+  const runs = useRunCount()
+  if (isTesting && runs > 0) return <p className="what-to-set quiet">Testing… {runs} runs</p>
   if (!isCurrent || !changes?.length) return null
   return (
     <section className="what-to-set" aria-labelledby="what-to-set">

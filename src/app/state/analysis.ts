@@ -25,6 +25,10 @@ type AnalysisState = {
 
 export const useAnalysis = create<AnalysisState>()(() => ({ analysis: undefined, isTesting: false, error: undefined }))
 
+/** The runs of the current analysis. It stays 0 in one that ends quickly. */
+export const useRunCount = create<number>()(() => 0)
+const QUICK_MS = 1000
+
 /** Analyzes each new run, and again when other variants are compared. Returns a function that ends this. */
 export function analyzeRuns(): () => void {
   let current = new AbortController()
@@ -42,6 +46,7 @@ export function analyzeRuns(): () => void {
     current = new AbortController()
     const { signal } = current
     useAnalysis.setState({ analysis: undefined, isTesting: true, error: undefined })
+    useRunCount.setState(0)
     setTimeout(() => void analyze(run, comparedIn(run, state.compared), signal), gesture ? GESTURE_PAUSE_MS : 0)
   })
   return () => {
@@ -52,10 +57,16 @@ export function analyzeRuns(): () => void {
 
 async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return
+  const start = performance.now()
+  let runs = 0
   try {
-    const analysis = await performInPool(
+    const analysis = await performWith(
       analysisOf(run, compared, (first) => useAnalysis.setState({ analysis: first })),
-      signal,
+      (trials) => {
+        if (performance.now() - start > QUICK_MS) useRunCount.setState(runs)
+        runs += trials.length
+        return pool.runTrials(trials, signal)
+      },
     )
     useAnalysis.setState({ analysis, isTesting: false })
   } catch (error) {

@@ -10,7 +10,7 @@ export const costIfHigher: Costs = {
   'delivery.timeout.ms': 'Waiting records take up buffer.memory for longer.',
   'max.block.ms': 'The calling thread can block for this long.',
   'default.api.timeout.ms': 'The calling thread can block for this long.',
-  'max.poll.interval.ms': 'A rebalance can wait this long for a consumer that hangs.',
+  'max.poll.interval.ms': 'A hung consumer delays a rebalance this long.',
   'partition.assignment.strategy': 'The switch can take 2 rolling restarts.',
   replicas: 'The topic needs more disk space and replication traffic.',
 }

@@ -68,17 +68,13 @@ class HistoryBuilder implements QuorumHistory {
   readonly outages: Mutable<Outage>[] = []
   readonly voted = new Set<number>()
   busyLoopRow = -1
-  private readonly nodes = new Map<
-    number,
-    { readonly states: Mutable<StateInterval>[]; readonly outages: Mutable<Outage>[] }
-  >()
+  private readonly nodes: { readonly states: Mutable<StateInterval>[]; readonly outages: Mutable<Outage>[] }[] = []
 
   constructor(private readonly trace: Trace) {}
 
   of(node: number) {
-    const known = this.nodes.get(node) ?? { states: [], outages: [] }
-    this.nodes.set(node, known)
-    return known
+    this.nodes[node] ??= { states: [], outages: [] }
+    return this.nodes[node]
   }
 
   row(row: number): void {

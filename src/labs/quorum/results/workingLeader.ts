@@ -26,10 +26,10 @@ import {
  */
 export function isConnectedToMajority(run: QuorumHistory, world: QuorumWorld, leader: number, at: number): boolean {
   const { voters } = world
-  const cuts = cutsOf(world)
+  const cuts = world.cuts.length > 0 ? cutsOf(world) : undefined
   const isCut = (from: number, to: number): boolean =>
     cuts
-      .get(from)
+      ?.get(from)
       ?.get(to)
       ?.some((cut) => cut.at <= at && at < cut.until) ?? false
   const open = voters.filter(

@@ -31,6 +31,7 @@ const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number }
 }
 
 const LONG_AGO = Number.NEGATIVE_INFINITY as Instant
+const OFFSET = word('offset')
 const ZERO = ms(0)
 
 /** The client interface that the updater uses. */
@@ -188,7 +189,7 @@ export class MetadataUpdater {
     const { client } = this
     if (client.behavior.setupTimeout === 'lazy') this.closeLateConnections()
     const { order } = this.metadata
-    const drawn = client.random.draw(now, word('offset'), 0, this.choices, order.length, uniformIntBelow, 0)
+    const drawn = client.random.draw(now, OFFSET, 0, this.choices, order.length, uniformIntBelow, 0)
     const offset = mayBeFirst ? client.scanOffset(drawn, order.length, this) : drawn
     return { choice: leastLoadedNode(client, order, offset, now), offset }
   }
