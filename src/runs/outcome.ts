@@ -58,7 +58,8 @@ function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
 
 /** Runs the same inputs for several lengths. A longer run continues the previous one if the lab allows it. */
 export class Runner {
-  private readonly runs: { readonly simulation: Simulation; entries: number }[] = []
+  /** By variant. A run that is too large to be extended is not kept, because of its memory. */
+  private readonly runs: ({ readonly simulation: Simulation; entries: number } | undefined)[] = []
   private until = Infinity
 
   constructor(
@@ -74,18 +75,21 @@ export class Runner {
     const traces: Trace[] = []
     const events: number[] = []
     for (const [variant, input] of inputs.entries()) {
-      if (until <= this.until || !runs[variant].simulation.continueTo?.(until))
-        runs[variant] = { simulation: engine.begin(input, until, this.endsEarly), entries: 0 }
-      const { simulation } = runs[variant]
+      const shorter = until > this.until ? runs[variant] : undefined
+      const run = shorter?.simulation.continueTo?.(until)
+        ? shorter
+        : { simulation: engine.begin(input, until, this.endsEarly), entries: 0 }
+      const { simulation } = run
       const step = { simulation, variant, until }
       yield step
-      for (; !simulation.advance(ENTRIES_PER_STEP); runs[variant].entries += ENTRIES_PER_STEP) yield step
+      for (; !simulation.advance(ENTRIES_PER_STEP); run.entries += ENTRIES_PER_STEP) yield step
       const { trace } = simulation.finish()
       traces.push(trace)
+      runs[variant] = trace.rows <= MAX_EXTENDED_ROWS ? run : undefined
       // Budgets count a complete run, so that the cases of a test do not depend on how early they end.
       const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)
       // A consumer group does much work that leaves no event, so the entries of the queue count too.
-      events.push(EVENTS_PER_RUN + Math.max(trace.rows, runs[variant].entries) + omitted)
+      events.push(EVENTS_PER_RUN + Math.max(trace.rows, run.entries) + omitted)
     }
     this.until = until
     const readings = traces.map((trace, variant) => engine.measure(trace, inputs[variant]))

@@ -38,7 +38,9 @@ function randomCase(lab, seed) {
   }
   try {
     const plan = planOf(headlessLabs[lab].model, parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
-    return { plan, lengths: [1 + below(20_000), 20_001 + below(50_000), 70_001 + below(100_000)] }
+    // A group has long timeouts, and skips time in a long run.
+    const scale = lab === 'groups' ? pick([1, 1, 8, 30]) : 1
+    return { plan, lengths: [1 + below(20_000), 20_001 + below(50_000), 70_001 + below(scale * 100_000)] }
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
   }

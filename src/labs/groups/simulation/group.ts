@@ -238,7 +238,7 @@ class Group implements GroupContext {
   }
 
   /** The records that have arrived and that no application has processed. */
-  private lag(): number {
+  lag(): number {
     const inBatches = this.consumers.reduce((sum, consumer) => sum + consumer.doneInBatch(), 0)
     const end = logEndAt(this.world, this.now)
     // Fast-forwarding takes an offset beyond the present.

@@ -21,14 +21,14 @@ function canBeSteady(world: GroupWorld): boolean {
 }
 
 /** Calls `end` when all faults are over, and each member has read its partitions and was heard since the last change. */
-export function endWhenSteady(group: SkippableGroup, end: () => void): void {
+export function endWhenSteady(group: SkippableGroup & { lag(): number }, end: () => void): void {
   const { clock, world, coordinator, consumers } = group
   if (!canBeSteady(world)) return
   const faultsEndAt = Math.max(0, ...world.faults.map(({ at, until }) => (until < Infinity ? until : at)))
   const quietTime = longestRoundTripOf(world) + world.recordEvery
   const check = clock.timer(() => {
     check.set(clock.now + world.config.heartbeatInterval)
-    if (clock.scenarioTime <= faultsEndAt || !coordinator.isSteady()) return
+    if (clock.scenarioTime <= faultsEndAt || !coordinator.isSteady() || group.lag() > world.partitions) return
     const isHeard = coordinator.oldestSessionStart() > group.changedAt + quietTime
     if (isHeard && consumers.every((each) => each.isSteady() && each.staleReadAt(coordinator) === Infinity)) end()
   })
