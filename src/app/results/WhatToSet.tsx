@@ -17,7 +17,7 @@ export function WhatToSet({ run, variant }: Props) {
   const isCurrent = useAppState((state) => state.run === run && state.draft.scenario === run.scenario)
   const isTesting = useAnalysis((state) => state.isTesting)
   const runs = useRunCount()
-  if (isTesting && runs > 0) return <p className="what-to-set quiet">Testing… {runs} runs</p>
+  if (isTesting && runs > 0) return <p className="what-to-set quiet">{`Testing… ${runs} runs`}</p>
   if (!isCurrent || !changes?.length) return null
   return (
     <section className="what-to-set" aria-labelledby="what-to-set">

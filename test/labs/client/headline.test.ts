@@ -38,7 +38,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. send() blocks: max.block.ms=60000; chance: a failure in 24 of 34 runs. Chance decides the difference, because the variants have different seeds.',
+    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. send() blocks: max.block.ms=60000; chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',

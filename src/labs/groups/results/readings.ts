@@ -31,7 +31,12 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       subject,
       noun: 'record',
       // With repeated batches, the rate depends on where the run ends.
-      predicate: growth === 0 ? 'keeps up' : isEndless ? 'rebalances again and again' : 'falls behind by # per minute',
+      predicate:
+        growth === 0
+          ? 'keeps up'
+          : isEndless && !isOverloaded(world)
+            ? 'rebalances again and again'
+            : 'falls behind by # per minute',
       figure: growth > 0 ? 'lag grows by # per minute' : 'keeps up',
     },
     unread: gap
