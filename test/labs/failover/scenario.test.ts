@@ -66,6 +66,6 @@ test.each([
     'ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is 40 s.',
   ],
 ])('the remarks on %j', (setup, text) => {
-  const remarks = model.remarks({ scenario: read(setup).scenario, traces: [] }, [{ index: 0, name: '' }])
+  const remarks = model.remarks(runScenario(read(setup).scenario), [{ index: 0, name: '' }])
   expect([...remarks, ...model.coverage(read(setup).scenario, [0])].map(toPlainText).join(' ')).toBe(text)
 })

@@ -36,5 +36,5 @@ test('a group whose ordinary batches remove its consumers again and again falls 
   const scenario = groupWith(workload, { kafka: '4.4', config: { 'group.protocol': 'consumer' } }, [
     { kind: 'start', node: 2, at: '5 min' },
   ])
-  expect(library.run({ ...scenario, until: 14_400_000 }).headline).toMatch(/^The group falls behind/)
+  expect(library.run({ ...scenario, until: 14_400_000 }).headline).toMatch(/^The group rebalances again and again/)
 })
