@@ -86,7 +86,7 @@ export class Runner {
       const { trace } = simulation.finish()
       traces.push(trace)
       runs[variant] = trace.rows <= MAX_EXTENDED_ROWS ? run : undefined
-      // Budgets count a complete run, so that the cases of a test do not depend on how early they end.
+      // Budgets count a complete run, or a faster trial would only lead to more cases. The estimate is rounded down.
       const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)
       // A consumer group does much work that leaves no event, so the entries of the queue count too.
       events.push(EVENTS_PER_RUN + Math.max(trace.rows, run.entries) + omitted)
