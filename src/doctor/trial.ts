@@ -13,9 +13,9 @@ import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../scenario/scenario.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
-import { firstFix } from '../trials/fix.ts'
+import { firstFix, type Goal } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
-import { variantAlone } from '../trials/tester.ts'
+import { trialOf, variantAlone } from '../trials/tester.ts'
 import type { Change, Configuration, Fix, Outcome, Runner, Setup, SmokeResult, SmokeTest } from './check.ts'
 import { CORRECTED, type Measured } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
@@ -119,74 +119,84 @@ export async function runSmokeTest(
   return { ...test.measure(traces[0], scenario, readings[0] as Measured), scenario }
 }
 
+/** `scenario` has only the changed configuration, and `comparison` has both. */
+type Option = {
+  readonly fix: Fix
+  readonly config: Configuration
+  readonly scenario: Scenario
+  readonly comparison: Scenario
+}
+
+type Judged = Pick<Run, 'traces' | 'scenario' | 'readings'>
+
+const withOnly = (scenario: Scenario, n: number): Scenario => ({ ...variantAlone(scenario, n), until: scenario.until })
+
+/** Undefined if the changes do harm, or if Kafka or the lab rejects them. */
+function optionOf(setup: Setup, given: Configuration, changes: readonly Change[], kafka?: string): Option | undefined {
+  const config = { ...withChanges(given, changes), ...(kafka && { kafka }) }
+  if (objectionTo(given, changes) || verdictOf(config).verdict === 'rejected') return undefined
+  const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
+  const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
+  return comparison && { fix, config, comparison, scenario: withOnly(comparison, 1) }
+}
+
 /** Resolves to undefined if the lab cannot simulate the configuration. */
 export async function runTrial<Measure = Measured>(
   config: Configuration,
   run: Runner,
   trial: Trial<Measure>,
 ): Promise<FixResult<Measure> | undefined> {
-  const alone = scenarioOf(trial, { [GIVEN]: config })
-  if (!alone) return undefined
-  const given = await run(alone)
-  const measureOf = ({ traces, scenario, readings }: Run): Measure =>
-    trial.measure ? trial.measure(traces[0], scenario, readings[0] as Measured) : (readings[0] as Measure)
+  const scenario = scenarioOf(trial, { [GIVEN]: config })
+  if (!scenario) return undefined
+  const { candidates, mayReset, upgrades = [], avoids = [], isGood = () => true } = trial
+  const requirements = avoids.map((id) => absenceOf(scenario, id))
+  const measureOf = (run: Judged): Measure =>
+    trial.measure
+      ? trial.measure(run.traces[0], run.scenario, run.readings[0] as Measured)
+      : (run.readings[0] as Measure)
+  const works = (run: Judged, of: Configuration): boolean =>
+    requirements.every((each) => holds(each, run.readings[0][each.id])) && isGood(measureOf(run), of)
+  const given = await run(scenario)
   const before = measureOf(given)
-  const requirements = trial.avoids?.map((id) => absenceOf(alone, id)) ?? []
-  const confirms = ({ scenario }: { readonly scenario: Scenario }) => passes(given.model, scenario, requirements, CASES)
-  // The check has judged its own fault, so what gets worse under that is a cost.
-  const goal = { mayFail: true, confirms } as const
-  const isGood = ({ readings: [readings] }: Run, measure: Measure, of: Configuration): boolean =>
-    requirements.every((each) => holds(each, readings[each.id])) && (trial.isGood?.(measure, of) ?? true)
-  let baseline: Baseline | undefined
-  const attempt = async (changes: readonly Change[], kafka?: string): Promise<FixResult<Measure> | undefined> => {
-    if (objectionTo(config, changes)) return undefined
-    const fixed = { ...withChanges(config, changes), ...(kafka && { kafka }) }
-    const scenario = scenarioOf(trial, { [GIVEN]: config, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: fixed })
-    if (!scenario || verdictOf(fixed).verdict === 'rejected') return undefined
-    const changed = { ...scenario, variants: scenario.variants.slice(1) }
-    const result = await run(changed)
-    const after = measureOf(result)
-    if (!isGood(result, after, fixed)) return undefined
-    const [own, candidate] = [alone, changed].map((each) => ({ ...variantAlone(each, 0), until: each.until }))
-    baseline ??= await performWith(Baseline.of(given.model, own, CASES), run.trials)
-    const found = await performWith(firstFix(baseline, [{ scenario: candidate }], goal), run.trials)
-    if (!found) return undefined
-    const tradeOffs = found.costs.map(({ text }) => text)
-    const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-    return { scenario, before, after, fix: tradeOffs.length > 0 ? { ...fix, tradeOffs } : fix }
+  if (works(given, config)) return { scenario, before }
+
+  const goal: Goal<Option> = {
+    // The check has judged its own fault, so what gets worse under that is a cost.
+    mayFail: true,
+    *screens({ scenario, config }) {
+      const length = { until: given.until, extend: false }
+      const [{ measured }] = yield [trialOf(given.model, { scenario, withTrace: true }, length, Infinity)]
+      const after = measured?.trace && { scenario, traces: [measured.trace], readings: [measured.readings] }
+      return !!after && works(after, config) && (yield* passes(given.model, scenario, requirements, CASES))
+    },
   }
-  const unfixed = { scenario: alone, before }
-  if (isGood(given, before, config)) return unfixed
-  const { candidates, mayReset, upgrades = [] } = trial
-  const resets = Object.keys(config.given)
-    .map((key) => ({ key }))
-    .filter((reset) => mayReset && simulates(trial, reset.key) && !objectionTo(config, [reset]))
-  let result = await findFix(candidates, resets, attempt)
-  for (const kafka of upgrades.filter((each) => compareVersions(each, config.kafka) > 0))
-    result ??= await findFix([[]], resets, (changes) => attempt(changes, kafka))
+  const baseline = await performWith(Baseline.of(given.model, withOnly(scenario, 0), CASES), run.trials)
+  const resets = Object.keys(config.given).filter(
+    (key) => mayReset && simulates(trial, key) && !objectionTo(config, [{ key }]),
+  )
+  for (const kafka of [undefined, ...upgrades.filter((each) => compareVersions(each, config.kafka) > 0)]) {
+    const firstOf = (all: Trial['candidates']) =>
+      performWith(
+        firstFix(
+          baseline,
+          all.flatMap((each) => optionOf(trial, config, each, kafka) ?? []),
+          goal,
+        ),
+        run.trials,
+      )
+    const own = kafka ? [[]] : candidates
+    const plain = await firstOf(own)
+    let found = plain ?? (await firstOf(resets.length > 0 ? [...own, []].map((each) => withResets(each, resets)) : []))
+    if (!found) continue
+    // Only the resets that it needs stay.
+    for (const change of plain ? [] : found.fix.changes.toReversed())
+      found = (await firstOf([found.fix.changes.filter((other) => other !== change)])) ?? found
+    const fix = { ...found.fix, ...(found.costs.length > 0 && { tradeOffs: found.costs.map(({ text }) => text) }) }
+    return { scenario: found.comparison, before, after: measureOf(await run(found.scenario)), fix }
+  }
   const noFix = objectionTo(config, candidates.at(0) ?? [])
-  return result ?? { ...unfixed, ...(noFix && { noFix }) }
+  return { scenario, before, ...(noFix && { noFix }) }
 }
 
-/** The result of the first candidate that helps alone, or else together with as few of `resets` as it needs. */
-async function findFix<Result>(
-  candidates: readonly (readonly Change[])[],
-  resets: readonly Change[],
-  attempt: (changes: readonly Change[]) => Promise<Result | undefined>,
-): Promise<Result | undefined> {
-  let result: Result | undefined
-  for (const changes of candidates) result ??= await attempt(changes)
-  if (result || resets.length === 0) return result
-  for (const candidate of [...candidates, []]) {
-    let changes = [...candidate, ...resets.filter(({ key }) => !candidate.some((change) => change.key === key))]
-    result = await attempt(changes)
-    if (!result) continue
-    for (const change of [...changes].reverse()) {
-      const fewer = changes.filter((other) => other !== change)
-      const smaller = await attempt(fewer)
-      if (smaller) [changes, result] = [fewer, smaller]
-    }
-    break
-  }
-  return result
-}
+const withResets = (changes: readonly Change[], keys: readonly string[]): Change[] =>
+  changes.concat(keys.flatMap((key) => (changes.some((each) => each.key === key) ? [] : { key })))
