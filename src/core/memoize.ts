@@ -5,15 +5,27 @@
 export function memoize<Key extends object, Others extends unknown[], Result>(
   compute: (key: Key, ...others: Others) => Result,
 ): (key: Key, ...others: Others) => Result {
-  const known = new WeakMap<Key, Result>()
+  const shared = new WeakMap<object, unknown>()
   return (key, ...others) => {
-    const found = known.get(key)
-    if (found !== undefined || known.has(key)) return found as Result
+    const own = (key as { [RESULTS]?: Map<object, unknown> })[RESULTS]
+    const known = own ?? shared
+    const id = own ? compute : key
+    const found = known.get(id)
+    if (found !== undefined || known.has(id)) return found as Result
     const result = compute(key, ...others)
-    known.set(key, result)
+    known.set(id, result)
     return result
   }
 }
+
+const RESULTS = Symbol('results')
+
+/**
+ * Lets a short-lived object hold its own memoized results. In a WeakMap, they would survive V8's minor collections.
+ * A copy or a message does not have them.
+ */
+export const withOwnResults = <Key extends object>(key: Key): Key =>
+  Object.defineProperty(key, RESULTS, { value: new Map() })
 
 const MAX_VALUES = 1000
 

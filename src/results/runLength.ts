@@ -3,7 +3,7 @@
 import type { Readings } from '../core/measure.ts'
 import { formatDuration, formatPreciseDuration } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
-import type { Measured } from '../runs/outcome.ts'
+import type { Measured } from '../runs/laterOutcome.ts'
 import { isSettled } from '../runs/outcome.ts'
 import { faultsEndOf } from '../scenario/compile.ts'
 import { limits } from '../scenario/scenario.ts'

@@ -2,10 +2,13 @@
 
 import type { Progress, Reading, Readings } from '../core/measure.ts'
 
-type Measured = {
+/** What is measured in runs of one length. Lists have one entry per variant. */
+export type Measured = {
   readonly until: number
   readonly readings: readonly Readings[]
   readonly progress: readonly Progress[]
+  /** The work that each run took, as a number of events. It does not depend on the machine. */
+  readonly events: readonly number[]
 }
 
 /** A count that a longer run multiplies by this keeps growing. */

@@ -2,21 +2,12 @@
 // alone, never on the clock.
 
 import type { Simulation } from '../core/engine/simulation.ts'
-import type { Progress, Readings } from '../core/measure.ts'
+import type { Progress } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { LabEngine, RunInput } from '../labs/engine.ts'
 import type { Plan } from '../scenario/compile.ts'
 import { limits } from '../scenario/scenario.ts'
-import { withLaterOutcome } from './laterOutcome.ts'
-
-/** What is measured in runs of one length. Lists have one entry per variant. */
-export type Measured = {
-  readonly until: number
-  readonly readings: readonly Readings[]
-  readonly progress: readonly Progress[]
-  /** The work that each run took, as a number of events. It does not depend on the machine. */
-  readonly events: readonly number[]
-}
+import { type Measured, withLaterOutcome } from './laterOutcome.ts'
 
 export type Attempt = Measured & { readonly traces: readonly Trace[] }
 

@@ -2,6 +2,7 @@
 // allocating a new one would take longer than a short run.
 
 import { FNV_START, fnvBytes, fnvText } from '../fnv.ts'
+import { memoize, withOwnResults } from '../memoize.ts'
 import { CHUNK_SIZE, type Chunk, type RunEndReason, SLOT_MASK, type Subject, type Trace } from './trace.ts'
 import { words } from './words.ts'
 
@@ -181,7 +182,7 @@ export class TraceWriter {
     const chunks = [...pages, this.page].map((page) => page.chunk())
     const pool = [...pools, this.pool]
     const trace: Omit<Trace, 'digest'> = { lab: this.lab, rows, chunks, pool, fields, subjects, until, ended }
-    return Object.defineProperty(trace, 'digest', lazyDigest) as Trace
+    return Object.defineProperty(withOwnResults(trace), 'digest', lazyDigest) as Trace
   }
 
   /** Goes on after `finish`. The trace that it returned does not change. */
@@ -195,7 +196,7 @@ export class TraceWriter {
   }
 }
 
-const digests = new WeakMap<Trace, number>()
+const knownDigestOf = memoize(digestOf)
 
 /**
  * Hashing takes about as long as simulating, and a run for measures needs no digest. The property is enumerable, so a
@@ -204,9 +205,7 @@ const digests = new WeakMap<Trace, number>()
 const lazyDigest = {
   enumerable: true,
   get(this: Trace): number {
-    const digest = digests.get(this) ?? digestOf(this)
-    digests.set(this, digest)
-    return digest
+    return knownDigestOf(this)
   },
 }
 

@@ -1,5 +1,6 @@
 // Reduces a run to the facts that the reason is about.
 
+import { memoize } from '../../../../core/memoize.ts'
 import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { endOf, limits, type Scenario } from '../../../../scenario/scenario.ts'
@@ -24,18 +25,13 @@ export type Outcome = {
   readonly calls: readonly BlockingCall[]
 }
 
-const cache = new WeakMap<Trace, Outcome>()
+export const outcomeOf = (scenario: Scenario, trace: Trace): Outcome => knownOutcomeOf(trace, scenario)
 
-export function outcomeOf(scenario: Scenario, trace: Trace): Outcome {
-  const known = cache.get(trace)
-  if (known) return known
+const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): Outcome => {
   const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const found = call ? callOutcome(trace, call) : producerOutcome(trace)
-  const outcome: Outcome =
-    trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
-  cache.set(trace, outcome)
-  return outcome
-}
+  return trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
+})
 
 /** Whether the application has made all its calls, and all have ended. */
 function isComplete(
