@@ -11,7 +11,8 @@ import type { Input } from '../scenario/inputs/input.ts'
 import { parseInput } from '../scenario/inputs/input.ts'
 import { inputsOf } from '../scenario/inputs/inputs.ts'
 import { settingInput } from '../scenario/inputs/settings.ts'
-import { limits, type Scenario } from '../scenario/scenario.ts'
+import { limits } from '../scenario/limits.ts'
+import { type Scenario } from '../scenario/scenario.ts'
 import { faultsOf } from '../trials/faults.ts'
 
 export type Change = {

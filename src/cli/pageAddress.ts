@@ -1,7 +1,7 @@
 // The address of the page in the links that commands print.
 
+import { limits } from '../scenario/limits.ts'
 import { ADDRESS_RULE, isLocalAddress, parseAddress } from '../scenario/link/address.ts'
-import { limits } from '../scenario/scenario.ts'
 import { InputError } from './command.ts'
 import { addressAt, DEFAULT_PORT } from './server.ts'
 

@@ -3,7 +3,7 @@
 import { createReadStream } from 'node:fs'
 import { textOfStart } from '../export/reopen.ts'
 import { textOfFile, utf16Of } from '../scenario/file.ts'
-import { limits } from '../scenario/scenario.ts'
+import { limits } from '../scenario/limits.ts'
 import { InputError, systemCodeOf, type Terminal } from './command.ts'
 
 /** Enough for a list of many thousand scenarios. */

@@ -3,10 +3,11 @@
 import { matchWord } from '../core/text/spelling.ts'
 import { labOf } from '../labs/index.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
+import { seedField, untilField } from '../scenario/declared/world.ts'
 import { setMeasure, setSeed, setUntil, setVariantWorld } from '../scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../scenario/findPreset.ts'
-import { parseField } from '../scenario/parse/fields.ts'
+import { parseField } from '../scenario/parse/bounds.ts'
 import type { parse } from '../scenario/parse/parse.ts'
 import { describeProblem, Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -64,7 +65,7 @@ export function withOptions(
 }
 
 function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
-  const seed = reader.take(parseField('seed', text, '--seed')) ?? scenario.seed
+  const seed = reader.take(parseField(seedField.bounds, text, '--seed')) ?? scenario.seed
   return scenario.variants.reduce(
     (after, _, index) => setVariantWorld(after, index, { seed: undefined }),
     setSeed(scenario, seed),
@@ -79,7 +80,7 @@ function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
       'Remove this option.',
     )
   if (text.trim().toLowerCase() === 'auto') return setUntil(scenario, 'auto')
-  return setUntil(scenario, reader.take(parseField('until', text, '--until')) ?? scenario.until)
+  return setUntil(scenario, reader.take(parseField(untilField.bounds, text, '--until')) ?? scenario.until)
 }
 
 function withMeasure(scenario: Scenario, text: string, reader: Reader): Scenario {

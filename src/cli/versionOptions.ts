@@ -4,9 +4,10 @@ import { withKernelRelease } from '../kafka/kernel/edit.ts'
 import { labOf } from '../labs/index.ts'
 import { comparedVariant } from '../scenario/edit/compareRelease.ts'
 import { setVariantWorld, setWorld } from '../scenario/edit/edit.ts'
+import { limits } from '../scenario/limits.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import { parseKafkaVersion, parseKernelVersion } from '../scenario/parse/versions.ts'
-import { limits, type Scenario } from '../scenario/scenario.ts'
+import { type Scenario } from '../scenario/scenario.ts'
 
 /** Replaces the variants with one per Kafka version. */
 export function withReleases({ view: _, ...scenario }: Scenario, texts: readonly string[], reader: Reader): Scenario {

@@ -1,6 +1,6 @@
 // The usual causes of Kafka's timeouts: how to confirm each on a real cluster, and the faults that simulate it.
 
-import { DEFAULT_IDLE_LIMIT } from '../scenario/faults.ts'
+import { DEFAULT_IDLE_LIMIT } from '../models/client/faults.ts'
 
 /** The times of a run, in ms. */
 export type Times = {

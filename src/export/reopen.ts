@@ -3,10 +3,10 @@
 
 import { formatNumber } from '../core/text/number.ts'
 import { type FileRead, fromFile, fromValue, textOfFile } from '../scenario/file.ts'
+import { limits } from '../scenario/limits.ts'
 import { checkIn } from '../scenario/link/check.ts'
 import { decode } from '../scenario/link/link.ts'
 import { isObject } from '../scenario/parse/reader.ts'
-import { limits } from '../scenario/scenario.ts'
 import { SCENARIO_ID } from './htmlIds.ts'
 
 export type ExportRead = FileRead & { readonly check?: string | undefined }

@@ -1,9 +1,9 @@
 // A short digest of a run's results, for links and exported files. No wording goes into it.
 
 import type { Run } from '../results/run.ts'
+import { limits } from '../scenario/limits.ts'
 import { formatCheck, shortHash } from '../scenario/link/check.ts'
 import { encode } from '../scenario/link/link.ts'
-import { limits } from '../scenario/scenario.ts'
 import { corrections } from './corrections.ts'
 
 const EVENTS_LENGTH = 3

@@ -4,12 +4,13 @@
 import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
 import type { Release } from '../kafka/releases.ts'
-import type { Component, Value } from '../kafka/settings/types.ts'
+import type { Component } from '../kafka/settings/types.ts'
+import type { Node, NodesField } from '../scenario/declared/nodes.ts'
 import type { FaultKinds } from '../scenario/faultKind.ts'
+import type { RecordField } from '../scenario/fields/records.ts'
 import type { Input } from '../scenario/inputs/input.ts'
-import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
-import type { Node, Scenario, Variant, Workload } from '../scenario/scenario.ts'
+import type { Scenario, Variant, Workload } from '../scenario/scenario.ts'
 
 export type Lab = {
   /** Its name in scenarios and links. */
@@ -22,8 +23,11 @@ export type Lab = {
   readonly world: 'all' | 'nodes' | 'none'
   /** Its term for a host. */
   readonly host: 'broker' | 'node' | 'consumer'
-  /** The most hosts, if that differs from `limits.nodes`. */
-  readonly maxNodes?: number
+  /** The declarations of its own parts of a world. */
+  readonly nodes: NodesField
+  readonly workload: RecordField<Workload>
+  /** Updates a workload after nodes were removed. `moved` maps an old node index to the new one. */
+  withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
   /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
   readonly releases: readonly Release[]
   /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
@@ -52,7 +56,6 @@ export type Lab = {
   readonly blank: Scenario
   /** The lab that its scenarios can be converted to. */
   readonly sibling?: string
-  readonly format: LabFormat
   /** For a lab that counts steps instead of time. */
   readonly steps?: {
     /** The last instant of the run in ms. */
@@ -62,23 +65,6 @@ export type Lab = {
     /** What each step does, in a few words for the axis: `A crashes`. The first entry is step 1. */
     labels(scenario: Scenario): readonly string[]
   }
-}
-
-/** Reads and writes the lab's own part of a file or link. Stored data depends on it, so it is written by hand. */
-export type LabFormat = {
-  /** The n-th node (1-based) with default values. */
-  freshNode(n: number): Node
-  /**
-   * These parse the nodes and the workload from untrusted input, and report problems to `reader`. If they access the
-   * input only through `reader`, files get defaults, any letter case and typed numbers.
-   */
-  readNodes(input: unknown, path: string, reader: Reader): readonly Node[]
-  readWorkload(input: unknown, path: string, nodes: readonly Node[], reader: Reader): Workload | undefined
-  /** These write a workload as link parameters and read it back. `named` is the text after the kind, as in `leader,2`. */
-  putWorkload(workload: Workload, put: (key: string, value: Value | undefined) => void): void
-  takeWorkload(kind: string, named: string | undefined, take: (key: string) => string | undefined): object
-  /** Updates a workload after nodes were removed. `moved` maps an old node index to the new one. */
-  withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
 }
 
 export type BehaviorSwitch<Value = string | boolean> = {

@@ -7,8 +7,8 @@ import type { LabModel } from './model.ts'
 
 export type LabPage = {
   readonly model: LabModel
-  /** The lab's part of "All settings". It may be lazy. */
-  readonly World: ComponentType
+  /** The lab's part of "All settings", if it needs more than a row for each input. It may be lazy. */
+  readonly World?: ComponentType
   /** What formulas say about the settings alone, without a run. */
   readonly Checks?: ComponentType
   /** By the id of an input: adds to its row in the scenario panel, or replaces it. `children` is the usual row. */

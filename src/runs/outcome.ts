@@ -6,7 +6,7 @@ import type { Progress } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { LabEngine, RunInput } from '../labs/engine.ts'
 import type { Plan } from '../scenario/compile.ts'
-import { limits } from '../scenario/scenario.ts'
+import { limits } from '../scenario/limits.ts'
 import { type Measured, withLaterOutcome } from './laterOutcome.ts'
 
 export type Attempt = Measured & { readonly traces: readonly Trace[] }

@@ -4,7 +4,7 @@ import { releaseName } from '../kafka/releases.ts'
 import { renameOutdatedVariants } from './edit/variantNames.ts'
 import { relatedPresets, sameWorld } from './findPreset.ts'
 import { presetFormerlyTitled, variantFormerlyNamed } from './formerWording.ts'
-import { stringFieldIn } from './parse/optional.ts'
+import { stringFieldIn } from './parse/reader.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario, Variant } from './scenario.ts'
 

@@ -1,10 +1,18 @@
 // The kind-specific fields of faults, as each lab declares them. Used by the parser, edits, links and forms.
 
+import { memoize } from '../core/memoize.ts'
 import { labOf, labs } from '../labs/index.ts'
+import type { Lab } from '../labs/lab.ts'
+import type { Node } from './declared/nodes.ts'
 import type { FaultKindRecord, FaultWording } from './faultKind.ts'
-import type { Fault, FaultFieldName } from './faults.ts'
-import { faultFields } from './faults.ts'
-import type { Node } from './scenario.ts'
+import type { Fault } from './faults.ts'
+import { faultAddressField, faultTimes } from './faults.ts'
+import type { FieldSet, FieldValues } from './fields/field.ts'
+import { required } from './fields/field.ts'
+import { mapFields, storedValues } from './fields/fieldSet.ts'
+import { choice, flag, index } from './fields/scalars.ts'
+import { limits } from './limits.ts'
+import { Reader } from './parse/reader.ts'
 
 type InLab = { readonly lab: string }
 
@@ -18,20 +26,31 @@ export const faultKindOf = (inLab: InLab, kind: string): FaultKindRecord => labO
 export const faultLabel = (kind: string): string =>
   labs.find(({ faults }) => Object.hasOwn(faults, kind))?.faults[kind].label ?? kind
 
-/** The message types that a `lose message` fault can drop in a lab. */
-export const losableMessagesIn = (inLab: InLab): readonly string[] =>
-  Object.values(labOf(inLab).faults)
-    .flatMap(({ fields = [] }) => fields)
-    .flatMap((field) => (field.name === 'message' && 'choices' in field ? field.choices : []))
-    .map(([message]) => String(message))
+/** How many nodes a fault can name. A lab with fewer nodes keeps the faults of the others. */
+export const nodeLimitOf = ({ nodes }: Lab): number => Math.max(nodes.max, limits.nodes)
+
+const fieldSetsOf = memoize((lab: Lab): Map<unknown, FieldSet> => {
+  const kinds = Object.keys(lab.faults)
+  const help = `The index of the ${lab.host}. The first is 0.`
+  const node = required(index({ name: 'The node of a fault', help, max: nodeLimitOf(lab) - 1 }))
+  const setOf = ({ isMomentary, wording, fields }: Partial<FaultKindRecord>): FieldSet => ({
+    ...(isMomentary ? { at: faultTimes.at } : faultTimes),
+    kind: required(choice(kinds)),
+    node: wording?.target ? { ...node, read: () => 0 } : node,
+    ...(lab.host === 'broker' && { address: faultAddressField }),
+    ...fields,
+    on: flag({ help: 'Whether the fault is enabled. A variant can override this.', default: true }),
+  })
+  const all = setOf({ fields: Object.assign({}, ...kinds.map((kind) => lab.faults[kind].fields)) })
+  return new Map<unknown, FieldSet>(kinds.map((kind) => [kind, setOf(lab.faults[kind])])).set(undefined, all)
+})
+
+/** All fields of a fault of this kind. Without a known kind, those of all kinds in the lab. */
+export const faultFieldsOf = (lab: Lab, kind?: unknown): FieldSet => fieldSetsOf(lab).get(kind) ?? faultFieldsOf(lab)
 
 /** The kinds that have a field. */
-export const faultKindsWith = (inLab: InLab, field: FaultFieldName): readonly string[] =>
-  faultKindsIn(inLab).filter((kind) => hasField(inLab, kind, field))
-
-/** Whether a fault kind has the field. */
-export const hasField = (inLab: InLab, kind: string, field: FaultFieldName): boolean =>
-  labOf(inLab).faults[kind]?.fields?.some(({ name }) => name === field) ?? false
+export const faultKindsWith = (lab: Lab, field: string): readonly string[] =>
+  Object.keys(lab.faults).filter((kind) => field in faultFieldsOf(lab, kind))
 
 /** False for a kind that is instantaneous and has no end time. */
 export const faultHasDuration = (inLab: InLab, kind: string): boolean => !labOf(inLab).faults[kind]?.isMomentary
@@ -50,19 +69,21 @@ export function faultSubject({ kind, node }: Fault, nodes: readonly Node[], lab:
   return target ? `the ${target}` : hostName(node, nodes, lab)
 }
 
-/** The fault with only the fields of its kind, in canonical order. */
-export function withApplicableFields(inLab: InLab, fault: Fault): Fault {
-  const { at, until, kind, node, address, on, ...own } = fault
-  const kept = faultFields
-    .filter((field) => own[field] !== undefined && hasField(inLab, kind, field))
-    .map((field) => [field, own[field]])
-  return {
-    at,
-    ...(until !== undefined && faultHasDuration(inLab, kind) && { until }),
-    kind,
-    node: faultWordingOf(inLab, kind)?.target ? 0 : node,
-    ...(address !== undefined && { address }),
-    ...(Object.fromEntries(kept) as Pick<Fault, FaultFieldName>),
-    on,
-  }
+/**
+ * Makes a fault valid, for example after a drag: integers within bounds, the end after the start, and only the fields
+ * of its kind that fit the others.
+ */
+export function normalizeFault(lab: Lab, fault: Fault): Fault {
+  const whole = (n: number, least: number, most: number): number => Math.max(least, Math.min(most, Math.round(n) || 0))
+  const at = whole(fault.at, 0, limits.untilMs - 1)
+  const siblings: FieldValues = { ...fault, at, node: lab.faults[fault.kind]?.wording?.target ? 0 : fault.node }
+  const place = { reader: new Reader(), path: '', siblings }
+  const fields = faultFieldsOf(lab, fault.kind)
+  const values = mapFields(fields, ({ bounds, check }, name) => {
+    const given = siblings[name]
+    if (given === undefined) return undefined
+    const value = bounds ? whole(Number(given), name === 'until' ? at + 1 : bounds.min, bounds.max) : given
+    return check ? check(value, place) : value
+  })
+  return storedValues(fields, values) as unknown as Fault
 }

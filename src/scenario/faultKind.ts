@@ -1,9 +1,9 @@
 // How a lab declares a kind of fault. The parser, the form, the inputs and all descriptions are built from it.
 
 import { formatDuration } from '../core/text/duration.ts'
-import type { Fault, FaultFieldName } from './faults.ts'
+import type { Fault } from './faults.ts'
 import { DEFAULT_EXTRA_LATENCY } from './faults.ts'
-import type { FieldName } from './parse/fields.ts'
+import type { FieldSet } from './fields/field.ts'
 
 export type FaultKindRecord = {
   /** What it does, as a verb phrase that follows its host: `drops all packets`. */
@@ -13,8 +13,8 @@ export type FaultKindRecord = {
   /** More about how it is simulated, and what is left out. */
   readonly modeled?: string
   readonly leavesOut?: string
-  /** Its fields other than the node and the times, in the order of the form. */
-  readonly fields?: readonly FaultField[]
+  /** Its fields other than the node and the times, in their stored order. */
+  readonly fields?: FieldSet
   /** These fields in a few words. They follow the label. Those of a broker or consumer are put in parentheses. */
   details?(fault: Fault): string | undefined
   /** It has no end time. */
@@ -36,34 +36,6 @@ export type FaultWording = {
   /** What happens and when: `crashes at 6 s and restarts at 9 s`. `format` takes ms. */
   phrase(fault: Fault, format: (time: number) => string): string
 }
-
-/** A stored value and its label. Undefined stands for a field that is left out. */
-export type FaultChoice = readonly [value: string | boolean | undefined, label: string]
-
-export type FaultField = {
-  readonly name: FaultFieldName
-  readonly label: string
-  /** The value that applies if the field is left out. */
-  readonly usual?: string | number
-  /** False if another field makes it meaningless. */
-  appliesTo?(fault: Fault): boolean
-} & (
-  | { readonly choices: readonly FaultChoice[] }
-  | { readonly bounds: FieldName; readonly placeholder?: string }
-  /** One of the other nodes, or all of them. */
-  | { readonly isNode: true }
-)
-
-export const asChoices = (values: readonly string[], labelOf = (value: string): string => value): FaultChoice[] =>
-  values.map((value) => [value, labelOf(value)])
-
-export const extraLatency: FaultField = {
-  name: 'slower',
-  label: 'Extra latency, one way',
-  bounds: 'slower',
-  usual: DEFAULT_EXTRA_LATENCY,
-}
-export const messageNumber: FaultField = { name: 'nth', label: 'Message number', bounds: 'nth', usual: 1 }
 
 /** `+100 ms`. */
 export const formatExtraLatency = ({ slower = DEFAULT_EXTRA_LATENCY }: Fault): string => `+${formatDuration(slower)}`

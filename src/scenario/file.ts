@@ -7,9 +7,10 @@ import { labNames, labOfInput, workloadKinds } from '../labs/index.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
+import { limits } from './limits.ts'
 import { parse } from './parse/parse.ts'
 import { formatChoices, isObject } from './parse/reader.ts'
-import { limits, type Scenario } from './scenario.ts'
+import { type Scenario } from './scenario.ts'
 
 export { toFile } from './file/write.ts'
 

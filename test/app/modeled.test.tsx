@@ -10,7 +10,7 @@ import { capitalize } from '../../src/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../src/kafka/settings/form.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
-import { workloadTexts } from '../../src/labs/client/scenario/applicationTexts.ts'
+import { workloadHelp, workloadLabels } from '../../src/labs/client/scenario/applicationTexts.ts'
 import { labs } from '../../src/labs/index.ts'
 import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { quorumFaults } from '../../src/labs/quorum/faults.ts'
@@ -68,8 +68,8 @@ describe('the dialog describes', () => {
   test('every workload, with its label from the form', () => {
     const said = facts()
     expect(said.get('Connects to a broker, its leader')).toMatch(/the leader of its partition/)
-    for (const { choice, help } of Object.values(workloadTexts))
-      expect(said.get(capitalize(choice('a broker')))).toBe(help)
+    for (const [kind, labelOf] of Object.entries(workloadLabels))
+      expect(said.get(capitalize(labelOf('a broker')))).toBe(workloadHelp(kind))
   })
 
   test('every behavior switch', () => {

@@ -7,7 +7,7 @@ import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.t
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
 import { labOf, labs } from '../../src/labs/index.ts'
-import type { View } from '../../src/scenario/scenario.ts'
+import type { View } from '../../src/scenario/declared/view.ts'
 import { openLab, shown } from '../support/page.ts'
 
 const views: readonly (View | undefined)[] = [

@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { limits, type Scenario } from '../../src/scenario/scenario.ts'
+import { limits } from '../../src/scenario/limits.ts'
+import { type Scenario } from '../../src/scenario/scenario.ts'
 import { presetScenario } from '../support/run.ts'
 import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
 import { linkTo } from './link.ts'

@@ -9,7 +9,7 @@ import { readExport, readFileStart } from '../../src/export/reopen.ts'
 import { version } from '../../src/export/version.ts'
 import { labOf, labs } from '../../src/labs/index.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
-import { limits } from '../../src/scenario/scenario.ts'
+import { limits } from '../../src/scenario/limits.ts'
 import { command } from '../support/command.ts'
 
 const SAME = 'Same results as when the file was made.'

@@ -15,7 +15,7 @@ import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { parse } from '../../src/library/index.ts'
 import { setNodeCount } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
-import { limits } from '../../src/scenario/scenario.ts'
+import { limits } from '../../src/scenario/limits.ts'
 import { runOf } from '../support/run.ts'
 
 function clusterOf(scenario, variant = 0) {

@@ -7,9 +7,9 @@ import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { labs } from '../../src/labs/index.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
 import { fromValue } from '../../src/scenario/file.ts'
+import { limits } from '../../src/scenario/limits.ts'
 import { checkIn, formatCheck } from '../../src/scenario/link/check.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
-import { limits } from '../../src/scenario/scenario.ts'
 import { runOf, tracesOf } from '../support/run.ts'
 
 const { scenario } = defaultPreset

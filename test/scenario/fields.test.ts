@@ -1,19 +1,40 @@
 import { describe, expect, test } from 'vitest'
 import { formatFieldDuration, formatFieldValue } from '../../src/app/controls/values.ts'
 import type { Config, Value } from '../../src/kafka/settings/types.ts'
-import { type FieldName, fieldBounds, parseField } from '../../src/scenario/parse/fields.ts'
+import { labs } from '../../src/labs/index.ts'
+import { connectTimeoutField, sysctlFields, wheelFields } from '../../src/scenario/declared/kernel.ts'
+import { brokerFields } from '../../src/scenario/declared/nodes.ts'
+import { faultFieldsOf } from '../../src/scenario/faultFields.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+import { inputsOf } from '../../src/scenario/inputs/inputs.ts'
+import { parseField } from '../../src/scenario/parse/bounds.ts'
 import { parseSetting } from '../../src/scenario/parse/settingValues.ts'
 
+const declared = Object.assign(
+  {},
+  sysctlFields,
+  wheelFields,
+  brokerFields,
+  { connectTimeoutField },
+  ...labs.map((lab) => faultFieldsOf(lab)),
+)
+const inputs = allPresets.toReversed().flatMap(({ scenario }) => inputsOf(scenario).filter(({ keyIn }) => !keyIn))
+const fieldBounds = Object.fromEntries(
+  [...Object.entries(declared), ...inputs.map((input) => [input.id.replace(/\d+/g, 'N'), input])].flatMap(
+    ([id, { bounds }]) => (bounds ? [[id, bounds]] : []),
+  ),
+)
+
 describe('parsing a cluster or network field', () => {
-  test.each<[string, FieldName, string, number]>([
+  test.each<[string, string, string, number]>([
     ['digits', 'latency', '25', 25],
     ['blanks around them', 'latency', ' 25 ', 25],
     ['a plus sign, as Java reads it', 'latency', '+25', 25],
     ['a latency of 0', 'latency', '0', 0],
     ['a whole day', 'until', '86400000', 86_400_000],
-  ])('%s', (_, field, text, value) => expect(parseField(field, text)).toEqual({ value }))
+  ])('%s', (_, field, text, value) => expect(parseField(fieldBounds[field], text)).toEqual({ value }))
 
-  test.each<[string, FieldName, string, RegExp, RegExp]>([
+  test.each<[string, string, string, RegExp, RegExp]>([
     ['empty', 'latency', '', /The latency is empty/, /Use a whole number/],
     ['blank', 'latency', '   ', /empty/, /Use a whole number/],
     ['a word', 'latency', 'slow', /must be a number/, /Use a whole number/],
@@ -29,23 +50,23 @@ describe('parsing a cluster or network field', () => {
     ['twenty-one brokers', 'nodes', '21', /at most 20/, /from 1 to 20/],
     ['no retransmission', 'synRetries', '0', /at least 1/, /from 1 to 127/],
   ])('%s', (_, field, text, what, hint) => {
-    const parsed = parseField(field, text, 'some.path')
+    const parsed = parseField(fieldBounds[field], text, 'some.path')
     expect(parsed).toMatchObject({
       problem: { path: 'some.path', what: expect.stringMatching(what), hint: expect.stringMatching(hint) },
     })
   })
 })
 
-test.each(Object.keys(fieldBounds) as FieldName[])('%s reads what it shows, and only its own unit', (field) => {
+test.each(Object.keys(fieldBounds))('%s reads what it shows, and only its own unit', (field) => {
   const { min, max, unit } = fieldBounds[field]
   for (const value of [min, max]) {
-    expect(parseField(field, formatFieldValue(value))).toEqual({ value })
-    expect(parseField(field, formatFieldDuration(value))).toEqual(
+    expect(parseField(fieldBounds[field], formatFieldValue(value))).toEqual({ value })
+    expect(parseField(fieldBounds[field], formatFieldDuration(value))).toEqual(
       unit === 'ms' ? { value } : { problem: expect.anything() },
     )
   }
   for (const text of ['1.500', '1,5'])
-    expect(parseField(field, text)).toHaveProperty('problem.what', expect.stringContaining('ambiguous'))
+    expect(parseField(fieldBounds[field], text)).toHaveProperty('problem.what', expect.stringContaining('ambiguous'))
 })
 
 const SETUP = 'socket.connection.setup.timeout.ms'

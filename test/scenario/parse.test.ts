@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../src/core/problem.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { limits } from '../../src/scenario/limits.ts'
 import { parse, salvage } from '../../src/scenario/parse/parse.ts'
 import { describeProblem } from '../../src/scenario/parse/reader.ts'
-import { limits } from '../../src/scenario/scenario.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
@@ -63,7 +63,7 @@ describe('an error is reported with its path', () => {
     ['an address above the limit', (s) => (s.world.faults[0].address = 17), 'world.faults.0.address', /at most 16/],
     ['too many faults', (s) => (s.world.faults = Array(201).fill(s.world.faults[0])), 'world.faults', /too many faults \(201\)/],
     ['a leader that is not there', (s) => (s.world.workload = { kind: 'leader', node: 9 }), 'world.workload.node', /Broker 10 .* does not exist/],
-    ['a broker for send()', (s) => (s.world.workload = { kind: 'send', node: 0 }), 'world.workload.node', /Only the workloads "leader" and "busy"/],
+    ['a broker for send()', (s) => (s.world.workload = { kind: 'send', node: 0 }), 'world.workload.node', /only to "leader" or "busy"/],
     ['a busy broker that is not there', (s) => (s.world.workload = { kind: 'busy', node: 3 }), 'world.workload.node', /Broker 4 .* does not exist/],
     ['a busy broker that is no bootstrap server', (s) => Object.assign(s.world, { workload: { kind: 'busy', node: 1 }, nodes: s.world.nodes.map((n: Any, i: number) => ({ ...n, bootstrap: i !== 1 })) }), 'world.workload.node', /broker 2 .* not a bootstrap server/],
     ['a leader without a broker', (s) => (s.world.workload = { kind: 'leader' }), 'world.workload.node', /missing/],
@@ -157,7 +157,7 @@ describe('producer workloads', () => {
     ['too many calls', (s) => (s.world.workload.calls = Array(201).fill({ at: 0, what: 'flush' })), 'world.workload.calls', /too many calls \(201\)/],
     ['an unknown call', (s) => (s.world.workload.calls[0].what = 'poll'), 'world.workload.calls.0.what', /" is not known/],
     ['a negative call time', (s) => (s.world.workload.calls[0].at = -1), 'world.workload.calls.0.at', /negative/],
-    ['a flush() of a partition', (s) => (s.world.workload.calls[0] = { at: 0, what: 'flush', partition: 1 }), 'world.workload.calls.0.partition', /flush\(\) does not have this field/],
+    ['a flush() of a partition', (s) => (s.world.workload.calls[0] = { at: 0, what: 'flush', partition: 1 }), 'world.workload.calls.0.partition', /only to "send"/],
     ['too many records', (s) => (s.world.workload.calls[0].count = 10_001), 'world.workload.calls.0.count', /at most 10000/],
     ['a negative close() timeout', (s) => (s.world.workload.calls[0] = { at: 0, what: 'close', timeout: -5 }), 'world.workload.calls.0.timeout', /negative/],
     ['records in the Connections lab', (s) => (s.lab = 'client'), 'world.workload.kind', /"client" lab has no workload of kind "produce"/],

@@ -5,14 +5,14 @@ import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { components } from '../../src/kafka/settings/types.ts'
 import { labs } from '../../src/labs/index.ts'
-import { labSchemas } from '../../src/labs/schemas.ts'
+import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { scenarioSchema } from '../../src/scenario/schema/scenario.ts'
 import { corpus } from '../support/corpus.ts'
 import { headlineTextsOf } from '../support/results.ts'
 
-const schemaText = `${JSON.stringify(scenarioSchema(labSchemas), null, 2)}\n`
+const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts), null, 2)}\n`
 const ajv = new Ajv({
   allErrors: true,
   strictTypes: true,

@@ -34,7 +34,9 @@ const LONG_VALUE_LENGTH = 10
 
 /** The number in a text with any unit, or NaN. The field's owner checks whether the unit fits. */
 function typedNumber(text: string): number {
-  const readings = (['ms', 'bytes'] as const).map((unit) => parseTypedNumber(text, { unit, name: '' }))
+  const readings = (['ms', 'bytes'] as const).map((unit) =>
+    parseTypedNumber(text, { unit, name: '', isInterval: true }),
+  )
   return readings.find((reading) => 'value' in reading)?.value ?? Number.NaN
 }
 

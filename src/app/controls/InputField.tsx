@@ -15,6 +15,7 @@ type Props = {
   readonly placeholder?: string
   /** Shows a duration as a number of ms, with the unit beside it. */
   readonly isPlain?: boolean
+  readonly isChanged?: boolean
   /** The id of the element that shows its error, if the caller shows it. */
   readonly errorId?: string
   readonly onFocus?: () => void
@@ -27,6 +28,7 @@ export function InputField({
   label = input.label,
   placeholder = input.whenEmpty,
   isPlain,
+  isChanged = false,
   errorId,
   onFocus,
 }: Props) {
@@ -39,6 +41,7 @@ export function InputField({
     return (
       <select
         name={path}
+        className={isChanged ? 'changed' : undefined}
         aria-label={label}
         aria-describedby={errorId}
         value={String(value)}
@@ -60,6 +63,7 @@ export function InputField({
       label={label}
       path={path}
       shown={shown}
+      changed={isChanged}
       plain={String(value ?? '')}
       offersSeconds={bounds.unit === 'ms' && (input.range?.[1] ?? Infinity) > 1000}
       {...(isPlain && bounds.unit && { unit: bounds.unit })}

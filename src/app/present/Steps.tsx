@@ -1,7 +1,7 @@
 import { type FormEvent, useRef, useState } from 'react'
 import { setSteps } from '../../scenario/edit/edit.ts'
+import { limits } from '../../scenario/limits.ts'
 import { sanitizeText } from '../../scenario/parse/reader.ts'
-import { limits } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { edit } from '../state/edits.ts'
 import { startPresenting } from '../state/panels.ts'

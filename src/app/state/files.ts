@@ -1,7 +1,7 @@
 // Scenario files, for scenarios that are too long for a link.
 
 import { toFile } from '../../scenario/file/write.ts'
-import { limits } from '../../scenario/scenario.ts'
+import { limits } from '../../scenario/limits.ts'
 import { navigateToScenario } from './addressBar.ts'
 import { reportLoadError } from './loadError.ts'
 import { openDialog, usePanels } from './panels.ts'

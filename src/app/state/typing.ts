@@ -5,7 +5,7 @@ import type { Value } from '../../kafka/settings/types.ts'
 import { componentOf } from '../../labs/index.ts'
 import type { Input } from '../../scenario/inputs/input.ts'
 import { parseInput } from '../../scenario/inputs/input.ts'
-import { type Bounds, type FieldName, type Parsed, parseField } from '../../scenario/parse/fields.ts'
+import type { Parsed } from '../../scenario/parse/bounds.ts'
 import { parseSetting } from '../../scenario/parse/settingValues.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { applyChange, type Change, withoutInvalidInput, withValidInputs } from './edits.ts'
@@ -61,16 +61,6 @@ export function applyNamedInput(input: Input, variants: readonly number[], text:
     return results.find((result) => 'problem' in result) ?? results[0]
   }
   applyInput(path, text, read, (value) => (scenario) => input.set(scenario, variants, value))
-}
-
-/** Handles text typed into a field of the world. */
-export function applyFieldInput(
-  field: FieldName | Bounds,
-  path: string,
-  text: string,
-  change: (value: number) => Change,
-): void {
-  applyInput(path, text, parseField(field, text, path), change)
 }
 
 /** Handles text typed into a variant's setting. */

@@ -1,7 +1,7 @@
 import { checkOf } from '../../export/resultCheck.ts'
+import { limits } from '../../scenario/limits.ts'
 import { parseCheck } from '../../scenario/link/check.ts'
 import { encode, MAX_DECODE_LENGTH } from '../../scenario/link/link.ts'
-import { limits } from '../../scenario/scenario.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
 import { baseOption, urlOf } from '../pageAddress.ts'

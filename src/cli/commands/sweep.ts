@@ -1,7 +1,7 @@
 import { sweepToSvg } from '../../chart/cardImage.ts'
 import { formatList } from '../../core/text/grammar.ts'
 import { runScenario } from '../../runs/runScenario.ts'
-import { limits } from '../../scenario/scenario.ts'
+import { limits } from '../../scenario/limits.ts'
 import { sweepToText } from '../../sweep/card.ts'
 import { sweepToMarkdown } from '../../sweep/markdown.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../sweep/report.ts'

@@ -5,6 +5,9 @@ import type { Problem } from '../problem.ts'
 /** What a number measures. A count has no unit. */
 export type Unit = 'ms' | 'bytes' | ''
 
+/** `name` starts a sentence about the value. An interval is in ms, and can also be typed as a rate. */
+export type Quantity = { readonly name: string; readonly unit: Unit; readonly isInterval?: true }
+
 /** The maximum length of a typed value. */
 export const MAX_TYPED_LENGTH = 64
 
@@ -31,6 +34,7 @@ const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, fact
 
 const hints = {
   ms: 'Use a whole number of milliseconds, or a number with ms, s, min or h.',
+  interval: 'Use a whole number of milliseconds, a number with ms, s, min or h, or a rate such as 40/s.',
   bytes: 'Use a whole number of bytes, or a number with KiB or MiB.',
   '': 'Use a whole number.',
 }
@@ -44,13 +48,24 @@ type Reading = { readonly value: number; readonly text: string }
  */
 export function parseTypedNumber(
   text: string,
-  { unit, name }: { readonly unit: Unit; readonly name: string },
+  { unit, name, isInterval }: Quantity,
   path = '',
 ): { readonly value: number } | { readonly problem: Problem } {
-  const refuse = (what: string, hint = hints[unit]) => ({ problem: { path, what: `${name} ${what}.`, hint } })
+  const refuse = (what: string, hint = hints[isInterval ? 'interval' : unit]) => ({
+    problem: { path, what: `${name} ${what}.`, hint },
+  })
   if (text.length > MAX_TYPED_LENGTH) return refuse('has too many characters')
   const typed = text.trim()
   if (typed === '') return refuse('is empty')
+  const interval = isInterval && intervalOf(typed.toLowerCase())
+  if (interval) {
+    const value = Math.round(interval)
+    if (Math.abs(value - interval) <= MAX_RATE_ERROR * interval) return { value }
+    const near = [Math.ceil(interval), Math.floor(interval)].flatMap((ms) =>
+      ms > 0 ? `${Math.round(1000 / ms)}/s` : [],
+    )
+    return refuse(`must be a whole number of milliseconds, which ${typed} does not give`, `Use ${near.join(' or ')}.`)
+  }
   const sign = /^[-−]/.test(typed) ? '-' : ''
   const readings = readingsOf(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
   if (readings.length === 0) return refuse('must be a number')
@@ -60,6 +75,18 @@ export function parseTypedNumber(
   if (readings.some(({ value }) => value !== whole[0].value))
     return refuse(`is ambiguous: "${typed}" can mean ${either(readings)}`, `Write ${either(whole)}.`)
   return { value: sign ? 0 - whole[0].value : whole[0].value }
+}
+
+/** A rate becomes the nearest whole interval, unless that differs by more than this fraction. */
+const MAX_RATE_ERROR = 0.05
+
+/** The ms between 2 events at a rate such as `40/s` or `600 records per minute`. Undefined for other text, and for 0. */
+function intervalOf(text: string): number | undefined {
+  const [, digits = '', name = ''] =
+    /^([^a-z/]+)(?:(?:rec(?:ord)?|msg|message|call|event)s?)?\s*(?:\/|per\s)\s*([a-z]+)$/.exec(text) ?? []
+  const [rate, another] = decimalsOf(digits.trim(), true).map(Number)
+  const period = factorOf(name, 'ms')
+  return period && rate && another === undefined ? period / rate : undefined
 }
 
 /** Reads one amount, or a sum with falling units such as `1 min 30 s`. */

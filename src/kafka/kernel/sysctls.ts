@@ -3,7 +3,7 @@
 import { commonKernelDefaults, type LinuxKernel } from './releases.ts'
 import type { Kernel, KernelRelease } from './types.ts'
 
-/** The Linux name of each sysctl, keyed as in `fieldBounds` (scenario/parse/fields.ts). */
+/** The Linux name of each sysctl. */
 export const sysctlNames = {
   synRetries: 'tcp_syn_retries',
   linearTimeouts: 'tcp_syn_linear_timeouts',

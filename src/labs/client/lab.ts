@@ -3,11 +3,13 @@
 import { clientReleases, type Release } from '../../kafka/releases.ts'
 import { connectionSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
-import { bootstrapServersInput, firstBrokerInput } from '../../models/client/scenario/firstBroker.ts'
-import { type ClientWorkload, connectionWorkloads } from '../../models/client/scenario/types.ts'
-import { readNodes } from '../../scenario/parse/nodes.ts'
+import { brokerInputs } from '../../models/client/scenario/firstBroker.ts'
+import { connectionWorkloads } from '../../models/client/scenario/types.ts'
+import { connectionWorkload } from '../../models/client/scenario/workloads.ts'
+import { brokerList } from '../../scenario/declared/nodes.ts'
+import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
+import { limits } from '../../scenario/limits.ts'
 import { withRevisions } from '../../scenario/preset.ts'
-import { defaultBrokerNode } from '../../scenario/scenario.ts'
 import type { Lab } from '../lab.ts'
 import { connectionMeasures } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
@@ -16,8 +18,7 @@ import { releasePresets } from './presets/releases.ts'
 import { connectionRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
-import { putWorkload, takeWorkload } from './scenario/link.ts'
-import { readWorkload, withNodesMoved } from './scenario/read.ts'
+import { withNodesMoved } from './scenario/movedNodes.ts'
 
 const newest = clientReleases.findLast(({ draft }) => !draft) as Release
 
@@ -27,15 +28,15 @@ export const lab: Lab = {
   workloads: Object.fromEntries(connectionWorkloads.map((kind) => [kind, 'producer'])),
   world: 'all',
   host: 'broker',
+  nodes: brokerList(limits.nodes),
+  workload: connectionWorkload,
+  withNodesMoved,
   releases: clientReleases,
   switches: connectionSwitches,
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
-  inputs: ({ world: { nodes } }) => [
-    firstBrokerInput,
-    ...(nodes.length > 1 ? [bootstrapServersInput(nodes.length)] : []),
-  ],
+  inputs: (scenario) => [...brokerInputs(scenario), ...workloadInputs(connectionWorkload, scenario)],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
   presets: withRevisions(
     [...connectionPresets, ...failurePresets, ...releasePresets, sweepPreset],
@@ -51,12 +52,4 @@ export const lab: Lab = {
     variants: [{ name: newest.name, kafka: newest.id, config: {} }],
   },
   sibling: 'requests',
-  format: {
-    freshNode: defaultBrokerNode,
-    readNodes,
-    readWorkload,
-    putWorkload: (workload, put) => putWorkload(workload as ClientWorkload, put),
-    takeWorkload,
-    withNodesMoved,
-  },
 }

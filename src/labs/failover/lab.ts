@@ -2,16 +2,17 @@
 
 import { clusterReleases } from '../../kafka/releases.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
+import { brokerList } from '../../scenario/declared/nodes.ts'
 import type { Lab } from '../lab.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { failoverFaults } from './faults.ts'
 import { failoverMeasures } from './measures.ts'
 import { failoverPresets, worldWith } from './presets.ts'
-import { format, problems } from './scenario/format.ts'
 import { failoverInputs } from './scenario/inputs.ts'
+import { problems } from './scenario/problems.ts'
 import { keys, unusedKeys } from './scenario/settingKeys.ts'
-import { defaultFailover, MAX_BROKERS } from './scenario/types.ts'
+import { defaultFailover, failoverWorkload, MAX_BROKERS } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'failover',
@@ -19,7 +20,8 @@ export const lab: Lab = {
   workloads: { failover: 'cluster' },
   world: 'all',
   host: 'broker',
-  maxNodes: MAX_BROKERS,
+  nodes: brokerList(MAX_BROKERS),
+  workload: failoverWorkload,
   releases: clusterReleases,
   switches: { ...switches, ...requestSwitches },
   behaviorOf: (kafka) => ({ ...releaseBehavior(kafka), ...switchValuesOf(kafka) }),
@@ -39,5 +41,4 @@ export const lab: Lab = {
     world: { ...worldWith([]), workload: defaultFailover },
     variants: [{ name: newestRelease.name, kafka: newestRelease.id, config: {} }],
   },
-  format,
 }

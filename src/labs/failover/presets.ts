@@ -1,9 +1,10 @@
 // The preset scenarios of the failover lab.
 
 import type { Value } from '../../kafka/settings/types.ts'
+import { defaultBrokerNode } from '../../scenario/declared/nodes.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { type Preset, preset, WHICH_VALUE, withRevisions } from '../../scenario/preset.ts'
-import { defaultBrokerNode, noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
+import { noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
 import type { ClusterFaultKind } from './faults.ts'
 import { keys } from './scenario/settingKeys.ts'
 import { defaultFailover, type Failover } from './scenario/types.ts'

@@ -1,7 +1,8 @@
 // The faults of a group's consumers and of its coordinator.
 
 import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
-import { extraLatency, formatExtraLatency, restartWording } from '../../scenario/faultKind.ts'
+import { formatExtraLatency, restartWording } from '../../scenario/faultKind.ts'
+import { linkFields } from '../../scenario/faults.ts'
 
 const kinds = {
   crash: {
@@ -44,7 +45,7 @@ const kinds = {
   'slow link': {
     label: 'has a slow link',
     help: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
-    fields: [extraLatency],
+    fields: { slower: linkFields.slower },
     details: formatExtraLatency,
   },
   'move coordinator': {

@@ -1,5 +1,7 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
+import { numberedNodes } from '../../scenario/declared/nodes.ts'
+import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
 import { withRevisions } from '../../scenario/preset.ts'
 import type { Lab } from '../lab.ts'
 import { behaviorOf, groupReleases, newestRelease } from './behavior/releases.ts'
@@ -7,11 +9,8 @@ import { switches } from './behavior/switches.ts'
 import { groupFaults } from './faults.ts'
 import { groupMeasures } from './measures.ts'
 import { groupPresets, groupRevisions } from './presets.ts'
-import { groupInputs } from './scenario/inputs.ts'
-import { decodeGroup, encodeGroup } from './scenario/link.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
-import { readConsumers, readGroup } from './scenario/read.ts'
-import { defaultConsumerNode, type Group, MAX_CONSUMERS } from './scenario/types.ts'
+import { defaultConsumerNode, groupWorkload, MAX_CONSUMERS } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'groups',
@@ -19,13 +18,14 @@ export const lab: Lab = {
   workloads: { group: 'group' },
   world: 'nodes',
   host: 'consumer',
-  maxNodes: MAX_CONSUMERS,
+  nodes: numberedNodes(defaultConsumerNode, { of: 'consumers', max: MAX_CONSUMERS }),
+  workload: groupWorkload,
   releases: groupReleases,
   switches,
   behaviorOf,
   faults: groupFaults,
   measures: groupMeasures,
-  inputs: () => groupInputs,
+  inputs: (scenario) => workloadInputs(groupWorkload, scenario),
   mainInputs: [
     'nodes',
     'partitions',
@@ -44,12 +44,5 @@ export const lab: Lab = {
     until: 120_000,
     world: worldWithGroup(3),
     variants: [{ name: newestRelease.name, kafka: newestRelease.id, config: {} }],
-  },
-  format: {
-    freshNode: defaultConsumerNode,
-    readNodes: readConsumers,
-    readWorkload: (input, path, _, reader) => readGroup(input, path, reader),
-    putWorkload: (workload, put) => encodeGroup(workload as Group, put),
-    takeWorkload: (_, __, take) => decodeGroup(take),
   },
 }

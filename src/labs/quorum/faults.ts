@@ -2,46 +2,61 @@
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { formatOrdinal } from '../../core/text/grammar.ts'
-import type { FaultField, FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
-import { asChoices, extraLatency, formatExtraLatency, messageNumber } from '../../scenario/faultKind.ts'
+import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
+import { formatExtraLatency } from '../../scenario/faultKind.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { messageLabel } from '../../scenario/faults.ts'
+import { linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
+import type { Field, FieldValues, ValuesOf } from '../../scenario/fields/field.ts'
+import { refuse } from '../../scenario/fields/field.ts'
+import { choice, duration } from '../../scenario/fields/scalars.ts'
 import { messageKinds } from './scenario/world.ts'
 
-const peer: FaultField = { name: 'peer', label: 'Link to', isNode: true }
-const way: FaultField = {
-  name: 'way',
-  label: 'Direction',
+const isRequest = ({ message }: FieldValues): boolean => !String(message).endsWith(' answer')
+
+const ownFields = {
+  toldAfter: duration({
+    name: 'The time until the sender detects the loss',
+    label: 'The sender gets an error after',
+    whenEmpty: 'never',
+    isFactor: true,
+    appliesTo: isRequest,
+    check: (ms, place) =>
+      isRequest(place.siblings ?? {})
+        ? ms
+        : refuse(
+            place,
+            'Only the loss of a request can be reported to its sender.',
+            'Remove this field, or choose a request.',
+          ),
+  }),
+  resumes: choice(['timers', 'inbox'], {
+    label: 'Handles first',
+    help: 'What the node handles first after the pause. Default: timers.',
+    choices: [
+      [undefined, 'timers'],
+      ['inbox', 'messages'],
+    ],
+  }),
+}
+
+declare module '../../scenario/faults.ts' {
+  interface FaultValues extends ValuesOf<typeof ownFields> {}
+}
+
+const { toldAfter, resumes } = ownFields
+const { peer, slower, nth } = linkFields
+const way: Field = {
+  ...linkFields.way,
   choices: [
     [undefined, 'both'],
     ['to broker', 'to this node'],
     ['from broker', 'from this node'],
   ],
 }
-const message: FaultField = {
-  name: 'message',
-  label: 'Message',
-  usual: 'Fetch',
-  choices: asChoices(
-    messageKinds.flatMap((kind) => [kind, `${kind} answer`]),
-    messageLabel,
-  ),
-}
-const toldAfter: FaultField = {
-  name: 'toldAfter',
-  label: 'The sender gets an error after',
-  bounds: 'toldAfter',
-  placeholder: 'never',
-  appliesTo: ({ message }) => !message?.endsWith(' answer'),
-}
-const resumes: FaultField = {
-  name: 'resumes',
-  label: 'Handles first',
-  choices: [
-    [undefined, 'timers'],
-    ['inbox', 'messages'],
-  ],
-}
+const message = lostMessageField(
+  messageKinds.flatMap((kind) => [kind, `${kind} answer`]),
+  'Fetch',
+)
 
 const peerName = ({ peer }: Fault): string => (peer === undefined ? '' : `n${peer + 1}`)
 
@@ -64,14 +79,14 @@ const kinds = {
   'cut link': {
     label: 'has a cut link',
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
-    fields: [peer, way],
+    fields: { peer, way },
     details: link,
     modeled: 'Messages sent in a cut direction during the fault are lost. Messages that are already in transit arrive.',
   },
   'slow link': {
     label: 'has a slow link',
     help: 'Messages on these links take longer in one or both directions.',
-    fields: [peer, way, extraLatency],
+    fields: { peer, way, slower },
     details: (fault) => `${link(fault)} (${formatExtraLatency(fault)})`.trim(),
     modeled:
       'Messages sent during the fault have extra latency. Overlapping faults add up. A message can overtake a slower one.',
@@ -79,7 +94,7 @@ const kinds = {
   'lose message': {
     label: 'loses a message',
     help: 'One message from this node is lost, counted from the start of the fault. The sender gets no error, or BROKER_NOT_AVAILABLE as after a connection reset. For a lost TCP packet, use a slow link, because TCP retransmits it.',
-    fields: [message, { ...peer, label: 'To' }, messageNumber, toldAfter],
+    fields: { peer: { ...peer, label: 'To' }, message, nth, toldAfter },
     details: lostMessage,
     modeled:
       'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
@@ -87,7 +102,7 @@ const kinds = {
   pause: {
     label: 'pauses',
     help: 'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
-    fields: [resumes],
+    fields: { resumes },
     details: ({ resumes }) => (resumes === 'inbox' ? '(resumes with queued messages)' : undefined),
     modeled:
       'The whole process is suspended. It handles no messages and completes no waiting Fetch. When it resumes, it first completes the overdue Fetch requests. Then it handles its timers or its queued messages.',

@@ -12,9 +12,7 @@ import { quorumPresets } from './presets/quorum.ts'
 import { quorumRevisions } from './presets/revisions.ts'
 import { sweepPresets } from './presets/sweep.ts'
 import { quorumInputs } from './scenario/inputs.ts'
-import { decodeQuorum, encodeQuorum } from './scenario/link.ts'
-import { readQuorum, readQuorumNodes } from './scenario/read.ts'
-import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
+import { quorumNodes, quorumWorkload } from './scenario/types.ts'
 
 const newest = controllerReleases.findLast(({ draft }) => !draft) as Release
 
@@ -24,6 +22,8 @@ export const lab: Lab = {
   workloads: { quorum: 'controller' },
   world: 'nodes',
   host: 'node',
+  nodes: quorumNodes,
+  workload: quorumWorkload,
   releases: controllerReleases,
   notOffered: [
     { label: '2.8 to 3.2', reason: 'There are no recordings. KRaft is not ready for production in these releases.' },
@@ -47,12 +47,5 @@ export const lab: Lab = {
     until: 6000,
     world: worldWithQuorum(3, 1),
     variants: [{ name: newest.name, kafka: newest.id, config: {} }],
-  },
-  format: {
-    freshNode: defaultQuorumNode,
-    readNodes: readQuorumNodes,
-    readWorkload: (input, path, nodes, reader) => readQuorum(input, path, nodes.length, reader),
-    putWorkload: (workload, put) => encodeQuorum(workload as Quorum, put),
-    takeWorkload: (_, __, take) => decodeQuorum(take),
   },
 }

@@ -9,7 +9,7 @@ import type {
   NodeState,
 } from '../../cluster/cluster.ts'
 import type { Tone } from '../../core/lanes/lane.ts'
-import { limits } from '../../scenario/scenario.ts'
+import { limits } from '../../scenario/limits.ts'
 import { outcomesAt } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { scheduleOf, setReplication } from './scenario/edit.ts'

@@ -1,7 +1,7 @@
 // The `replication` lab shows step by step what an acknowledgment guarantees. It has no faults: failures are steps.
 
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
-import { sharedInput } from '../../scenario/inputs/input.ts'
+import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
 import { withRevisions } from '../../scenario/preset.ts'
 import { noClientDefaults } from '../../scenario/scenario.ts'
 import type { Lab } from '../lab.ts'
@@ -9,12 +9,11 @@ import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
 import { partitionMeasures } from './measures.ts'
 import { formerPartitionPresets, partitionPresets, partitionRevisions } from './presets.ts'
-import { replicationOf, scheduleOf, setReplication } from './scenario/edit.ts'
-import { decodeReplication, encodeReplication } from './scenario/link.ts'
-import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
+import { scheduleOf } from './scenario/edit.ts'
+import { endOfSchedule } from './scenario/scheduleField.ts'
 import { stepLabel } from './scenario/stepWords.ts'
-import { newReplica, type Replication } from './scenario/types.ts'
-import { assignments, stepOfInstant } from './scenario/world.ts'
+import { type Replication, replicaNodes, replicas, replicationWorkload } from './scenario/types.ts'
+import { stepOfInstant } from './scenario/world.ts'
 
 /** Both followers fetch one record, then fetch again so that it is committed. */
 const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
@@ -22,22 +21,14 @@ const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedu
 const newest = partitionReleases.findLast(({ draft }) => !draft) as Release
 const { kernel, ...client } = noClientDefaults
 
-const order = sharedInput({
-  id: 'order',
-  label: 'Replicas',
-  help: 'The order of the assignment. The first replica is the preferred leader.',
-  path: 'world.workload.order',
-  choices: assignments.map((each) => [each, each.split('').join(', ')]),
-  get: (scenario) => replicationOf(scenario)?.order,
-  set: (scenario, value) => setReplication(scenario, { order: value }),
-})
-
 export const lab: Lab = {
   name: 'replication',
   title: 'Replication',
   workloads: { replication: 'topic' },
   world: 'none',
   host: 'broker',
+  nodes: replicaNodes,
+  workload: replicationWorkload,
   releases: partitionReleases,
   notOffered: [
     {
@@ -53,7 +44,7 @@ export const lab: Lab = {
   behaviorOf: replicationBehaviorOf,
   faults: {},
   measures: partitionMeasures,
-  inputs: () => [order],
+  inputs: (scenario) => workloadInputs(replicationWorkload, scenario),
   mainInputs: ['order', 'acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
   presets: [...withRevisions(partitionPresets, partitionRevisions), ...formerPartitionPresets],
   blank: {
@@ -64,13 +55,6 @@ export const lab: Lab = {
     until: endOfSchedule(defaultWorkload),
     world: { nodes: replicas, kernel, latency: 0, ...client, faults: [], workload: defaultWorkload },
     variants: [{ name: newest.name, kafka: newest.id, config: {} }],
-  },
-  format: {
-    freshNode: newReplica,
-    readNodes: readReplicas,
-    readWorkload: (input, path, _, reader) => readReplication(input, path, reader),
-    putWorkload: (workload, put) => encodeReplication(workload as Replication, put),
-    takeWorkload: (_, __, take) => decodeReplication(take),
   },
   steps: {
     untilOf: (workload) => endOfSchedule(workload as Replication),

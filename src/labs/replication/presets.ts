@@ -7,8 +7,9 @@ import type { Preset, Revisions } from '../../scenario/preset.ts'
 import { preset, WHICH_VALUE } from '../../scenario/preset.ts'
 import { noClientDefaults, type Scenario, type Variant } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
-import { endOfSchedule, replicas } from './scenario/read.ts'
+import { endOfSchedule } from './scenario/scheduleField.ts'
 import type { Replication } from './scenario/types.ts'
+import { replicas } from './scenario/types.ts'
 import type { Assignment } from './scenario/world.ts'
 
 type Settings = NonNullable<Config['topic']>

@@ -1,62 +1,97 @@
 // The faults of a client's broker.
 
 import { formatDuration } from '../../core/text/duration.ts'
-import type { FaultField, FaultKindRecord, FaultWording } from '../../scenario/faultKind.ts'
-import { asChoices, extraLatency, formatExtraLatency, messageNumber } from '../../scenario/faultKind.ts'
+import type { FaultKindRecord, FaultWording } from '../../scenario/faultKind.ts'
+import { formatExtraLatency } from '../../scenario/faultKind.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import {
-  DEFAULT_IDLE_LIMIT,
-  linkDirections,
-  messageLabel,
-  produceErrors,
-  stillServedRequests,
-} from '../../scenario/faults.ts'
+import { linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
+import type { ValuesOf } from '../../scenario/fields/field.ts'
+import { refuse } from '../../scenario/fields/field.ts'
+import { choice, count, duration, flag, withDashes } from '../../scenario/fields/scalars.ts'
+import { limits } from '../../scenario/limits.ts'
 import type { TcpMessage } from './scenario/types.ts'
 import { losableMessages } from './scenario/types.ts'
 
-const way: FaultField = {
-  name: 'way',
-  label: 'Direction',
-  choices: [[undefined, 'both'], ...asChoices(linkDirections)],
-}
+/** How a host is found to be unreachable: ARP gets no reply, or a router or firewall sends an ICMP error. */
+export const unreachableBy = ['ARP', 'ICMP net', 'ICMP host', 'ICMP port'] as const
+
+/** The Kafka errors that a broker can return for PRODUCE. All but the last are retriable. */
+export const produceErrors = [
+  'NOT_LEADER_OR_FOLLOWER',
+  'REQUEST_TIMED_OUT',
+  'NOT_ENOUGH_REPLICAS',
+  'INVALID_TOPIC_EXCEPTION',
+] as const
+
+/** The requests that a partly unresponsive broker still responds to. Each value includes those before it. */
+export const stillServedRequests = ['API versions', 'API versions and METADATA', 'all but PRODUCE'] as const
+
+/** The default idle time after which a load balancer drops a connection, in ms. */
+export const DEFAULT_IDLE_LIMIT = 240_000
+
 const reports = [
   ['ARP', 'ARP timeout'],
   ['ICMP net', 'ICMP: network unreachable'],
   ['ICMP host', 'ICMP: host unreachable'],
   ['ICMP port', 'ICMP: port unreachable'],
 ] as const
-const by: FaultField = { name: 'by', label: 'Reported by', usual: 'ICMP host', choices: reports }
-const message: FaultField = {
-  name: 'message',
-  label: 'Message',
-  usual: 'request',
-  choices: asChoices(losableMessages, messageLabel),
+
+const ownFields = {
+  by: choice(unreachableBy, {
+    label: 'Reported by',
+    help: 'How the client finds that the host is unreachable. Default: ICMP host. A wrong address refuses connections by default.',
+    choices: reports,
+    ...withDashes,
+  }),
+  resets: flag({
+    label: 'Next segment',
+    help: 'Whether the next segment gets an RST. By default, it is dropped, but a wrong address sends an RST.',
+    choices: [
+      [undefined, 'dropped (firewall)'],
+      [true, 'gets RST (crash)'],
+    ],
+  }),
+  answers: choice(stillServedRequests, {
+    label: 'Still responds to',
+    help: 'The requests that still get a response.',
+    whenEmpty: 'nothing',
+    ...withDashes,
+  }),
+  partition: count({
+    name: 'The partition of a fault',
+    label: 'Leads partition',
+    max: limits.partitions - 1,
+    whenEmpty: 'all',
+  }),
+  error: choice(produceErrors, {
+    label: 'Error',
+    help: 'The error in responses to PRODUCE.',
+    labelOf: (name) => `${name} (${name === 'INVALID_TOPIC_EXCEPTION' ? 'not ' : ''}retriable)`,
+    usual: 'NOT_ENOUGH_REPLICAS',
+    read: (input, place) =>
+      input === 'UNKNOWN_TOPIC_OR_PARTITION'
+        ? refuse(
+            place,
+            'A missing topic is a fault of its own, because it also affects metadata.',
+            'Use the fault { "kind": "no topic" } in the Requests lab.',
+          )
+        : place.reader.oneOf(input, place.path, produceErrors),
+  }),
+  idleFor: duration({
+    name: 'The idle time after which a connection is dropped',
+    label: 'Idle limit',
+    min: 1,
+    usual: DEFAULT_IDLE_LIMIT,
+    isFactor: true,
+  }),
 }
-const resets: FaultField = {
-  name: 'resets',
-  label: 'Next segment',
-  choices: [
-    [undefined, 'dropped (firewall)'],
-    [true, 'gets RST (crash)'],
-  ],
+
+declare module '../../scenario/faults.ts' {
+  interface FaultValues extends ValuesOf<typeof ownFields> {}
 }
-const answers: FaultField = {
-  name: 'answers',
-  label: 'Still responds to',
-  choices: [[undefined, 'nothing'], ...asChoices(stillServedRequests)],
-}
-const partition: FaultField = {
-  name: 'partition',
-  label: 'Leads partition',
-  bounds: 'faultPartition',
-  placeholder: 'all',
-}
-const error: FaultField = {
-  name: 'error',
-  label: 'Error',
-  usual: 'NOT_ENOUGH_REPLICAS',
-  choices: asChoices(produceErrors, (name) => `${name} (${name === 'INVALID_TOPIC_EXCEPTION' ? 'not ' : ''}retriable)`),
-}
+
+const { by, resets, answers, partition, error, idleFor } = ownFields
+const { way, slower, nth } = linkFields
 
 const direction = ({ way }: Fault): string | undefined => way && (way === 'to broker' ? 'inbound' : 'outbound')
 
@@ -94,7 +129,7 @@ const kinds = {
   unreachable: {
     label: 'is unreachable',
     help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
-    fields: [by],
+    fields: { by: { ...by, usual: 'ICMP host' } },
     details: reportOf,
     effects: [
       'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
@@ -145,7 +180,7 @@ const kinds = {
   mute: {
     label: 'stops responding',
     help: 'The broker accepts connections and reads requests. It responds only to the requests selected below.',
-    fields: [answers],
+    fields: { answers },
     details: ({ answers }) =>
       answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
     effects: [
@@ -168,7 +203,7 @@ const kinds = {
   'cut link': {
     label: 'has a cut link',
     help: 'Packets are lost in one or both directions. Connections are not closed.',
-    fields: [way],
+    fields: { way },
     details: direction,
     effects: [
       'The SYN or its SYN-ACK is lost, depending on the direction of the cut.',
@@ -180,7 +215,7 @@ const kinds = {
   'slow link': {
     label: 'has a slow link',
     help: 'Packets take longer in one or both directions.',
-    fields: [way, extraLatency],
+    fields: { way, slower },
     details: (fault) => [formatExtraLatency(fault), direction(fault)].filter(Boolean).join(' '),
     effects: [
       'Delayed in each slow direction.',
@@ -192,7 +227,7 @@ const kinds = {
   'lose message': {
     label: 'loses a message',
     help: 'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
-    fields: [message, messageNumber],
+    fields: { message: lostMessageField(losableMessages, 'request'), nth },
     details: ({ message = 'request', nth = 1 }) => `${messageLabel(message)}${nth > 1 ? ` ${nth}` : ''}`,
     effects: [
       'The chosen SYN or SYN-ACK is lost. Retransmissions are counted.',
@@ -205,7 +240,7 @@ const kinds = {
     label: 'loses its connections',
     help: 'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
     isMomentary: true,
-    fields: [resets],
+    fields: { resets },
     details: ({ resets }) => (resets ? 'with RST' : undefined),
     effects: [
       unaffected,
@@ -218,7 +253,7 @@ const kinds = {
     label: 'becomes the leader',
     help: 'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
     workloads: withTopic,
-    fields: [partition],
+    fields: { partition },
     details: ({ partition }) => (partition === undefined ? undefined : `partition ${partition}`),
     effects: [
       unaffected,
@@ -238,17 +273,17 @@ const kinds = {
     label: 'returns an error',
     help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
     workloads: ['produce'],
-    fields: [error],
+    fields: { error },
     details: ({ error = 'NOT_ENOUGH_REPLICAS' }) => error,
     effects: [unaffected, unaffected, 'PRODUCE gets the chosen error. Its records are not appended.', unaffected],
   },
   'wrong address': {
     label: 'has a wrong address in advertised.listeners',
     help: 'Its bootstrap address works. Connections to the address in the metadata fail.',
-    fields: [
-      { name: 'by', label: 'Unreachable', choices: [[undefined, 'no'], ...reports] },
-      {
-        name: 'resets',
+    fields: {
+      by: { ...by, label: 'Unreachable', choices: [[undefined, 'no'], ...reports] },
+      resets: {
+        ...resets,
         label: 'SYN',
         choices: [
           [undefined, 'refused'],
@@ -256,7 +291,7 @@ const kinds = {
         ],
         appliesTo: ({ by }) => !by,
       },
-    ],
+    },
     details: (fault) => reportOf(fault) ?? (fault.resets === false ? 'SYNs are dropped' : undefined),
     effects: ['Fails, unless it goes to the bootstrap address.', unaffected, unaffected, unaffected],
     leavesOut: 'A host name that does not resolve. An address that leads to another broker.',
@@ -264,7 +299,7 @@ const kinds = {
   'drop idle': {
     label: 'is behind a load balancer that drops idle connections',
     help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
-    fields: [{ name: 'idleFor', label: 'Idle limit', bounds: 'idleFor', usual: DEFAULT_IDLE_LIMIT }],
+    fields: { idleFor },
     details: ({ idleFor = DEFAULT_IDLE_LIMIT }) => `after ${formatDuration(idleFor)}`,
     effects: [
       unaffected,

@@ -1,7 +1,8 @@
 import { keyUnderProtocol, PROTOCOL_KEY } from '../../kafka/settings/groupProtocol.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { componentOf } from '../../labs/index.ts'
-import { limits, type Scenario, type Variant } from '../scenario.ts'
+import { limits } from '../limits.ts'
+import { type Scenario, type Variant } from '../scenario.ts'
 import { addVariant, setSetting } from './edit.ts'
 
 /** A variant of a release, with the settings that the other variants agree on, so that the comparison is fair. */

@@ -6,21 +6,13 @@ import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/index.ts'
-import type { LabFormat } from '../../labs/lab.ts'
-import { withApplicableFields } from '../faultFields.ts'
+import type { Node, NodesField } from '../declared/nodes.ts'
+import type { PresentedStep, View } from '../declared/view.ts'
+import { nodeLimitOf, normalizeFault } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
-import { nodeLimitOf } from '../parse/fields.ts'
+import { limits } from '../limits.ts'
 import type { Change } from '../scenario.ts'
-import {
-  endOf,
-  limits,
-  type Node,
-  type PresentedStep,
-  type Scenario,
-  type Variant,
-  type View,
-  type World,
-} from '../scenario.ts'
+import { endOf, type Scenario, type Variant, type World } from '../scenario.ts'
 
 /** A copy with the change applied and undefined fields removed. */
 function withChange<T extends object>(of: T, change: Change<T>): T {
@@ -244,23 +236,22 @@ export function setNode(scenario: Scenario, index: number, change: Change<Node>)
 export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
   const wanted = Math.max(1, Math.min(nodeLimitOf(labOf(scenario)), Math.trunc(count) || 1))
-  if (wanted >= nodes.length)
-    return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).format) })
+  if (wanted >= nodes.length) return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).nodes) })
   let edited = scenario
   for (let last = nodes.length - 1; last >= wanted; last--) edited = removeNode(edited, last)
   return edited
 }
 
-function withAddedNodes(nodes: readonly Node[], count: number, format: LabFormat): readonly Node[] {
+function withAddedNodes(nodes: readonly Node[], count: number, list: NodesField): readonly Node[] {
   const all = [...nodes]
-  while (all.length < count) all.push(format.freshNode(unusedNodeNumber(all, format)))
+  while (all.length < count) all.push(list.fresh(unusedNodeNumber(all, list)))
   return all
 }
 
 /** The number for a new broker's name: its position, or the next number that is not in use. */
-function unusedNodeNumber(nodes: readonly Node[], format: LabFormat): number {
+function unusedNodeNumber(nodes: readonly Node[], list: NodesField): number {
   let n = nodes.length + 1
-  while (nodes.some(({ name }) => name === format.freshNode(n).name)) n++
+  while (nodes.some(({ name }) => name === list.fresh(n).name)) n++
   return n
 }
 
@@ -282,7 +273,7 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
   return setWorld(scenario, {
     nodes: rest,
     faults: faults.map((fault) => ({ ...fault, node: moved(fault.node) })),
-    workload: labOf(scenario).format.withNodesMoved?.(workload, moved, rest) ?? workload,
+    workload: labOf(scenario).withNodesMoved?.(workload, moved, rest) ?? workload,
     ...(firstBroker !== undefined && {
       firstBroker: firstBroker === index ? rest.findIndex(({ bootstrap }) => bootstrap) : moved(firstBroker),
     }),
@@ -291,34 +282,11 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
 
 // Faults.
 
-/**
- * Makes a fault valid, for example after a drag: integers within bounds, the end after the start, and only the fields
- * of its kind.
- */
-function normalizeFault(scenario: Scenario, fault: Fault): Fault {
-  const whole = (n: number, least: number, most: number) => Math.max(least, Math.min(most, Math.round(n) || 0))
-  const at = whole(fault.at, 0, limits.untilMs - 1)
-  const { peer, toldAfter, ...rest } = fault
-  const tells = !fault.message?.endsWith(' answer')
-  return withApplicableFields(scenario, {
-    ...rest,
-    at,
-    ...(fault.until !== undefined && { until: whole(fault.until, at + 1, limits.untilMs) }),
-    ...(fault.address !== undefined && { address: whole(fault.address, 1, limits.addresses) }),
-    ...(fault.slower !== undefined && { slower: whole(fault.slower, 1, limits.slowerMs) }),
-    ...(fault.idleFor !== undefined && { idleFor: whole(fault.idleFor, 1, limits.untilMs) }),
-    ...(fault.nth !== undefined && { nth: whole(fault.nth, 1, limits.nth) }),
-    // A node has no link to itself, and there is no notification for a lost response.
-    ...(peer !== undefined && peer !== fault.node && { peer }),
-    ...(toldAfter !== undefined && tells && { toldAfter: whole(toldAfter, 0, limits.untilMs) }),
-  })
-}
-
 /** Appends a fault, unless the fault limit is reached. */
 export function addFault(scenario: Scenario, fault: Fault): Scenario {
   const { faults } = scenario.world
   return faults.length < limits.faults
-    ? setWorld(scenario, { faults: [...faults, normalizeFault(scenario, fault)] })
+    ? setWorld(scenario, { faults: [...faults, normalizeFault(labOf(scenario), fault)] })
     : scenario
 }
 
@@ -341,7 +309,9 @@ export function updateFault(scenario: Scenario, index: number, change: Change<Fa
   const { faults } = scenario.world
   const fault = faults[index]
   return fault
-    ? setWorld(scenario, { faults: replaced(faults, index, normalizeFault(scenario, withChange(fault, change))) })
+    ? setWorld(scenario, {
+        faults: replaced(faults, index, normalizeFault(labOf(scenario), withChange(fault, change))),
+      })
     : scenario
 }
 

@@ -2,7 +2,8 @@
 
 import { releaseName } from '../../kafka/releases.ts'
 import { relatedPresets } from '../findPreset.ts'
-import { limits, type Scenario } from '../scenario.ts'
+import { limits } from '../limits.ts'
+import { type Scenario } from '../scenario.ts'
 import { worldOf } from '../variantWorld.ts'
 import { namePartsOf } from './nameParts.ts'
 

@@ -10,7 +10,7 @@ import { labs } from '../../labs/index.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { faultLabel } from '../faultFields.ts'
 import { messageLabel } from '../faults.ts'
-import type { Bounds } from '../parse/fields.ts'
+import type { Bounds } from '../parse/bounds.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
@@ -66,6 +66,10 @@ export class ForgivingReader extends Reader {
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
     const value = writtenField(input, key)
     return asOneOf(value ?? this.defaults(path, key) ?? value, words)
+  }
+
+  override has(input: unknown, key: string): boolean {
+    return (writtenField(input, key) ?? undefined) !== undefined
   }
 
   /** A field that is null counts as omitted. `get` returns the default of an omitted field. */
@@ -164,7 +168,7 @@ export class ForgivingReader extends Reader {
   override list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
     if (path !== 'world.nodes' || !isScalar(input)) return super.list(input, path, least, most, of)
     const bounds = { name: `The number of ${of}`, min: least, max: most, unit: '' } as const
-    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.format.freshNode(i + 1))
+    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.nodes.fresh(i + 1))
   }
 
   override integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {

@@ -2,7 +2,7 @@
 
 import { parse, type ValueNode } from '@humanwhocodes/momoa'
 import type { Problem } from '../../core/problem.ts'
-import type { Parsed } from '../parse/fields.ts'
+import type { Parsed } from '../parse/bounds.ts'
 import { excerpt, sanitizeText } from '../parse/reader.ts'
 
 /** Far more than any scenario has. The parser is recursive. */

@@ -4,35 +4,20 @@ import { formatMillis } from '../../core/text/duration.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { matchWord } from '../../core/text/spelling.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import type { Bounds, Parsed } from '../parse/fields.ts'
-import { parseField } from '../parse/fields.ts'
+import type { InputOptions } from '../fields/field.ts'
+import type { Parsed } from '../parse/bounds.ts'
+import { parseField } from '../parse/bounds.ts'
 import { describeUnknown, formatChoices } from '../parse/reader.ts'
 import type { Scenario } from '../scenario.ts'
 
-export type Choice = readonly [value: string, label: string]
+export type Choice = readonly [value: string, label: string, help?: string]
 
-export type Input = {
+export type Input = InputOptions & {
   /** A setting's id is its Kafka key, and a sysctl's id is its name. */
   readonly id: string
   readonly label: string
-  /** A word or two after the label, such as `one way`. */
-  readonly note?: string
-  /** One or two sentences. */
-  readonly help: string
   /** Variants cannot have values of their own. */
   readonly isShared?: true
-  /** Its value follows from another input, so a list of changed values leaves it out. */
-  readonly isImplied?: true
-  /** It is a property of the network or the workload that can cause a result, so an analysis varies it. */
-  readonly isFactor?: true
-  /** The call whose timeout argument it is, such as `close()`. */
-  readonly timeoutOf?: string
-  /** The values that a number may have. An input without bounds has `choices`. */
-  readonly bounds?: Bounds
-  /** The typical values of a number, for a slider. */
-  readonly range?: readonly [from: number, to: number]
-  /** What applies if it has no value, such as `no limit`. Only such an input can be set to undefined. */
-  readonly whenEmpty?: string
   choices?(scenario: Scenario, variant: number): readonly Choice[]
   /** Durations are in ms. Undefined if the variant does not have the input, or if it is empty. */
   get(scenario: Scenario, variant: number): Value | undefined
@@ -59,7 +44,7 @@ export function parseInput(
   if (input.parse) return input.parse(scenario, variant, text, path)
   if (bounds) return parseField(bounds, text, path)
   const choices = input.choices?.(scenario, variant) ?? []
-  const [value] = choices.find((choice) => matchWord(text, choice) !== undefined) ?? []
+  const [value] = choices.find((choice) => matchWord(text, choice.slice(0, 2) as string[]) !== undefined) ?? []
   const hint = `Use ${formatChoices(choices.map(([each]) => each))}.`
   return value === undefined ? { problem: { path, what: `${label}: ${describeUnknown(text)}`, hint } } : { value }
 }
@@ -69,32 +54,4 @@ export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value
   if (typeof value !== 'number') return String(value)
   if (bounds?.unit !== 'ms') return formatNumber(value)
   return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : formatMillis(value)
-}
-
-type SharedInput<Stored> = Pick<
-  Input,
-  'id' | 'label' | 'note' | 'help' | 'bounds' | 'range' | 'whenEmpty' | 'isFactor' | 'timeoutOf' | 'parse'
-> & {
-  readonly path: string
-  readonly choices?: readonly Choice[]
-  get(scenario: Scenario): Stored
-  set(scenario: Scenario, value: Stored): Scenario
-}
-
-/** Declares an input that all variants share. */
-export function sharedInput<Stored extends Value | undefined>({
-  path,
-  choices,
-  get,
-  set,
-  ...about
-}: SharedInput<Stored>): Input {
-  return {
-    ...about,
-    ...(choices && { choices: () => choices }),
-    isShared: true,
-    path: () => path,
-    get,
-    set: (scenario, _, value) => set(scenario, value as Stored),
-  }
 }

@@ -9,7 +9,7 @@ import type { Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/index.ts'
 import { setSetting } from '../edit/edit.ts'
 import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
-import type { Bounds, Parsed } from '../parse/fields.ts'
+import type { Bounds, Parsed } from '../parse/bounds.ts'
 import {
   notInRelease,
   parseSetting,

@@ -6,82 +6,68 @@ import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
 import { setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { labOf } from '../../labs/index.ts'
+import { sysctlFields } from '../declared/kernel.ts'
+import { networkFields, overrideFields, untilField } from '../declared/world.ts'
 import { setNodeCount, setSeed, setUntil } from '../edit/edit.ts'
 import type { OverrideField } from '../edit/variantOverrides.ts'
 import { setWorldOverrides } from '../edit/variantOverrides.ts'
-import { fieldBounds } from '../parse/fields.ts'
+import { count } from '../fields/scalars.ts'
 import type { Scenario, World } from '../scenario.ts'
-import { limits, withWorld } from '../scenario.ts'
+import { withWorld } from '../scenario.ts'
 import { seedOf, worldOf } from '../variantWorld.ts'
+import { fieldInput, inputOptionsOf } from './fieldInputs.ts'
 import type { Input } from './input.ts'
-import { sharedInput } from './input.ts'
 import { kernelOf, kernelOptions, optionOf, sysctlPaths } from './kernelOptions.ts'
 
 type Overridable = Pick<World, 'kernel' | 'latency' | 'jitter'> & { readonly seed: number }
 
 /** Those that the scenario's lab uses. */
 export function worldInputs(scenario: Scenario): Input[] {
-  const { world, host, maxNodes = limits.nodes } = labOf(scenario)
+  const { world, host, nodes } = labOf(scenario)
   if (world === 'none') return []
-  return [nodeCount(host, maxNodes), latency, ...(world === 'all' ? clientInputs : []), seed, runLength]
+  return [nodeCount(host, nodes.max), latency, ...(world === 'all' ? clientInputs : []), seed, runLength]
 }
 
 const nodeCount = (host: string, max: number): Input =>
-  sharedInput({
-    id: 'nodes',
-    label: capitalize(`${host}s`),
-    help: `New ${host}s are healthy. A lower number removes the last ${host}s, but keeps their faults.`,
-    path: 'world.nodes',
-    bounds: { ...fieldBounds.nodes, max, name: `The number of ${host}s` },
-    range: [1, max],
-    ...(host === 'consumer' && { isFactor: true }),
-    get: ({ world }) => world.nodes.length,
-    set: setNodeCount,
-  })
+  fieldInput(
+    count({
+      name: `The number of ${host}s`,
+      min: 1,
+      max,
+      range: [1, max],
+      ...(host === 'consumer' && { isFactor: true }),
+    }),
+    {
+      id: 'nodes',
+      label: capitalize(`${host}s`),
+      help: `New ${host}s are healthy. A lower number removes the last ${host}s, but keeps their faults.`,
+      path: 'world.nodes',
+      get: ({ world }) => world.nodes.length,
+      set: setNodeCount,
+    },
+  )
 
-const latency: Input = {
-  id: 'latency',
-  label: 'Latency',
-  note: 'one way',
-  help: 'The time that a message takes on a link, unless that link has its own latency or a fault makes it slower.',
-  isFactor: true,
-  bounds: fieldBounds.latency,
-  range: [0, 1000],
-  ...overridable('latency', (ms) => ms, Number),
-}
+const [latency, seed] = (['latency', 'seed'] as const).map(
+  (id): Input => ({ id, ...inputOptionsOf(overrideFields[id]), ...overridable(id, Number, Number) }),
+)
 
-const seed: Input = {
-  id: 'seed',
-  label: 'Random seed',
-  help: 'Decides the random choices, such as the first node, the jitter and the phase of timers. The same seed gives the same run.',
-  bounds: fieldBounds.seed,
-  ...overridable('seed', (value) => value, Number),
-}
-
-const runLength = sharedInput({
-  id: 'until',
-  label: 'Run length',
-  help: 'The simulation stops at this time. Without a value, it runs until the outcome is known.',
+const runLength = fieldInput<number | undefined>(untilField, {
   path: 'until',
-  bounds: fieldBounds.until,
-  range: [1000, 1_800_000],
-  whenEmpty: 'auto',
   get: ({ until }) => (until === 'auto' ? undefined : until),
   set: (scenario, until) => setUntil(scenario, until ?? 'auto'),
 })
 
-const sysctlLabels: { readonly [sysctl in Sysctl]: string } = {
-  synRetries: 'SYN retries',
-  linearTimeouts: 'Linear SYN timeouts',
-  rtoMax: 'Max retransmission timeout',
-  dataRetries: 'Data retries',
-  userTimeout: 'TCP user timeout',
-  keepaliveIdle: 'Keepalive time',
-  keepaliveInterval: 'Keepalive interval',
-  keepaliveProbes: 'Keepalive probes',
-}
+/** For a field of the network that variants cannot override. */
+export const networkInput = (id: 'service' | 'selectOvershootMs'): Input =>
+  fieldInput<number>(networkFields[id], {
+    id,
+    path: `world.${id}`,
+    get: ({ world }) => world[id],
+    set: (scenario, value) => withWorld(scenario, { [id]: value }),
+  })
 
 function sysctlInput(sysctl: Sysctl): Input {
+  const { label = '', help, bounds } = sysctlFields[sysctl]
   const { path, ...access } = overridable(
     'kernel',
     (kernel) => ('release' in kernel && hasSysctl(kernel.release, sysctl) ? sysctlsOf(kernel)[sysctl] : undefined),
@@ -89,11 +75,11 @@ function sysctlInput(sysctl: Sysctl): Input {
   )
   return {
     id: sysctlNames[sysctl],
-    label: sysctlLabels[sysctl],
+    label,
     note: 'Linux',
     isFactor: true,
-    help: `${sysctlNames[sysctl]} on the client’s host.`,
-    bounds: fieldBounds[sysctl],
+    help,
+    bounds,
     ...access,
     keyIn: () => sysctlNames[sysctl],
     path: (scenario, variant) => `${path(scenario, variant)}.${sysctlPaths[sysctl] ?? sysctl}`,
@@ -101,21 +87,11 @@ function sysctlInput(sysctl: Sysctl): Input {
 }
 
 const clientInputs: readonly Input[] = [
-  sharedInput({
-    id: 'service',
-    label: 'Response time',
-    help: 'The time that a broker takes to process a request. It serves 1 request per connection at a time.',
-    path: 'world.service',
-    isFactor: true,
-    bounds: fieldBounds.service,
-    range: [0, 60_000],
-    get: ({ world }) => world.service,
-    set: (scenario, service) => withWorld(scenario, { service }),
-  }),
+  networkInput('service'),
   {
     id: 'jitter',
-    label: 'Jitter',
-    help: 'Backoffs and setup timeouts vary by ±20%, as in Kafka.',
+    ...inputOptionsOf(networkFields.jitter),
+    isCheckbox: false,
     choices: () => [
       ['on', '±20%'],
       ['off', 'off'],

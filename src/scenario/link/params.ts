@@ -26,14 +26,20 @@
 // Brokers, faults, variants, calls and displayed batches are numbered from 1. Partitions are numbered from 0, as in
 // Kafka.
 
-import type { Kernel } from '../../kafka/kernel/types.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { labOf } from '../../labs/index.ts'
 import type { Lab } from '../../labs/lab.ts'
+import { optionalFields } from '../declared/optional.ts'
+import { firstBrokerField, latencyField, networkFields, overrideFields } from '../declared/world.ts'
+import { faultFieldsOf } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
-import { noClientDefaults, type Scenario, type Variant, type View, type World } from '../scenario.ts'
-import { type PutParam, yesNo } from './text.ts'
+import type { FieldSet } from '../fields/field.ts'
+import { putField } from '../fields/field.ts'
+import { putFields, withoutFields } from '../fields/fieldSet.ts'
+import { withDashes } from '../fields/scalars.ts'
+import { noClientDefaults, type Scenario, type Variant, type World } from '../scenario.ts'
+import { type PutParam } from './text.ts'
 
 /** Parameters by key, in order. Empty and default values are omitted. */
 export type LinkParams = ReadonlyMap<string, string>
@@ -41,56 +47,21 @@ export type LinkParams = ReadonlyMap<string, string>
 /** The lab of a scenario without a `lab` parameter. */
 export const DEFAULT_LAB = 'client'
 
-const onOff = (on: boolean): string => (on ? 'on' : 'off')
-const dashed = (words: string): string => words.replaceAll(' ', '-')
-
-const kernelText = (kernel: Kernel): string =>
-  'release' in kernel
-    ? `${kernel.release}-${kernel.synRetries}-${kernel.linearTimeouts}`
-    : String(kernel.giveUpAfter ?? 'never')
-
-function putKernel(kernel: Kernel, key: string, put: PutParam): void {
-  put(key, kernelText(kernel))
-  if (!('release' in kernel)) return
-  const { rtoMax, dataRetries, userTimeout, keepalive, wheel } = kernel
-  put(`${key}.rtoMax`, rtoMax)
-  put(`${key}.dataRetries`, dataRetries)
-  put(`${key}.userTimeout`, userTimeout)
-  put(`${key}.keepalive`, keepalive && `${keepalive.idle}-${keepalive.interval}-${keepalive.probes}`)
-  put(`${key}.wheel`, wheel && `${wheel.hz}-${wheel.phase}`)
-}
-
-function putFault(fault: Fault, key: string, put: PutParam): void {
-  const { peer, address, by, slower, message, nth, toldAfter, resumes, resets, answers, partition, error } = fault
-  put(key, faultText(fault))
-  put(`${key}.peer`, peer === undefined ? undefined : peer + 1)
-  put(`${key}.address`, address)
-  put(`${key}.by`, by && dashed(by))
-  put(`${key}.slower`, slower)
-  put(`${key}.message`, message)
-  put(`${key}.nth`, nth)
-  put(`${key}.toldAfter`, toldAfter)
-  put(`${key}.resumes`, resumes)
-  put(`${key}.resets`, resets === undefined ? undefined : yesNo(resets))
-  put(`${key}.answers`, answers && dashed(answers))
-  put(`${key}.partition`, partition)
-  put(`${key}.error`, error)
-  put(`${key}.idleFor`, fault.idleFor)
-}
-
-const faultOverrideText = ([fault, on]: readonly [number, boolean]): string => `${fault + 1}-${onOff(on)}`
+/** The fields of a fault that have parameters of their own. The others share one: `f2=cut-link,3,5000-9000,to-broker,off`. */
+export const faultParamsOf = (lab: Lab, kind?: string): FieldSet =>
+  withoutFields(faultFieldsOf(lab, kind), ['kind', 'node', 'at', 'until', 'way', 'on'])
 
 const faultText = ({ kind, node, at, until, way, on }: Fault): string =>
-  [dashed(kind), node + 1, until === undefined ? at : `${at}-${until}`, way && dashed(way), on ? undefined : 'off']
-    .filter((part) => part !== undefined)
-    .join(',')
+  withDashes.toText(
+    [kind, node + 1, until === undefined ? at : `${at}-${until}`, way ?? [], on ? [] : 'off'].flat().join(),
+  )
 
 export function linkParamsOf(scenario: Scenario): LinkParams {
   const pieces = new Map<string, string>()
   const put = (key: string, value: Value | undefined) => {
     if (value !== undefined && value !== '') pieces.set(key, String(value))
   }
-  const { lab, title, seed, until, world, variants, view } = scenario
+  const { lab, title, seed, until, world, variants } = scenario
   if (lab !== DEFAULT_LAB) put('lab', lab)
   put('title', title)
   put('seed', seed)
@@ -98,64 +69,22 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
   if (own.world !== 'none') {
     put('until', until)
     putWorld(world, own, put)
-  } else own.format.putWorkload(world.workload, put)
+  } else putField(own.workload, world.workload, 'workload', put)
   put('variants', variants.length)
   variants.forEach((variant, i) => putVariant(variant, `v${i + 1}.`, put))
   put('measure', scenario.measure)
-  put('preset', scenario.preset)
-  scenario.vary?.forEach((text, i) => put(`vary.${i + 1}`, text))
-  scenario.requirements?.forEach((text, i) => put(`require.${i + 1}`, text))
-  put('steps', scenario.steps?.length)
-  scenario.steps?.forEach((step, i) => {
-    put(`s${i + 1}`, step.text)
-    putView(step.view, (key, value) => put(`s${i + 1}.${key}`, value))
-  })
-  putView(view, put)
+  putFields(optionalFields, scenario, '', put)
   return pieces
 }
 
-function putView(view: View | undefined, put: PutParam): void {
-  put('from', view?.from)
-  put('to', view?.to)
-  put('playhead', view?.playhead)
-  put('selected', view?.selected && `${view.selected[0] + 1},${view.selected[1]}`)
-  put('axis', view?.axis)
-  put('brush', view?.brush?.join(','))
-  put('overlay', view?.overlay?.map((variant) => variant + 1).join(','))
-  put('only', view?.only)
-  put('opened', view?.opened && `${view.opened[0]},${view.opened[1] + 1}`)
-  put('compared', view?.compared?.map((variant) => variant + 1).join(','))
-  put('allLanes', view?.allLanes === undefined ? undefined : yesNo(view.allLanes))
-  put('allMessages', view?.allMessages === undefined ? undefined : yesNo(view.allMessages))
-  put('realRun', view?.realRun === undefined ? undefined : yesNo(view.realRun))
-  put('tab', view?.tab)
-  put('node', view?.node)
-  put('hideRoutine', view?.hideRoutine === undefined ? undefined : yesNo(view.hideRoutine))
-}
-
-function putWorld(world: World, { format, world: used }: Lab, put: PutParam): void {
-  put('nodes', world.nodes.length)
-  world.nodes.forEach(({ name, bootstrap, addresses, membership, observer }, i) => {
-    if (name !== format.freshNode(i + 1).name) put(`n${i + 1}.name`, name)
-    if (!bootstrap) put(`n${i + 1}.boot`, 'no')
-    if (addresses !== 1) put(`n${i + 1}.addresses`, addresses)
-    put(`n${i + 1}.membership`, membership)
-    if (observer) put(`n${i + 1}.observer`, 'yes')
-  })
-  const client = used === 'all' || !hasDefaultClientFields(world)
-  if (client) putKernel(world.kernel, 'kernel', put)
-  put('latency', world.latency)
-  if (client) putClient(world, put)
-  format.putWorkload(world.workload, put)
-  put('firstBroker', world.firstBroker === undefined ? undefined : world.firstBroker + 1)
+function putWorld(world: World, lab: Lab, put: PutParam): void {
+  const network = lab.world === 'all' || !hasDefaultClientFields(world) ? networkFields : { latency: latencyField }
+  putFields({ nodes: lab.nodes, ...network, workload: lab.workload, firstBroker: firstBrokerField }, world, '', put)
   put('faults', world.faults.length)
-  world.faults.forEach((fault, i) => putFault(fault, `f${i + 1}`, put))
-}
-
-function putClient({ service, jitter, selectOvershootMs }: World, put: PutParam): void {
-  put('service', service)
-  put('jitter', onOff(jitter))
-  put('overshoot', selectOvershootMs)
+  world.faults.forEach((fault, i) => {
+    put(`f${i + 1}`, faultText(fault))
+    putFields(faultParamsOf(lab, fault.kind), fault, `f${i + 1}.`, put)
+  })
 }
 
 /** Whether the client-only fields have the values that the parser uses when they are omitted. */
@@ -169,11 +98,7 @@ function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: 
   for (const [key, value] of Object.values(config).flatMap(Object.entries<Value>)) put(`${at}${key}`, value)
   for (const [key, value] of Object.values(parked ?? {}).flatMap(Object.entries<Value>))
     put(`${at}parked.${key}`, value)
-  if (world?.kernel) putKernel(world.kernel, `${at}kernel`, put)
-  put(`${at}latency`, world?.latency)
-  put(`${at}jitter`, world?.jitter === undefined ? undefined : onOff(world.jitter))
-  put(`${at}seed`, world?.seed)
-  put(`${at}faults`, world?.faults?.map(faultOverrideText).join(','))
+  putFields(overrideFields, world ?? {}, at, put)
 }
 
 /** The parameters that were added or changed relative to `from`. Removed parameters get an empty value. */

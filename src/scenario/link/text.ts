@@ -8,13 +8,9 @@ export type PutParam = (key: string, value: Value | undefined) => void
 /** Reads a parameter and removes it. */
 export type TakeParam = (key: string) => string | undefined
 
-export const yesNo = (yes: boolean): string => (yes ? 'yes' : 'no')
-
 /** Converts numeric text to a number. Returns other text unchanged. */
 export const numberOrText = (text: string | undefined): unknown =>
   text !== undefined && /^-?\d+(\.\d+)?(e[+-]?\d+)?$/.test(text) ? Number(text) : text
-
-export const parseYesNo = (text: string | undefined): unknown => (text === 'yes' ? true : text === 'no' ? false : text)
 
 /** Indexes in links are 1-based. */
 export const toZeroBased = (index: unknown): unknown => (typeof index === 'number' ? index - 1 : index)

@@ -7,15 +7,17 @@ import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../../labs/index.ts'
-import { endOf, limits, type Scenario, type Variant } from '../scenario.ts'
+import { optionalFields } from '../declared/optional.ts'
+import { seedField, untilField } from '../declared/world.ts'
+import { readFields } from '../fields/fieldSet.ts'
+import { choice } from '../fields/scalars.ts'
+import { limits } from '../limits.ts'
+import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { switchesOf, switchNamed } from '../switches.ts'
 import type { FaultIndexMap } from './faults.ts'
-import { fieldBounds } from './fields.ts'
-import { enumReader, optionalField } from './optional.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
 import { isLongText, notInRelease, rangeHint, rejectionHint, settingProblem } from './settingValues.ts'
 import { parseKafkaVersion } from './versions.ts'
-import { readSteps, readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
 /** Returns the scenario or all problems of the input. The work is bounded for any input. */
@@ -39,29 +41,16 @@ export function salvage(input: unknown): Scenario | undefined {
 }
 
 function readScenario(input: unknown, reader: Reader): Scenario {
-  const fields = reader.fields(input, '', [
-    'v',
-    'lab',
-    'title',
-    'seed',
-    'until',
-    'world',
-    'variants',
-    'measure',
-    'preset',
-    'vary',
-    'requirements',
-    'steps',
-    'view',
-  ])
+  const keys = ['v', 'lab', 'title', 'seed', 'until', 'world', 'variants', 'measure', ...Object.keys(optionalFields)]
+  const fields = reader.fields(input, '', keys)
   if (!fields) return readScenario({}, new Reader())
   const { get } = fields
   readVersion(reader.peek(input, '', 'v', [1]), reader)
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
-  const seed = reader.integer(get('seed'), 'seed', fieldBounds.seed, 1)
+  const seed = reader.integer(get('seed'), 'seed', seedField.bounds, 1)
   const kind = workloadKindIn(get('world'), reader)
   const lab = labOfInput(reader.peek(input, '', 'lab', labNames), kind).name
-  const { world, places } = readWorld(get('world'), 'world', lab, reader)
+  const { world, places } = readWorld(get('world'), 'world', labOf({ lab }), reader)
   const { workload } = world
   const { steps, measures } = labOf({ lab })
   const until = steps?.untilOf(workload) ?? readUntil(input, get('until'), reader)
@@ -69,36 +58,14 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const variants = reader
     .list(get('variants'), 'variants', 1, limits.variants, 'variants')
     .flatMap((variant, i) => readVariant(variant, `variants.${i}`, componentOf(workload), places, lab, reader) ?? [])
-  const view = fields.has('view') ? readView(get('view'), 'view', endOf({ until }), variants.length, reader) : undefined
-  const measure = optionalField(fields, '', 'measure', enumReader(reader, Object.keys(measures)))
-  // A later release can have presets that this one lacks, so any name is accepted.
-  const preset = optionalField(
-    fields,
-    '',
-    'preset',
-    (value, path) => reader.text(value, path, limits.nameLength, '') || undefined,
-  )
-  const additions = {
-    ...optionalField(fields, '', 'vary', textsReader(reader, limits.axes, 'inputs')),
-    ...optionalField(fields, '', 'requirements', textsReader(reader, limits.requirements, 'requirements')),
-    ...optionalField(fields, '', 'steps', (value, path) => readSteps(value, path, reader)),
-  }
-  return { v: 1, lab, title, seed, until, world, variants, ...measure, ...preset, ...additions, ...(view && { view }) }
+  const place = { reader, path: '', until: endOf({ until }), variants: variants.length }
+  const others = readFields({ measure: choice(Object.keys(measures)), ...optionalFields }, fields, place)
+  return { v: 1, lab, title, seed, until, world, variants, ...others }
 }
-
-/** The sweep checks what the texts mean, so that a mistake in one does not keep the scenario from opening. */
-const textsReader =
-  (reader: Reader, most: number, of: string) =>
-  (input: unknown, path: string): string[] | undefined => {
-    const texts = reader
-      .list(typeof input === 'string' ? [input] : input, path, 0, most, of)
-      .flatMap((text, i) => reader.text(text, childPath(path, i), limits.questionLength, '') || [])
-    return texts.length > 0 ? texts : undefined
-  }
 
 function readUntil(scenario: unknown, until: unknown, reader: Reader): Scenario['until'] {
   if (reader.peek(scenario, '', 'until', ['auto']) === 'auto') return 'auto'
-  return reader.integer(until, 'until', fieldBounds.until, 150_000)
+  return reader.integer(until, 'until', untilField.bounds, 150_000)
 }
 
 /** The workload kind of an unvalidated world, if it has one. */
@@ -148,7 +115,7 @@ function readVariant(
   const knobsSet = read('knobs', (value, at) => readSwitchOverrides(value, at, kafka, lab, reader))
   const config = fields.has('config') ? readConfig(fields.get('config'), part('config'), of, reader) : {}
   const parked = read('parked', (value, at) => readParked(value, at, of, reader))
-  const world = read('world', (value, at) => readVariantWorld(value, at, places, lab, reader))
+  const world = read('world', (value, at) => readVariantWorld(value, { reader, path: at }, places, labOf({ lab })))
   return {
     name: reader.text(fields.get('name'), part('name'), limits.nameLength, releaseName(kafka)),
     kafka,

@@ -6,7 +6,8 @@ import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import { type Bounds, outOfBounds, type Parsed } from './fields.ts'
+import type { Bounds, Parsed } from './bounds.ts'
+import { outOfBounds } from './bounds.ts'
 
 /** The own fields of an object. */
 export type Fields = { has(key: string): boolean; get(key: string): unknown }
@@ -71,6 +72,11 @@ export class Reader {
    */
   peek(input: unknown, _path: string, key: string, _words?: readonly unknown[]): unknown {
     return fieldIn(input, key)
+  }
+
+  /** Whether the input itself has a value for the field. */
+  has(input: unknown, key: string): boolean {
+    return fieldIn(input, key) !== undefined
   }
 
   /** Reads an object that may have only these keys. Undefined if the input is not an object. */
@@ -217,4 +223,20 @@ export const fieldIn = (input: unknown, key: string): unknown =>
 
 export function isObject(input: unknown): input is { readonly [key: string]: unknown } {
   return typeof input === 'object' && input !== null && !Array.isArray(input)
+}
+
+/** The result of `read`, or undefined if it reported any problem. */
+export function readIfValid<T>(reader: Reader, read: () => T | undefined): T | undefined {
+  let value: T | undefined
+  return reader.succeeds(() => {
+    value = read()
+  })
+    ? value
+    : undefined
+}
+
+/** A string field of an unvalidated value, if it has one. */
+export function stringFieldIn(input: unknown, key: string): string | undefined {
+  const value = fieldIn(input, key)
+  return typeof value === 'string' ? value : undefined
 }

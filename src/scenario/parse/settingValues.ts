@@ -16,7 +16,7 @@ import {
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { propertiesOf } from '../../kafka/settings/validation.ts'
 import type { Variant } from '../scenario.ts'
-import type { Parsed } from './fields.ts'
+import type { Parsed } from './bounds.ts'
 
 /** The smallest number that both Kafka and the lab accept. Undefined if only the type limits it. */
 export const smallestValueOf = (row: SettingRow): number | undefined => labMinimumOf(row)?.value ?? row.min

@@ -5,7 +5,7 @@ import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
 import { listedRelease } from '../../kafka/releases.ts'
 import { compareVersions, kafkaVersionIn, minorOf, patchesOf } from '../../kafka/versions.ts'
 import type { Lab } from '../../labs/lab.ts'
-import type { Parsed } from './fields.ts'
+import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'
 
 const MAX_LENGTH = 80

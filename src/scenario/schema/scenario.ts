@@ -1,116 +1,81 @@
 // Generates public/scenario.schema.json. Only test/scenario/schema.test.ts imports it, so it is in no bundle.
 
 import { components } from '../../kafka/settings/types.ts'
-import { labs } from '../../labs/index.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { KEEP_WORDING } from '../currentWording.ts'
-import { fieldBounds } from '../parse/fields.ts'
-import { limits, type Scenario, type World } from '../scenario.ts'
+import { connectTimeoutField, linuxFields } from '../declared/kernel.ts'
+import { optionalFields } from '../declared/optional.ts'
+import { viewRecord } from '../declared/view.ts'
+import { firstBrokerField, networkFields, seedField, untilField } from '../declared/world.ts'
+import type { Schema } from '../fields/field.ts'
+import { schemaOf } from '../fields/field.ts'
+import { mapFields } from '../fields/fieldSet.ts'
+import type { Properties } from '../fields/jsonSchema.ts'
+import { definition, described, describedChoice, having, objectSchema, when } from '../fields/jsonSchema.ts'
+import { text } from '../fields/scalars.ts'
+import { limits } from '../limits.ts'
+import { fieldIn } from '../parse/reader.ts'
 import { faultsSchema } from './faults.ts'
-import { kernelSchema } from './kernel.ts'
-import {
-  choice,
-  definition,
-  describedChoice,
-  having,
-  integer,
-  type LabSchema,
-  list,
-  object,
-  type Schema,
-  tagged,
-  text,
-  when,
-} from './parts.ts'
 import { settingsSchema } from './settings.ts'
-import { overridable, variantsSchema } from './variants.ts'
-import { viewSchema } from './view.ts'
+import type { AllSwitchTexts } from './variants.ts'
+import { variantsSchema } from './variants.ts'
 
 const WORLD = 'The cluster, the network, the faults and the workload. All variants share them.'
 
-const commonFields: { readonly [field in keyof Scenario | '$schema' | 'wording']: Schema } = {
+const commonFields = (labs: readonly Lab[]): Properties => ({
   $schema: { description: 'The path or URL of this schema, for editors.', type: 'string' },
-  v: choice('The version of the file format.', [1]),
+  v: { description: 'The version of the file format.', enum: [1] },
   lab: describedChoice(
     `The lab. Default: the one that has the workload, or "${labs[0].name}".`,
     labs.map(({ name, title }) => [name, title]),
   ),
-  title: text('The heading of the scenario.', limits.titleLength),
-  seed: overridable.seed,
+  title: schemaOf(text(limits.titleLength, { help: 'The heading of the scenario.' })),
+  seed: schemaOf(seedField),
   until: {
     description: 'The end of the run. With "auto", it lasts until the outcome is known.',
-    anyOf: [integer(fieldBounds.until), { const: 'auto' }],
+    anyOf: [untilField.schema(), { const: 'auto' }],
   },
   measure: { description: 'The measure that variants are compared on. Default: the most serious one that occurs.' },
-  preset: text('The preset that the scenario was edited from.', limits.nameLength),
-  vary: list(
-    'The inputs that a sweep varies.',
-    text('An input and its values, such as "linger.ms=0..100" or "acks=1,all".', limits.questionLength),
-    0,
-    limits.axes,
-  ),
-  requirements: list(
-    'What must hold. The sweep finds the values for which it does, and "timeout-lab verify" checks it.',
-    text(
-      'A measure and its limit, such as "elections = 0" or "leaderless <= 7 s with fault 2".',
-      limits.questionLength,
-    ),
-    0,
-    limits.requirements,
-  ),
   world: { description: WORLD },
   variants: { description: 'The configurations to compare.' },
-  steps: list(
-    'The steps for presenting the scenario.',
-    object('A moment and a view.', {
-      text: text('The sentence of the step.', limits.stepLength),
-      view: definition('view'),
-    }),
-    0,
-    limits.presentedSteps,
-  ),
-  view: definition('view'),
-  wording: choice('Keeps a title or variant name that a preset used to have.', [KEEP_WORDING[1]]),
+  ...mapFields(optionalFields, schemaOf),
+  wording: { description: 'Keeps a title or variant name that a preset used to have.', enum: [KEEP_WORDING[1]] },
+})
+
+const kernelSchema = described('The kernel of the client.', {
+  ...objectSchema({
+    ...mapFields(linuxFields, schemaOf),
+    giveUpAfter: {
+      ...schemaOf({
+        ...connectTimeoutField,
+        help: 'A fixed connect timeout instead of all other fields, or null for none.',
+      }),
+      type: ['integer', 'string', 'null'],
+    },
+  }),
+  dependencies: { giveUpAfter: { maxProperties: 1 } },
+})
+
+function worldSchema(lab: Lab): Schema {
+  const { nodes, workload, world, blank } = lab
+  const network = mapFields(networkFields, (field, name) => ({
+    ...schemaOf(field),
+    ...((name === 'latency' ? world === 'none' : world !== 'all') && { description: 'Not used in this lab.' }),
+    default: fieldIn(blank.world, name),
+  }))
+  const own = mapFields({ nodes, workload, ...(world === 'all' && { firstBroker: firstBrokerField }) }, schemaOf)
+  return described(WORLD, objectSchema({ ...network, ...own, faults: faultsSchema(lab) }))
 }
 
-function worldSchema(lab: Lab, own: LabSchema): Schema {
-  const defaults = lab.blank.world
-  const field = (name: keyof World, schema: Schema, isUsed = lab.world === 'all'): Schema => ({
-    ...schema,
-    ...(!isUsed && { description: 'Not used in this lab.' }),
-    default: defaults[name],
-  })
-  const fields: { readonly [field in keyof World]: Schema } = {
-    nodes: own.nodes,
-    latency: field('latency', overridable.latency, lab.world !== 'none'),
-    service: field('service', integer(fieldBounds.service, 'How long a broker takes to respond.')),
-    jitter: field('jitter', overridable.jitter),
-    selectOvershootMs: field(
-      'selectOvershootMs',
-      choice('How late a select returns when it times out, in ms.', [0, 1]),
-    ),
-    kernel: overridable.kernel,
-    faults: faultsSchema(lab),
-    workload: tagged('What is simulated.', 'kind', own.workloads, defaults.workload.kind),
-    ...(lab.world === 'all' && {
-      firstBroker: integer(
-        fieldBounds.faultNode,
-        'The index of the broker that the client tries first. The first is 0. Default: a random one.',
-      ),
-    }),
-  }
-  return object(WORLD, fields)
-}
-
-const labSchema = (lab: Lab, own: LabSchema): Schema => ({
+const labSchema = (lab: Lab, texts: AllSwitchTexts): Schema => ({
   type: 'object',
   properties: {
     measure: describedChoice(
       'What is compared.',
       Object.entries(lab.measures).map(([id, { label }]) => [id, label]),
     ),
-    world: worldSchema(lab, own),
-    variants: variantsSchema(lab, own),
+    world: worldSchema(lab),
+    variants: variantsSchema(lab, texts),
   },
 })
 
@@ -125,25 +90,25 @@ function belongsTo(candidates: readonly Lab[]): Schema {
   }
 }
 
-/** The JSON Schema of scenario files. `parts` must have each lab by its name. */
-export function scenarioSchema(parts: { readonly [lab: string]: LabSchema }): Schema {
+/** The JSON Schema of scenario files. */
+export function scenarioSchema(labs: readonly Lab[], texts: AllSwitchTexts): Schema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     $comment: 'Generated by: npx vitest run -u test/scenario/schema.test.ts',
     title: 'Timeout Lab scenario',
-    ...object(
+    ...described(
       'A scenario of Timeout Lab for Apache Kafka. It needs only what differs from the defaults.',
-      commonFields,
+      objectSchema(commonFields(labs)),
     ),
     anyOf: ['lab', 'world', 'variants', 'until', 'seed', 'v'].map((field) => ({ required: [field] })),
     allOf: labs.map((lab, i) =>
       when(i === 0 ? { not: belongsTo(labs.slice(1)) } : belongsTo([lab]), definition(`${lab.name}Lab`)),
     ),
     definitions: {
-      ...Object.fromEntries(labs.map((lab) => [`${lab.name}Lab`, labSchema(lab, parts[lab.name])])),
+      ...Object.fromEntries(labs.map((lab) => [`${lab.name}Lab`, labSchema(lab, texts)])),
       ...Object.fromEntries(components.map((component) => [component, settingsSchema(component)])),
       kernel: kernelSchema,
-      view: viewSchema,
+      view: schemaOf(viewRecord),
     },
   }
 }

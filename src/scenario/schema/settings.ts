@@ -3,9 +3,11 @@
 import { settingKeys, settingText } from '../../kafka/settings/form.ts'
 import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
+import type { Schema } from '../fields/field.ts'
+import { definition, described, objectSchema } from '../fields/jsonSchema.ts'
+import { typedNumber } from '../fields/scalars.ts'
 import { sectionsOf } from '../file/settingSections.ts'
 import { settingProblem } from '../parse/settingValues.ts'
-import { definition, object, type Schema, typedNumber } from './parts.ts'
 
 const rowsOf = (key: string, component: Component): SettingRow[] =>
   releasesWith(component).flatMap(({ id }) => settingOf(id, key, component) ?? [])
@@ -32,7 +34,7 @@ export function settingsSchema(component: Component): Schema {
     key,
     { description: settingText(key, component).help, ...valuesOf(rowsOf(key, component)) },
   ])
-  return object(`The ${component} settings, by their names in Kafka.`, Object.fromEntries(settings))
+  return described(`The ${component} settings, by their names in Kafka.`, objectSchema(Object.fromEntries(settings)))
 }
 
 /** Settings under the name of their component, or directly in the object. */
@@ -42,8 +44,8 @@ export function configSchema(components: readonly Component[]): Schema {
     return component ? [[key, definition(`${component}/properties/${key}`)]] : []
   })
   const nested = components.flatMap((component) => sectionsOf(component).map((name) => [name, definition(component)]))
-  return object(
+  return described(
     'The settings that differ from the defaults of the release.',
-    Object.fromEntries([...nested, ...direct]),
+    objectSchema(Object.fromEntries([...nested, ...direct])),
   )
 }

@@ -4,13 +4,14 @@ import { cancelGesture, edit, endGesture } from '../../../src/app/state/edits.ts
 import { explainCell } from '../../../src/app/state/explained.ts'
 import { reportDrawn } from '../../../src/app/state/run.ts'
 import { appState } from '../../../src/app/state/state.ts'
-import { applyFieldInput } from '../../../src/app/state/typing.ts'
+import { applyNamedInput } from '../../../src/app/state/typing.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { settingPath } from '../../../src/kafka/settings/settings.ts'
 import { CLOSE } from '../../../src/models/client/trace/events.ts'
-import { removeVariant, setNodeCount, setWorld } from '../../../src/scenario/edit/edit.ts'
+import { removeVariant, setWorld } from '../../../src/scenario/edit/edit.ts'
+import { inputOf } from '../../../src/scenario/inputs/inputs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(() => {
@@ -79,7 +80,7 @@ test('a new edit clears the redo steps', () => {
 
 test('invalid text is kept and can be undone', () => {
   const run = shown()
-  applyFieldInput('latency', 'world.latency', 'soon', (ms) => (scenario) => setWorld(scenario, { latency: ms }))
+  applyNamedInput(inputOf(currentScenario(), 'latency'), [0], 'soon')
   expect(appState().draft.invalidInputs['world.latency']?.text).toBe('soon')
   expect(shown()).toBe(run)
   undo()
@@ -88,7 +89,7 @@ test('invalid text is kept and can be undone', () => {
 
 test('removing a variant discards its invalid text', () => {
   const path = settingPath(1, 'max.block.ms')
-  applyFieldInput('latency', path, 'x', () => (scenario) => scenario)
+  applyNamedInput({ ...inputOf(currentScenario(), 'latency'), path: () => path }, [0], 'x')
   edit((scenario) => removeVariant(scenario, 1))
   expect(appState().draft.invalidInputs).toEqual({})
 })
@@ -119,8 +120,7 @@ test('a selected event stays selected where an edit moves it', () => {
 
 test('typing a number digit by digit loses no data', () => {
   const before = currentScenario().world
-  for (const text of ['', '1', '10'])
-    applyFieldInput('nodes', 'world.nodes', text, (count) => (scenario) => setNodeCount(scenario, count))
+  for (const text of ['', '1', '10']) applyNamedInput(inputOf(currentScenario(), 'nodes'), [0], text)
   expect(currentScenario().world.nodes).toHaveLength(10)
   expect(currentScenario().world.faults).toEqual(before.faults)
   undo()

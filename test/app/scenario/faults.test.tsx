@@ -146,7 +146,7 @@ test.each<readonly [kind: Fault['kind'], turn: Turn, part: Partial<Fault>]>([
   ['lose message', choose('Message', 'SYN'), { message: 'SYN' }],
   ['lose message', write('Message number', '3'), { nth: 3 }],
   ['forget connections', choose('Next segment', 'gets RST (crash)'), { resets: true }],
-  ['black hole', write('Address', '2'), { address: 2 }],
+  ['black hole', write(/^Address/, '2'), { address: 2 }],
   ['refuse', choose('Broker', 'broker 3'), { node: 2 }],
 ])('edits the fields of %s', async (kind, turn, part) => {
   openWith(fault({ kind }))

@@ -54,12 +54,12 @@ test.each<[string, string, string, object]>([
 
 test('overrides jitter and faults in one variant', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20%/ }))
+  await user.click(screen.getByRole('checkbox', { name: /^Jitter/ }))
   await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
   expect(own()).toEqual({ jitter: true, faults: [[1, false]] })
   expect(chips().map((chip) => chip.textContent)).toEqual(['with jitter', 'Fault off: broker 2 drops all packets'])
   await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
-  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20%/ }))
+  await user.click(screen.getByRole('checkbox', { name: /^Jitter/ }))
   expect(own()).toBeUndefined()
 })
 

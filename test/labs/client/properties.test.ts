@@ -15,6 +15,7 @@ import {
 } from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
+import { labOf } from '../../../src/labs/index.ts'
 import type { ClientWorld } from '../../../src/models/client/compile/world.ts'
 import { ATTEMPTED } from '../../../src/models/client/trace/callEvents.ts'
 import {
@@ -36,7 +37,7 @@ import {
   UNREACHABLE,
 } from '../../../src/models/client/trace/events.ts'
 import { SLEEP } from '../../../src/models/client/trace/producerEvents.ts'
-import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
+import { normalizeFault } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
@@ -75,7 +76,7 @@ const near = fc
     nth: fc.integer({ min: 1, max: 3 }),
     resets: fc.boolean(),
   })
-  .map(({ lasts, ...fault }): Fault => withApplicableFields(LAB, { ...fault, until: fault.at + lasts, on: true }))
+  .map(({ lasts, ...fault }): Fault => normalizeFault(labOf(LAB), { ...fault, until: fault.at + lasts, on: true }))
 
 /** Scenarios with heavy traffic: low latency, frequent metadata requests, and a kernel that times out. */
 const crowded = fc

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { compile } from '../../../src/labs/failover/scenario/compile.ts'
+import { limits } from '../../../src/scenario/limits.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
-import { limits } from '../../../src/scenario/scenario.ts'
 import { fault, read, run } from './run.ts'
 
 const overSeeds = (setup) => Array.from({ length: 12 }, (_, seed) => run({ until: 8000, ...setup, seed }))

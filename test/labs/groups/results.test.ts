@@ -5,13 +5,14 @@ import { toPlainText } from '../../../src/core/text/richText.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
 import { describeBatches } from '../../../src/labs/groups/advice/texts.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
-import { setGroup } from '../../../src/labs/groups/scenario/edit.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import { groupWorkload } from '../../../src/labs/groups/scenario/types.ts'
 import { figureOf } from '../../../src/results/measures.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import { basePresetOf } from '../../../src/scenario/findPreset.ts'
+import { setWorkload } from '../../../src/scenario/inputs/fieldInputs.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { bandsLine, firstEventOf, headlineTextsOf, sentence, variantResult, withTable } from '../../support/results.ts'
 import { presetScenario, runOf, tracesOf } from '../../support/run.ts'
@@ -124,7 +125,7 @@ test('a run that reaches its event limit has no figure', () => {
 
 test('a run that reaches its step limit blames the polls', () => {
   const scenario = set('max.poll.records', 1)(presetScenario('consumer-crash'))
-  expect(firstScreen(setGroup(scenario, { recordEvery: 1 }), 200)).toMatch(
+  expect(firstScreen(setWorkload(groupWorkload, scenario, { recordEvery: 1 }), 200)).toMatch(
     /^The run stops at .*\n.*more records per poll.\n.*step limit/,
   )
 })

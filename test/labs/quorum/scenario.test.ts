@@ -16,10 +16,11 @@ import {
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
+import { limits } from '../../../src/scenario/limits.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
 import { parseSetting } from '../../../src/scenario/parse/settingValues.ts'
-import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
+import { type Scenario } from '../../../src/scenario/scenario.ts'
 import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
 import { presetScenario, run, runInputOf } from '../../support/run.ts'
 

@@ -4,7 +4,6 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
-import { validateSchedule } from '../../../src/labs/replication/scenario/read.ts'
 import {
   crashOf,
   formatSchedule,
@@ -13,10 +12,11 @@ import {
   PRODUCE,
   stepOf,
 } from '../../../src/labs/replication/scenario/schedule.ts'
+import { validateSchedule } from '../../../src/labs/replication/scenario/scheduleField.ts'
 import { readSchedule, scheduleInWords, stepsOf } from '../../../src/labs/replication/scenario/scheduleText.ts'
 import { stepInWords } from '../../../src/labs/replication/scenario/stepWords.ts'
+import { limits } from '../../../src/scenario/limits.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
-import { limits } from '../../../src/scenario/scenario.ts'
 
 const [{ scenario }] = lab.presets
 

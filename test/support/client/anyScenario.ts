@@ -7,20 +7,18 @@ import { clientReleases } from '../../../src/kafka/releases.ts'
 import { declaredSetting, settingInAnyRelease, settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
-import { normalizeCall, normalizeConsumerCall } from '../../../src/labs/client/requests/scenario/editCalls.ts'
-import { componentOf, labOfInput } from '../../../src/labs/index.ts'
-import { brokerFaults } from '../../../src/models/client/faults.ts'
-import { consumerMethods, losableMessages, type ProduceCall } from '../../../src/models/client/scenario/types.ts'
-import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
-import {
-  type Fault,
-  linkDirections,
-  produceErrors,
-  stillServedRequests,
-  unreachableBy,
-} from '../../../src/scenario/faults.ts'
+import { componentOf, labOf, labOfInput } from '../../../src/labs/index.ts'
+import { brokerFaults, produceErrors, stillServedRequests, unreachableBy } from '../../../src/models/client/faults.ts'
+import { consumerCall, produceCall } from '../../../src/models/client/scenario/calls.ts'
+import { consumerMethods } from '../../../src/models/client/scenario/consumerMethods.ts'
+import { losableMessages, type ProduceCall } from '../../../src/models/client/scenario/types.ts'
+import { memberships } from '../../../src/scenario/declared/nodes.ts'
+import { normalizeFault } from '../../../src/scenario/faultFields.ts'
+import { type Fault, linkDirections } from '../../../src/scenario/faults.ts'
+import { withFields } from '../../../src/scenario/fields/records.ts'
+import { limits } from '../../../src/scenario/limits.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
-import { limits, memberships, type Scenario, type Workload } from '../../../src/scenario/scenario.ts'
+import { type Scenario, type Workload } from '../../../src/scenario/scenario.ts'
 import { switchesOf, switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'client' }
@@ -42,7 +40,7 @@ const name = (longest: number) =>
 const absent = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined })
 const length = (max: number) => fc.oneof(fc.nat({ max: Math.min(max, 100) }), fc.nat({ max }))
 
-const seconds = fc.integer({ min: 1000, max: limits.kernelMs })
+const seconds = fc.integer({ min: 1000, max: limits.untilMs })
 
 const linux = fc
   .record(
@@ -52,7 +50,7 @@ const linux = fc
       linearTimeouts: fc.nat({ max: 127 }),
       rtoMax: fc.integer({ min: 1000, max: 120_000 }),
       dataRetries: fc.nat({ max: 255 }),
-      userTimeout: length(limits.kernelMs),
+      userTimeout: length(limits.untilMs),
       keepalive: fc.record({ idle: seconds, interval: seconds, probes: fc.integer({ min: 1, max: 127 }) }),
       wheel: fc.record({ hz: fc.constantFrom(...wheelHz), phase: fc.nat({ max: 4095 }) }),
     },
@@ -96,7 +94,7 @@ const fault: fc.Arbitrary<Fault> = fc
     { requiredKeys: ['at', 'kind', 'node', 'on'] },
   )
   .map(({ lasts, ...rest }) =>
-    withApplicableFields(LAB, {
+    normalizeFault(labOf(LAB), {
       ...rest,
       ...(lasts !== undefined && { until: Math.min(rest.at + lasts, limits.untilMs) }),
     }),
@@ -115,7 +113,7 @@ const call: fc.Arbitrary<ProduceCall> = fc
     },
     { requiredKeys: ['at', 'what'] },
   )
-  .map((parts) => normalizeCall(parts as Parameters<typeof normalizeCall>[0]))
+  .map((parts) => withFields(produceCall, parts))
 
 const produce = fc.record(
   {
@@ -147,7 +145,7 @@ const consumer = fc.record({
         },
         { requiredKeys: ['at', 'what'] },
       )
-      .map(normalizeConsumerCall),
+      .map((call) => withFields(consumerCall, call)),
     { minLength: 1, maxLength: 6 },
   ),
 })

@@ -5,10 +5,11 @@ import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { labOf } from '../../../src/labs/index.ts'
 import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
-import { faultKindsIn, losableMessagesIn, withApplicableFields } from '../../../src/scenario/faultFields.ts'
-import { type Fault, linkDirections, resumeOrders } from '../../../src/scenario/faults.ts'
+import { faultFieldsOf, faultKindsIn, normalizeFault } from '../../../src/scenario/faultFields.ts'
+import { type Fault, linkDirections } from '../../../src/scenario/faults.ts'
+import { limits } from '../../../src/scenario/limits.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
-import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
+import { type Scenario } from '../../../src/scenario/scenario.ts'
 import { switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'quorum' }
@@ -26,16 +27,16 @@ const fault = (nodes: number, until: number): fc.Arbitrary<Fault> =>
         peer: fc.nat({ max: nodes }),
         way: fc.constantFrom(...linkDirections),
         slower: fc.integer({ min: 1, max: 3000 }),
-        message: fc.constantFrom(...losableMessagesIn(LAB)),
+        message: fc.constantFrom(...faultFieldsOf(labOf(LAB)).message.choices.map(([type]) => type)),
         nth: fc.integer({ min: 1, max: 9 }),
         toldAfter: fc.nat({ max: 3000 }),
-        resumes: fc.constantFrom(...resumeOrders),
+        resumes: fc.constantFrom('timers', 'inbox'),
         on: fc.boolean(),
       },
       { requiredKeys: ['at', 'kind', 'node', 'on'] },
     )
     .map(({ lasts, peer, toldAfter, ...rest }) =>
-      withApplicableFields(LAB, {
+      normalizeFault(labOf(LAB), {
         ...rest,
         ...(lasts !== undefined && { until: rest.at + lasts }),
         ...(peer !== undefined && peer !== rest.node && { peer }),

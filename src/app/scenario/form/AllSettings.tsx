@@ -1,14 +1,15 @@
 import { useEffect } from 'react'
 import { labOf } from '../../../labs/index.ts'
 import { setTitle } from '../../../scenario/edit/edit.ts'
+import { limits } from '../../../scenario/limits.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
-import { limits } from '../../../scenario/scenario.ts'
 import { focusRequestedField } from '../../controls/focus.ts'
 import { edit, endGesture } from '../../state/edits.ts'
 import { usePanels } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
 import { Faults } from '../Faults.tsx'
 import { FormDialog } from './FormDialog.tsx'
+import { DefaultWorld } from './InputControls.tsx'
 import { Settings } from './Settings.tsx'
 import { VariantForms } from './VariantForms.tsx'
 
@@ -27,7 +28,7 @@ const close = (): void => usePanels.setState({ allSettings: false })
 /** What the variants share is in the first column, and what they compare in the second. */
 export function CompleteForm() {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const { World, Checks } = useAppState((state) => state.draft.page)
+  const { World = DefaultWorld, Checks } = useAppState((state) => state.draft.page)
   return (
     <div className="form-columns">
       <div>

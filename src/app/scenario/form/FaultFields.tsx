@@ -1,19 +1,19 @@
-import type { ReactNode } from 'react'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { labOf } from '../../../labs/index.ts'
 import { variantNamesOf } from '../../../results/variantNames.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
 import { updateFault } from '../../../scenario/edit/edit.ts'
 import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
 import { hostName } from '../../../scenario/faultFields.ts'
-import type { FaultField } from '../../../scenario/faultKind.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { inputsOfFault } from '../../../scenario/inputs/faults.ts'
+import { faultAddressField } from '../../../scenario/faults.ts'
+import { choice } from '../../../scenario/fields/scalars.ts'
+import { faultTimeInputs, ownFaultInputs } from '../../../scenario/inputs/faults.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
-import type { Node, Variant } from '../../../scenario/scenario.ts'
+import type { Variant } from '../../../scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
 import { Choice } from '../../controls/Choice.tsx'
-import { InputField } from '../../controls/InputField.tsx'
-import { OptionalField } from '../../controls/OptionalField.tsx'
+import { controlsOf, InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
@@ -37,22 +37,19 @@ export default function FaultFields({
   const { kind } = fault
   const scenario = useAppState((state) => state.draft.scenario)
   const { host, faults } = labOf(scenario)
-  const { wording, help, fields = [], isMomentary } = faults[kind]
+  const { wording, help, fields = {}, isMomentary } = faults[kind]
   const kinds = Object.entries(faults).filter(
     ([each, { workloads }]) => each === kind || (workloads?.includes(scenario.world.workload.kind) ?? true),
   )
-  const inputs = inputsOfFault(scenario, index)
-  const row = (name: string, label: string, adapt = (input: Input): Input => input): ReactNode => {
-    const input = inputs.find(({ id }) => id.endsWith(`.${name}`))
-    const placeholder = name === 'end' && wording ? { placeholder: 'never' } : {}
-    return (
-      input && (
-        <Row key={name} name={label}>
-          <InputField input={adapt(input)} label={label} isPlain {...placeholder} />
-        </Row>
-      )
-    )
+  const { peer } = fields
+  const addresses = nodes[fault.node]?.addresses ?? 1
+  const own = {
+    ...fields,
+    ...(peer && { peer: choice([...nodes.keys()], { label: String(peer.label), choices: peersOf(fault, nodes) }) }),
+    ...(!wording?.target &&
+      (addresses > 1 || fault.address) && { address: { ...faultAddressField, note: `1 to ${addresses}` } }),
   }
+  const [start, length, end] = faultTimeInputs(scenario, index)
   const change = (part: FaultUpdate) => edit((scenario) => updateFault(scenario, index, part))
   return (
     <div className="fault-parts">
@@ -66,16 +63,14 @@ export default function FaultFields({
         onChoose={(next) => change({ kind: next })}
       />
       <p className="quiet kind-help">{help}</p>
-      {fields.map((field) =>
-        'bounds' in field ? (
-          row(field.name, field.label)
-        ) : (
-          <FieldChoice key={field.name} {...{ field, fault, nodes }} onChange={change} />
-        ),
-      )}
-      {host === 'broker' && !wording?.target && <AddressRow fault={fault} index={index} nodes={nodes} />}
-      {row('start', isMomentary || wording ? 'At' : 'From', (input) => keepingEnd(input, index))}
-      {row('end', wording?.end ?? 'Until')}
+      {controlsOf(ownFaultInputs(own, scenario, index))}
+      <InputControl input={{ ...keepingEnd(start, index), label: isMomentary || wording ? 'At' : 'From' }} />
+      {end &&
+        controlsOf([
+          { ...end, label: wording?.end ?? 'Until', ...(wording && { whenEmpty: 'never' }) },
+          // Invalid text is kept by its path, so the 2 fields need their own.
+          { ...length, path: () => `world.faults.${index}.length` },
+        ])}
       <VariantsRow fault={fault} index={index} variants={variants} />
       <button type="button" className="link" onClick={onCopy}>
         Duplicate this fault
@@ -136,44 +131,9 @@ const keepingEnd = (start: Input, index: number): Input => ({
   },
 })
 
-type FieldProps = Pick<Props, 'fault' | 'nodes'> & {
-  readonly field: FaultField
-  readonly onChange: (part: FaultUpdate) => void
-}
-
-function FieldChoice({ field, fault, nodes, onChange }: FieldProps) {
-  const choices: readonly (readonly [unknown, string])[] = 'choices' in field ? field.choices : peersOf(fault, nodes)
-  return (
-    <Choice
-      name={field.label}
-      value={String(fault[field.name] ?? field.usual ?? '')}
-      choices={choices.map(([value, label]) => [String(value ?? ''), label])}
-      onChoose={(next) => onChange({ [field.name]: choices.find(([value]) => String(value ?? '') === next)?.[0] })}
-    />
-  )
-}
-
 /** A node that was removed is listed as missing while the fault refers to it. */
 const peersOf = ({ node, peer }: Fault, nodes: readonly Node[]): (readonly [number | undefined, string])[] => [
   [undefined, 'all others'],
   ...nodes.flatMap(({ name }, index) => (index === node ? [] : [[index, name] as const])),
   ...(peer === undefined || nodes[peer] ? [] : [[peer, `missing node ${peer + 1}`] as const]),
 ]
-
-/** Limits the fault to one of the broker's addresses. Empty means all addresses. */
-function AddressRow({ fault, index, nodes }: Omit<Props, 'variants'>) {
-  const addresses = nodes[fault.node]?.addresses ?? 1
-  if (addresses === 1 && fault.address === undefined) return null
-  return (
-    <Row name={`Address (1 to ${addresses})`}>
-      <OptionalField
-        path={`world.faults.${index}.address`}
-        field="faultAddress"
-        label="Address"
-        placeholder="all"
-        value={fault.address}
-        change={(address) => (scenario) => updateFault(scenario, index, { address })}
-      />
-    </Row>
-  )
-}

@@ -1,17 +1,13 @@
 // The rows of "All settings" for named inputs.
 
+import { labOf } from '../../../labs/index.ts'
+import { workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
 import { inputsOf } from '../../../scenario/inputs/inputs.ts'
-import { boundsHint } from '../../../scenario/parse/fields.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { InputField } from '../../controls/InputField.tsx'
-import { useActiveControl } from '../../controls/NumberControl.tsx'
-import { Row } from '../../controls/Row.tsx'
-import { Slider } from '../../controls/Slider.tsx'
-import type { Change } from '../../state/edits.ts'
-import { edit } from '../../state/edits.ts'
+import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { useAppState } from '../../state/state.ts'
-import { NextSeedButton } from './WorldFields.tsx'
+import { NextSeedButton, OrphanedFaultsNotice } from './WorldFields.tsx'
 
 /** A row for each of these inputs that the scenario has. It sets the value of the variants that do not override it. */
 export function InputControls({ ids }: { readonly ids: readonly string[] }) {
@@ -19,7 +15,11 @@ export function InputControls({ ids }: { readonly ids: readonly string[] }) {
   return inputsOf(scenario)
     .filter(({ id }) => ids.includes(id))
     .sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))
-    .map((input) => <InputControl key={input.id} input={ofSharedWorld(input)} />)
+    .map((input) => (
+      <InputControl key={input.id} input={ofSharedWorld(input)}>
+        {input.id === 'seed' && <NextSeedButton input={ofSharedWorld(input)} />}
+      </InputControl>
+    ))
 }
 
 /** The input as it is for a variant without overrides. */
@@ -36,37 +36,24 @@ function ofSharedWorld(input: Input): Input {
   }
 }
 
-function InputControl({ input }: { readonly input: Input }) {
+/** A row for each field of the workload. */
+export function WorkloadControls() {
   const scenario = useAppState((state) => state.draft.scenario)
-  const { label, note, help, bounds, range } = input
-  const name = note ? `${label}, ${note}` : label
-  const [value, path] = [input.get(scenario, 0), input.path(scenario, 0)]
-  const change =
-    (next: number): Change =>
-    (before) =>
-      input.set(before, [0], next)
-  const { isActive, activate } = useActiveControl(path)
+  return <InputControls ids={workloadInputs(labOf(scenario).workload, scenario).map(({ id }) => id)} />
+}
+
+/** The form of a lab that has none of its own. */
+export function DefaultWorld() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { host, inputs } = labOf(scenario)
   return (
-    <>
-      <Row name={name}>
-        <InputField input={input} label={name} onFocus={activate} isPlain />
-        {input.id === 'seed' && <NextSeedButton seed={Number(value)} change={change} />}
-      </Row>
-      {isActive && bounds && (
-        <div className="setting-about">
-          {range && (
-            <Slider
-              label={name}
-              unit={bounds.unit}
-              value={Number(value ?? range[0])}
-              range={range}
-              onValue={(next) => edit(change(next), path)}
-            />
-          )}
-          <p>{help}</p>
-          <p className="quiet">{boundsHint(bounds)}</p>
-        </div>
-      )}
-    </>
+    <section className="part" aria-labelledby="world">
+      <h3 id="world">{host === 'consumer' ? 'Group' : 'Cluster'} and network</h3>
+      <ControlGroup>
+        <InputControls ids={['nodes', ...inputs(scenario).map(({ id }) => id)]} />
+        <OrphanedFaultsNotice />
+        <InputControls ids={['latency', 'service', 'jitter', 'kernel', 'seed', 'until']} />
+      </ControlGroup>
+    </section>
   )
 }

@@ -7,12 +7,15 @@ import { defaultKernelOf, kernelDefaults, type LinuxKernel } from '../../../kafk
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
-import { type Kernel, wheelHz } from '../../../kafka/kernel/types.ts'
+import { type Kernel } from '../../../kafka/kernel/types.ts'
+import { connectTimeoutField, sysctlFields, wheelFields } from '../../../scenario/declared/kernel.ts'
+import type { Field } from '../../../scenario/fields/field.ts'
+import { fieldInput } from '../../../scenario/inputs/fieldInputs.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
 import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../../../scenario/inputs/kernelOptions.ts'
-import type { FieldName } from '../../../scenario/parse/fields.ts'
 import { parseKernelVersion } from '../../../scenario/parse/versions.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { NumberControl } from '../../controls/NumberControl.tsx'
+import { InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { type Change, edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
@@ -41,23 +44,29 @@ export const kernelResetValues = (kernel: Kernel): Pick<KernelBinding, 'usual' |
   whose: 'release' in kernel ? `Default of ${kernelDefaults(kernel.release).label}` : '',
 })
 
+/** `key` is the field's path in the kernel, and `value` its present value. */
+const kernelInput = <Stored,>(
+  { path, change }: KernelBinding,
+  key: string,
+  field: Field<Stored>,
+  value: Stored | undefined,
+  write: (kernel: Kernel, value: Stored) => Kernel,
+): Input =>
+  fieldInput(field, {
+    path: `${path}.${key}`,
+    get: () => value,
+    set: (scenario, next) => change((kernel) => write(kernel, next))(scenario),
+  })
+
 /** The main control for the kernel's connect timeout: tcp_syn_retries or a fixed duration. */
 export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding }) {
-  const { kernel, path, change } = place
+  const { kernel } = place
   if ('release' in kernel) return <SysctlControl sysctl="synRetries" place={place} kernel={kernel} prefix="Kernel" />
   if (kernel.giveUpAfter === null) return <Row name="Kernel connect timeout">none</Row>
-  return (
-    <NumberControl
-      name="Kernel connect timeout"
-      label={`Kernel connect timeout${place.of}`}
-      field="giveUpAfter"
-      path={`${path}.giveUpAfter`}
-      value={kernel.giveUpAfter}
-      range={[1000, 200_000]}
-      help="How long the kernel waits for a response to a connection attempt. Use this if you do not know the sysctls."
-      change={(value) => change(() => ({ giveUpAfter: value }))}
-    />
-  )
+  const input = kernelInput(place, 'giveUpAfter', connectTimeoutField, kernel.giveUpAfter, (_, ms) => ({
+    giveUpAfter: ms,
+  }))
+  return <InputControl input={input} suffix={place.of} />
 }
 
 /** Selects a Linux release with its sysctls, a fixed connect timeout, or no timeout. Shows the resulting schedule. */
@@ -143,107 +152,41 @@ type SysctlProps = LinuxKernelProps & { readonly sysctl: Sysctl; readonly prefix
 function SysctlControl({ sysctl, place, kernel, prefix }: SysctlProps) {
   const name = sysctlNames[sysctl]
   const usual = resetValuesOf(place, kernel)
-  const [value, before] = [sysctlsOf(kernel)[sysctl], sysctlsOf(usual)[sysctl]]
-  const { help, range } = sysctlHelp[sysctl]
-  const change = (next: number) => place.change((of) => setSysctl(of, sysctl, next))
+  const whose = usual === place.usual ? place.whose : kernelResetValues(kernel).whose
+  const write = (of: Kernel, value: number): Kernel => setSysctl(of, sysctl, value)
+  const input = kernelInput(
+    place,
+    sysctlPaths[sysctl] ?? sysctl,
+    sysctlFields[sysctl],
+    sysctlsOf(kernel)[sysctl],
+    write,
+  )
   return (
-    <NumberControl
+    <InputControl
+      input={{ ...input, label: name }}
       name={
         <>
           {prefix} <code>{name}</code>
         </>
       }
-      label={`${name}${place.of}`}
-      field={sysctl}
-      path={`${place.path}.${sysctlPaths[sysctl] ?? sysctl}`}
-      value={value}
-      help={help}
-      range={range}
-      usual={{ value: before, whose: usual === place.usual ? place.whose : kernelResetValues(kernel).whose }}
-      changed={value !== before}
-      change={change}
-      reset={change(before)}
+      suffix={place.of}
+      usual={{ value: sysctlsOf(usual)[sysctl], whose }}
     />
   )
 }
 
-type SysctlHelp = { readonly help: string; readonly range: readonly [from: number, to: number] }
-
-const sysctlHelp: { readonly [sysctl in Sysctl & FieldName]: SysctlHelp } = {
-  synRetries: {
-    help: 'How many times the kernel retransmits a SYN before the attempt times out. The kernel rejects 0. The value is per network namespace, so a change on the host does not affect a container.',
-    range: [1, 10],
-  },
-  linearTimeouts: {
-    help: 'How many retransmissions keep the timeout at 1 s before it starts to double. A higher value sends more SYNs, but makes an attempt only slightly longer.',
-    range: [0, 10],
-  },
-  rtoMax: {
-    help: 'The maximum retransmission timeout for SYNs and data. Before Linux 6.15, it is fixed at 120 s.',
-    range: [1000, 120_000],
-  },
-  dataRetries: {
-    help: 'Limits how long data can stay unacknowledged. The limit is the sum of this many timeouts, which double from 200 ms. request.timeout.ms almost always expires first.',
-    range: [1, 15],
-  },
-  userTimeout: {
-    help: 'A time limit for one socket, or 0 for none. It replaces the time limit of a connection attempt, but not the limit on SYNs. It never applies before the first retransmission. The Kafka client does not set it.',
-    range: [0, 120_000],
-  },
-  keepaliveIdle: {
-    help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. The sysctl itself is in seconds.',
-    range: [1000, 7_200_000],
-  },
-  keepaliveInterval: {
-    help: 'The time between probes that get no response. The sysctl itself is in seconds.',
-    range: [1000, 120_000],
-  },
-  keepaliveProbes: {
-    help: 'The kernel closes the connection after this many probes without a response.',
-    range: [1, 20],
-  },
-}
-
 /** Controls for the timer wheel, which makes the kernel's timers fire late. */
 function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
-  const { wheel } = kernel
+  const { hz, phase = 0 } = kernel.wheel ?? {}
   const usual = resetValuesOf(place, kernel).wheel
-  const choose = (chosen: string) => {
-    const hz = wheelHz.find((each) => String(each) === chosen)
-    edit(place.change((of) => setWheel(of, hz && { hz, phase: wheel?.phase ?? 0 })))
-  }
+  const rate = kernelInput(place, 'wheel.hz', wheelFields.hz, hz, (of, hz) => setWheel(of, hz && { hz, phase }))
+  const start = kernelInput(place, 'wheel.phase', wheelFields.phase, phase, (of, phase) =>
+    setWheel(of, hz && { hz, phase }),
+  )
   return (
     <>
-      <Row name="Kernel timers expire">
-        <select
-          aria-label={`Kernel timers expire${place.of}`}
-          className={wheel?.hz === usual?.hz ? undefined : 'changed'}
-          value={wheel?.hz ?? 'nominal'}
-          onChange={(event) => choose(event.target.value)}
-        >
-          <option value="nominal">on time</option>
-          {wheelHz.map((hz) => (
-            <option key={hz} value={hz}>
-              late, HZ={hz}
-            </option>
-          ))}
-        </select>
-      </Row>
-      {wheel && (
-        <NumberControl
-          name="Jiffies at the start"
-          label={`Jiffies at the start${place.of}`}
-          field="wheelPhase"
-          path={`${place.path}.wheel.phase`}
-          value={wheel.phase}
-          range={[0, 4095]}
-          help="The kernel rounds a timer up to a bucket of its timer wheel. Longer timers have coarser buckets. The initial position of the wheel shifts the delay within one bucket."
-          usual={{ value: usual?.phase ?? 0, whose: 'Default' }}
-          changed={wheel.phase !== (usual?.phase ?? 0)}
-          change={(phase) => place.change((of) => setWheel(of, { hz: wheel.hz, phase }))}
-          reset={place.change((of) => setWheel(of, { hz: wheel.hz, phase: usual?.phase ?? 0 }))}
-        />
-      )}
+      <InputControl input={rate} suffix={place.of} usual={{ value: String(usual?.hz ?? ''), whose: 'Default' }} />
+      {hz && <InputControl input={start} suffix={place.of} usual={{ value: usual?.phase ?? 0, whose: 'Default' }} />}
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { lazy, type RefObject, useRef, useState } from 'react'
 import { labOf } from '../../../labs/index.ts'
 import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
-import { limits } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
 import { overridableFieldsOf } from '../../../scenario/variantWorld.ts'
 import { FieldError } from '../../controls/Field.tsx'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'

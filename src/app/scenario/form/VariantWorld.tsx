@@ -2,16 +2,18 @@ import { capitalize } from '../../../core/text/grammar.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
 import { labOf } from '../../../labs/index.ts'
 import { variantName } from '../../../results/variantNames.ts'
+import { overrideFields } from '../../../scenario/declared/world.ts'
 import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
 import { describeFault } from '../../../scenario/faultTexts.ts'
+import { fieldInput } from '../../../scenario/inputs/fieldInputs.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
-import { NumberControl, NumberControlGroup } from '../../controls/NumberControl.tsx'
+import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { FormDialog } from './FormDialog.tsx'
 import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues } from './Kernel.tsx'
-import { SeedControl } from './WorldFields.tsx'
+import { NextSeedButton } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }
 
@@ -27,10 +29,8 @@ export default function VariantWorldDialog({ variant, index, onClose }: Props & 
 /** The form for one variant's overrides of the shared world. */
 export function VariantWorld({ variant, index }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const { world: common, seed } = scenario
   const ofClient = labOf(scenario).world === 'all'
   const { world: own = {} } = variant
-  const path = `variants.${index}.world`
   const place = variantKernelBinding(scenario, variant, index)
   return (
     <fieldset className="boxed" aria-label={`Cluster and network of variant ${index + 1}`}>
@@ -38,36 +38,12 @@ export function VariantWorld({ variant, index }: Props) {
         <p className="quiet kind-help">
           These changes apply only to this variant. All other values are shared between the variants.
         </p>
-        <NumberControlGroup>
-          <NumberControl
-            name="Latency, one way"
-            label={`Latency, one way, variant ${index + 1}`}
-            field="latency"
-            path={`${path}.latency`}
-            value={own.latency ?? common.latency}
-            range={[0, 1000]}
-            help={
-              labOf(scenario).host !== 'node'
-                ? 'The time that a packet takes between the client and a broker in this variant.'
-                : 'The time that a message takes between two nodes in this variant, unless that direction has its own latency.'
-            }
-            usual={{ value: common.latency, whose: 'Shared value' }}
-            changed={own.latency !== undefined}
-            change={(latency) => (before) => setWorldOverrides(before, index, { latency })}
-            reset={(before) => setWorldOverrides(before, index, { latency: undefined })}
-          />
-          <SeedControl
-            label={`Random seed, variant ${index + 1}`}
-            path={`${path}.seed`}
-            seed={own.seed ?? seed}
-            usual={{ value: seed, whose: 'Shared value' }}
-            changed={own.seed !== undefined}
-            change={(next) => (before) => setWorldOverrides(before, index, { seed: next })}
-            reset={(before) => setWorldOverrides(before, index, { seed: undefined })}
-          />
+        <ControlGroup>
+          <Override name="latency" index={index} />
+          <Override name="seed" index={index} />
           {ofClient && (
             <>
-              <JitterOverride on={own.jitter ?? common.jitter} changed={own.jitter !== undefined} index={index} />
+              <Override name="jitter" index={index} />
               <ConnectTimeoutControl place={place} />
               <details className="more kernel">
                 <summary>
@@ -89,7 +65,7 @@ export function VariantWorld({ variant, index }: Props) {
               </details>
             </>
           )}
-        </NumberControlGroup>
+        </ControlGroup>
         <FaultOverrides scenario={scenario} variant={variant} index={index} />
         {Object.keys(own).length > 1 && (
           <button
@@ -126,21 +102,18 @@ function variantKernelBinding(scenario: Scenario, variant: Variant, index: numbe
   }
 }
 
-type JitterProps = { readonly on: boolean; readonly changed: boolean; readonly index: number }
-
-function JitterOverride({ on, changed, index }: JitterProps) {
+function Override({ name, index }: { readonly name: 'latency' | 'seed' | 'jitter'; readonly index: number }) {
+  const shared = useAppState(({ draft: { scenario } }) => (name === 'seed' ? scenario.seed : scenario.world[name]))
+  const input = fieldInput<number | boolean>(overrideFields[name], {
+    path: `variants.${index}.world.${name}`,
+    get: ({ variants }) => variants[index]?.world?.[name] ?? shared,
+    set: (before, value) => setWorldOverrides(before, index, { [name]: value }),
+  })
+  const value = typeof shared === 'number' ? shared : String(shared)
   return (
-    <label className="row">
-      <span className="row-name">Jitter of ±20%{changed && <span className="own-mark">changed</span>}</span>
-      <input
-        type="checkbox"
-        checked={on}
-        onChange={(event) => {
-          const jitter = event.target.checked
-          edit((scenario) => setWorldOverrides(scenario, index, { jitter }))
-        }}
-      />
-    </label>
+    <InputControl input={input} suffix={`, variant ${index + 1}`} usual={{ value, whose: 'Shared value' }}>
+      {name === 'seed' && <NextSeedButton input={input} />}
+    </InputControl>
   )
 }
 

@@ -1,11 +1,12 @@
 // The parts of the "Cluster and network" form that several labs use.
 
 import { labOf } from '../../../labs/index.ts'
-import { limits, type World as WorldData } from '../../../scenario/scenario.ts'
+import type { Input } from '../../../scenario/inputs/input.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { type World as WorldData } from '../../../scenario/scenario.ts'
 import { focusField } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
-import { NumberControl } from '../../controls/NumberControl.tsx'
-import { type Change, edit } from '../../state/edits.ts'
+import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { undo } from '../../state/undo.ts'
 
@@ -40,34 +41,18 @@ export function OrphanedFaultsNotice() {
 const orphanedFaultCount = ({ faults, nodes }: WorldData): number =>
   faults.filter(({ node, peer = 0 }) => Math.max(node, peer) >= nodes.length).length
 
-const SEED_HELP = 'Decides the random choices, such as the first node and the jitter. The same seed gives the same run.'
-
 /** Added to a seed to get the next one, so that the sequence looks random. */
 const SEED_STRIDE = 2_654_435_761
 
-type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
-  readonly label?: string
-  readonly seed: number
-  readonly help?: string
-  readonly change: (seed: number) => Change
-}
-
-/** The random seed, with a button that picks another one. */
-export function SeedControl({ seed, label = 'Random seed', help = SEED_HELP, ...rest }: SeedProps) {
-  return (
-    <NumberControl {...rest} name="Random seed" label={label} field="seed" value={seed} help={help}>
-      <NextSeedButton seed={seed} change={rest.change} />
-    </NumberControl>
-  )
-}
-
-export const NextSeedButton = ({ seed, change }: Pick<SeedProps, 'seed' | 'change'>) => (
+export const NextSeedButton = ({ input }: { readonly input: Input }) => (
   <button
     type="button"
     className="icon bare"
     aria-label="Try another seed"
     title="Try another seed"
-    onClick={() => edit(change((seed + SEED_STRIDE) % (limits.seed + 1)))}
+    onClick={() =>
+      edit((before) => input.set(before, [0], (Number(input.get(before, 0)) + SEED_STRIDE) % (limits.seed + 1)))
+    }
   >
     <Icon name="reset" />
   </button>

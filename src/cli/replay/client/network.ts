@@ -26,7 +26,7 @@ import { NO_CAUSES } from '../../../models/client/compile/hostConditions.ts'
 import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../../models/client/compile/world.ts'
 import type { FinalClientState } from '../../../models/client/simulation/simulation.ts'
 import * as kind from '../../../models/client/trace/events.ts'
-import { limits } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
 import {
   compareEnds,
   type Difference,

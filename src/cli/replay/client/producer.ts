@@ -30,7 +30,7 @@ import type { ClientWorld, MemoryConfig, ProducerCall } from '../../../models/cl
 import type { FinalClientState } from '../../../models/client/simulation/simulation.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producing from '../../../models/client/trace/producerEvents.ts'
-import { limits } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
 import {
   compareEnds,
   type Difference,

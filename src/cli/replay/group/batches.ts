@@ -5,14 +5,14 @@ import { runToEnd } from '../../../core/engine/simulation.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { kindOf, restFieldsOf, rowsOfKind, ruleOf, subjectOf, timeOfRow } from '../../../core/trace/trace.ts'
 import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
-import { changeGroup } from '../../../labs/groups/scenario/edit.ts'
 import { worldWithGroup } from '../../../labs/groups/scenario/presetParts.ts'
 import { settingKeys } from '../../../labs/groups/scenario/settingKeys.ts'
-import { defaultGroup } from '../../../labs/groups/scenario/types.ts'
+import { defaultGroup, groupWorkload } from '../../../labs/groups/scenario/types.ts'
 import type { GroupProtocol } from '../../../labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../labs/groups/simulation/group.ts'
 import { ASSIGNED, FIRST_CONSUMER_SUBJECT, POLL_TIMEOUT, READING, REMOVED } from '../../../labs/groups/trace/events.ts'
 import type { Fault } from '../../../scenario/faults.ts'
+import { withFields } from '../../../scenario/fields/records.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Difference, Recording } from '../recording.ts'
 import { fieldsOf, flag, integerAtLeast, listOf, object, oneOf, optional } from '../shape.ts'
@@ -97,7 +97,7 @@ export function scenarioOfBatches(recording: BatchesCase, seed: number): Scenari
       on: true,
     }),
   )
-  const group = changeGroup(defaultGroup, {
+  const group = withFields(groupWorkload, defaultGroup, {
     partitions,
     backlog,
     recordEvery: recordsEveryMs,

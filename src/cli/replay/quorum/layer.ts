@@ -30,7 +30,7 @@ import type { FinalNodeState, QuorumRun } from '../../../labs/quorum/simulation/
 import { simulateQuorum } from '../../../labs/quorum/simulation/quorum.ts'
 import * as kind from '../../../labs/quorum/trace/events.ts'
 import * as rule from '../../../labs/quorum/trace/rules.ts'
-import { limits } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
 import {
   compareEnds,
   type Difference,

@@ -2,15 +2,19 @@ import { useId, useRef, useState } from 'react'
 import { FieldError } from '../../../app/controls/Field.tsx'
 import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
-import { Row } from '../../../app/controls/Row.tsx'
+import { ControlGroup, InputControl } from '../../../app/controls/InputControl.tsx'
 import { edit, endGesture } from '../../../app/state/edits.ts'
 import { appState, useAppState } from '../../../app/state/state.ts'
 import { applyInput, invalidIndexUnder } from '../../../app/state/typing.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { brokerFields, memberships } from '../../../scenario/declared/nodes.ts'
 import { removeNode, setNode, setNodeCount, setWorld } from '../../../scenario/edit/edit.ts'
-import type { Parsed } from '../../../scenario/parse/fields.ts'
+import type { Field } from '../../../scenario/fields/field.ts'
+import { objectInputs } from '../../../scenario/inputs/fieldInputs.ts'
+import { limits } from '../../../scenario/limits.ts'
+import type { Parsed } from '../../../scenario/parse/bounds.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
-import { limits, memberships, type Node, type Scenario } from '../../../scenario/scenario.ts'
+import { type Scenario } from '../../../scenario/scenario.ts'
 
 /** The collapsible list of brokers. Each entry shows the name, and expands to show how the client knows the broker. */
 export function Brokers() {
@@ -154,64 +158,25 @@ function parsedName(text: string, path: string, index: number, nodes: readonly N
   return taken ? { problem: { path, what: `Another broker is named ${text}.`, hint } } : { value: text }
 }
 
-const membershipTexts: { readonly [key: string]: readonly [choice: string, help: string] } = {
-  '': ['in the cluster', 'The client knows this broker, and metadata responses list it.'],
-  left: ['left the cluster', 'The client knows this broker from earlier metadata. Responses no longer list it.'],
-  joined: ['newly joined', 'Metadata responses list this broker, but the client does not know it yet.'],
-}
-
 function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nodes'>) {
-  const last = node.bootstrap && nodes.filter(({ bootstrap }) => bootstrap).length === 1
-  const chosen = node.membership ?? ''
-  const member = (text: string) => {
-    const membership = memberships.find((each) => each === text)
-    edit((scenario) => setNode(scenario, index, { membership }))
-  }
+  const scenario = useAppState((state) => state.draft.scenario)
+  const isLast = node.bootstrap && nodes.filter(({ bootstrap }) => bootstrap).length === 1
+  const bootstrap: Field = { ...brokerFields.bootstrap, ...(isLast && { choices: [[true, 'yes']] }) }
+  const inputs = objectInputs({ ...brokerFields, bootstrap }, scenario, {
+    path: `world.nodes.${index}`,
+    get: ({ world }) => world.nodes[index],
+    update: (before, change) => updateBroker(before, index, change),
+  })
   return (
-    <NumberControlGroup>
-      <label className="row">
-        <span className="row-name">
-          In <code>bootstrap.servers</code>
-          {last && <span className="quiet"> (at least 1 is required)</span>}
-        </span>
-        <input
-          type="checkbox"
-          checked={node.bootstrap}
-          disabled={last}
-          onChange={(event) => {
-            const bootstrap = event.target.checked
-            edit((scenario) => setBootstrap(scenario, index, bootstrap))
-          }}
+    <ControlGroup>
+      {inputs.map((input) => (
+        <InputControl
+          key={input.id}
+          input={input}
+          {...(input.id === 'addresses' && { usual: { value: 1, whose: 'Default' } })}
         />
-      </label>
-      <NumberControl
-        label="Addresses"
-        field="addresses"
-        path={`world.nodes.${index}.addresses`}
-        value={node.addresses}
-        range={[1, limits.addresses]}
-        help="The number of addresses that the host name resolves to. The client tries them in the order of the DNS response."
-        usual={{ value: 1, whose: 'Default' }}
-        changed={node.addresses !== 1}
-        change={(addresses) => (scenario) => setNode(scenario, index, { addresses })}
-        reset={(scenario) => setNode(scenario, index, { addresses: 1 })}
-      />
-      <Row name="Membership">
-        <select
-          aria-label={`Membership of ${node.name}`}
-          className={chosen === '' ? undefined : 'changed'}
-          value={chosen}
-          onChange={(event) => member(event.target.value)}
-        >
-          {Object.entries(membershipTexts).map(([membership, [choice]]) => (
-            <option key={membership} value={membership}>
-              {choice}
-            </option>
-          ))}
-        </select>
-      </Row>
-      <p className="quiet kind-help">{membershipTexts[chosen]?.[1]}</p>
-    </NumberControlGroup>
+      ))}
+    </ControlGroup>
   )
 }
 
@@ -219,8 +184,8 @@ function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index'
  * Only bootstrap servers can be requested before the first metadata arrives. If the `busy` workload's node is no longer
  * one, the workload moves to the first bootstrap server.
  */
-function setBootstrap(scenario: Scenario, index: number, bootstrap: boolean): Scenario {
-  const edited = setNode(scenario, index, { bootstrap })
+function updateBroker(scenario: Scenario, index: number, change: Partial<Node>): Scenario {
+  const edited = setNode(scenario, index, change)
   const { workload, nodes } = edited.world
   if (workload.kind !== 'busy' || nodes[workload.node]?.bootstrap) return edited
   return setWorld(edited, { workload: { kind: 'busy', node: nodes.findIndex((node) => node.bootstrap) } })

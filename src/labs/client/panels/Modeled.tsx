@@ -5,7 +5,7 @@ import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
 import type { Modeled } from '../../page.ts'
 import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
-import { workloadTexts } from '../scenario/applicationTexts.ts'
+import { workloadHelp, workloadLabels } from '../scenario/applicationTexts.ts'
 
 /** What the client simulation models and what it leaves out. */
 export const modeled: Modeled = {
@@ -24,8 +24,8 @@ export const modeled: Modeled = {
 function Applications() {
   return (
     <dl>
-      {Object.entries(workloadTexts).map(([kind, { choice, help }]) => (
-        <Fact key={kind} what={capitalize(choice('a broker'))} models={help} />
+      {Object.entries(workloadLabels).map(([kind, labelOf]) => (
+        <Fact key={kind} what={capitalize(labelOf('a broker'))} models={workloadHelp(kind)} />
       ))}
     </dl>
   )

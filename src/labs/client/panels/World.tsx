@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react'
-import { NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
+import { ControlGroup, InputControl } from '../../../app/controls/InputControl.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
+import { InputControls, WorkloadControls } from '../../../app/scenario/form/InputControls.tsx'
 import {
   ConnectTimeoutControl,
   type KernelBinding,
@@ -13,14 +13,14 @@ import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { editIntoLab } from '../../../app/state/switchLab.ts'
 import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { isClientWorkload, isRequestWorkload } from '../../../models/client/scenario/types.ts'
+import { isRequestWorkload } from '../../../models/client/scenario/types.ts'
 import { setWorld } from '../../../scenario/edit/edit.ts'
+import { networkInput } from '../../../scenario/inputs/world.ts'
 import type { Workload, World as WorldData } from '../../../scenario/scenario.ts'
 import { labOf } from '../../index.ts'
-import { workloadTexts } from '../scenario/applicationTexts.ts'
+import { workloadHelp, workloadLabels } from '../scenario/applicationTexts.ts'
 import { convertToLab } from '../scenario/convert.ts'
 import { Brokers } from './Brokers.tsx'
-import { ProducerRow } from './ProducerRow.tsx'
 
 /** Edits the world that all variants share: brokers, latency and kernel. */
 export default function World() {
@@ -32,7 +32,7 @@ export default function World() {
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">Cluster and network</h3>
-      <NumberControlGroup>
+      <ControlGroup>
         <InputControls ids={['nodes']} />
         <OrphanedFaultsNotice />
         <InputControls ids={['latency']} />
@@ -40,7 +40,7 @@ export default function World() {
 
         <InputControls ids={['service', 'jitter', 'firstBroker', 'seed', 'until']} />
         {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
-        <SelectOvershootCheckbox overshoot={world.selectOvershootMs} />
+        <InputControl input={networkInput('selectOvershootMs')} />
         <Brokers />
         <details className="more kernel">
           <summary>
@@ -48,7 +48,7 @@ export default function World() {
           </summary>
           <KernelForm place={place} />
         </details>
-      </NumberControlGroup>
+      </ControlGroup>
       <SiblingLink />
     </section>
   )
@@ -79,32 +79,25 @@ function WorkloadRow({ world }: { readonly world: WorldData }) {
           value={'node' in workload ? `${workload.kind} ${workload.node}` : workload.kind}
           onChange={(event) => choose(event.target.value)}
         >
-          <option value="send">{workloadTexts.send.choice('')}</option>
-          <option value="refresh">{workloadTexts.refresh.choice('')}</option>
+          <option value="send">{workloadLabels.send()}</option>
+          <option value="refresh">{workloadLabels.refresh()}</option>
           {nodes.map((node, index) => (
             <option key={index} value={`leader ${index}`}>
-              {workloadTexts.leader.choice(node.name)}
+              {workloadLabels.leader(node.name)}
             </option>
           ))}
           {nodes.map(
             (node, index) =>
               node.bootstrap && (
                 <option key={index} value={`busy ${index}`}>
-                  {workloadTexts.busy.choice(node.name)}
+                  {workloadLabels.busy(node.name)}
                 </option>
               ),
           )}
         </select>
       </Row>
-      {isClientWorkload(workload) && <p className="quiet kind-help">{workloadTexts[workload.kind].help}</p>}
-      {workload.kind === 'send' && (
-        <ProducerRow
-          newProducer={workload.newProducer}
-          onChange={(newProducer) =>
-            edit((scenario) => setWorld(scenario, { workload: { kind: 'send', ...(newProducer && { newProducer }) } }))
-          }
-        />
-      )}
+      <p className="quiet kind-help">{workloadHelp(workload.kind)}</p>
+      <WorkloadControls />
     </>
   )
 }
@@ -114,18 +107,6 @@ function parseWorkloadOption(chosen: string): Workload | undefined {
   const [kind, node] = chosen.split(' ')
   if (kind === 'leader' || kind === 'busy') return { kind, node: Number(node) }
   return kind === 'send' || kind === 'refresh' ? { kind } : undefined
-}
-
-function SelectOvershootCheckbox({ overshoot }: { readonly overshoot: 0 | 1 }) {
-  const choose = (late: boolean) => edit((scenario) => setWorld(scenario, { selectOvershootMs: late ? 1 : 0 }))
-  return (
-    <label className="row">
-      <span className="row-name">
-        select() returns 1 ms late <small>as on a real system</small>
-      </span>
-      <input type="checkbox" checked={overshoot === 1} onChange={(event) => choose(event.target.checked)} />
-    </label>
-  )
 }
 
 /** Shows the same cluster and faults in the other one of the 2 client labs. The edit can be undone. */

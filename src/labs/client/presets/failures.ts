@@ -2,10 +2,11 @@
 
 import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
+import { defaultBrokerNode } from '../../../scenario/declared/nodes.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
-import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
+import { type Variant } from '../../../scenario/scenario.ts'
 import { kernelTimeoutMessages, messages, problems } from './search.ts'
 import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 

@@ -1,7 +1,10 @@
 // The lab `requests`: the client lab with a producer's records, or with the calls of a consumer or an admin client.
 
 import { requestSwitches } from '../../../models/client/behavior/switches.ts'
+import { brokerInputs } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
+import { requestForms, requestWorkload } from '../../../models/client/scenario/workloads.ts'
+import { storedValues } from '../../../scenario/fields/fieldSet.ts'
 import { withRevisions } from '../../../scenario/preset.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
@@ -14,25 +17,18 @@ import { requestPresets } from './presets/records.ts'
 import { requestRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { requestInputs } from './scenario/inputs.ts'
-import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
-import { readRequestWorkload } from './scenario/read.ts'
 
-/** 1 record for each of 3 partitions. */
-const workload: ProduceWorkload = {
-  kind: 'produce',
-  partitions: 3,
-  topicKnown: false,
-  calls: [{ at: 0, what: 'send', count: 3 }],
-}
+const workload: ProduceWorkload = { kind: 'produce', ...storedValues(requestForms.produce.fields, {}) }
 
 export const lab: Lab = {
   ...client,
   name: 'requests',
   title: 'Requests',
   workloads: { produce: 'producer', consumer: 'consumer', admin: 'admin' },
+  workload: requestWorkload,
   switches: requestSwitches,
   measures: requestMeasures,
-  inputs: (scenario) => [...requestInputs(scenario), ...client.inputs(scenario)],
+  inputs: (scenario) => [...requestInputs(scenario), ...brokerInputs(scenario)],
   mainInputs: [
     'nodes',
     'call.1.count',
@@ -47,10 +43,4 @@ export const lab: Lab = {
   ),
   blank: { ...withWorld(client.blank, { workload }), lab: 'requests', title: 'My records' },
   sibling: 'client',
-  format: {
-    ...client.format,
-    readWorkload: readRequestWorkload,
-    putWorkload: putRequestWorkload,
-    takeWorkload: takeRequestWorkload,
-  },
 }

@@ -1,12 +1,10 @@
 // The panels of the `failover` lab.
 
-import { lazy } from 'react'
 import type { LabPage } from '../../page.ts'
 import { model } from '../model.ts'
 
 export const page: LabPage = {
   model,
-  World: lazy(() => import('./World.tsx')),
   sections: [],
   help: {
     subject: 'This lab simulates a producer and a replicated topic while brokers fail, millisecond by millisecond',

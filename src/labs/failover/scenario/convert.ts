@@ -3,11 +3,12 @@
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { removeFault } from '../../../scenario/edit/edit.ts'
 import type { Fault } from '../../../scenario/faults.ts'
+import { limits } from '../../../scenario/limits.ts'
 import { parse } from '../../../scenario/parse/parse.ts'
-import { limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
+import { type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
 import { failoverFaults, isClusterFault } from '../faults.ts'
-import { defaultFailover, type Failover, failoverBounds } from './types.ts'
+import { defaultFailover, type Failover, failoverFields } from './types.ts'
 
 const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 
@@ -59,9 +60,9 @@ function workloadOf({ partitions, recordSize = 0, calls }: ProduceWorkload, brok
   const every = (series?.every ?? 0) * (series?.partition === undefined ? partitions : 1)
   return {
     ...defaultFailover,
-    partitions: Math.min(partitions, failoverBounds.partitions.max),
+    partitions: Math.min(partitions, failoverFields.partitions.bounds.max),
     replicas: Math.min(defaultFailover.replicas, brokers),
-    recordEvery: Math.min(every || defaultFailover.recordEvery, failoverBounds.recordEvery.max),
+    recordEvery: Math.min(every || defaultFailover.recordEvery, failoverFields.recordEvery.bounds.max),
     recordSize,
   }
 }

@@ -8,8 +8,8 @@ import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemark
 import { endOf, type Scenario } from '../../../scenario/scenario.ts'
 import type { SettingMark } from '../../model.ts'
 import { compile } from './compile.ts'
-import { failoverOf } from './format.ts'
 import { keys, unusedKeys } from './settingKeys.ts'
+import { failoverOf } from './types.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world

@@ -1,7 +1,13 @@
 // The scenario types specific to a broker failover.
 
-import type { Bounds } from '../../../scenario/parse/fields.ts'
-import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import { assert } from '../../../core/assert.ts'
+import type { ValueOf } from '../../../scenario/fields/field.ts'
+import { storedValues, withDefaults } from '../../../scenario/fields/fieldSet.ts'
+import type { RecordField } from '../../../scenario/fields/records.ts'
+import { workloads } from '../../../scenario/fields/records.ts'
+import { bytes, count, duration, interval } from '../../../scenario/fields/scalars.ts'
+import { limits } from '../../../scenario/limits.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 
 declare module '../../../scenario/scenario.ts' {
@@ -14,39 +20,117 @@ declare module '../../../scenario/scenario.ts' {
 export const MAX_BROKERS = 5
 const HOUR = 3_600_000
 
-/** The numbers of a workload, in the order in which they are written. */
-export const failoverBounds = {
-  partitions: { name: 'The number of partitions', min: 1, max: 12, unit: '' },
-  replicas: { name: 'The number of replicas', min: 1, max: MAX_BROKERS, unit: '' },
-  recordEvery: { name: 'The time between records', min: 1, max: 60_000, unit: 'ms' },
-  recordSize: { ...fieldBounds.recordSize, min: 0 },
-  startupTime: { name: 'The startup time', min: 1, max: HOUR, unit: 'ms' },
-  catchUpTime: { name: 'The catch-up time', min: 0, max: HOUR, unit: 'ms' },
-  metadataDelay: { name: 'The metadata delay', min: 0, max: 60_000, unit: 'ms' },
-  metadataSpread: { name: 'The metadata spread', min: 0, max: 60_000, unit: 'ms' },
-  tickTime: { name: 'The tick time', min: 1, max: 60_000, unit: 'ms' },
-} as const satisfies { readonly [field: string]: Bounds }
+const orElse = (value: number) => ({ default: value, mayBeMissing: true }) as const
 
-export type FailoverField = keyof typeof failoverBounds
-
-export const failoverFields = Object.keys(failoverBounds) as FailoverField[]
-
-/** A running producer that writes to all partitions of a replicated topic. inputs.ts describes the fields. */
-export type Failover = { readonly kind: 'failover'; readonly metadataSpread?: number } & {
-  readonly [field in Exclude<FailoverField, 'metadataSpread'>]: number
+export const failoverFields = {
+  partitions: count({
+    name: 'The number of partitions',
+    label: 'Partitions',
+    help: 'The first broker leads partition 0, the second partition 1, and so on. The next brokers are the followers.',
+    range: [1, 12],
+    min: 1,
+    max: 12,
+    ...orElse(1),
+  }),
+  replicas: count({
+    name: 'The number of replicas',
+    label: 'Replicas',
+    help: 'The replication factor of the topic.',
+    range: [1, MAX_BROKERS],
+    min: 1,
+    max: MAX_BROKERS,
+    ...orElse(3),
+  }),
+  recordEvery: interval({
+    name: 'The time between records',
+    label: 'New record every',
+    note: 'per partition',
+    help: 'The time between 2 records for a partition. The producer sends until the end of the run.',
+    range: [10, 5000],
+    isFactor: true,
+    min: 1,
+    max: 60_000,
+    ...orElse(200),
+  }),
+  recordSize: bytes({
+    name: 'The size of a record',
+    label: 'Record size',
+    note: 'bytes',
+    help: 'It counts against batch.size and buffer.memory. With 0, neither is a limit.',
+    max: limits.recordSize,
+    ...orElse(0),
+  }),
+  startupTime: duration({
+    name: 'The startup time',
+    label: 'Startup time',
+    help: 'How long a new process takes to load its logs and to contact the controller. With large logs, this takes minutes.',
+    range: [1000, 120_000],
+    isFactor: true,
+    min: 1,
+    max: HOUR,
+    ...orElse(3000),
+  }),
+  catchUpTime: duration({
+    name: 'The catch-up time',
+    label: 'Catch-up time',
+    help: 'How long a follower outside the ISR takes to fetch the records that it has missed.',
+    range: [0, 120_000],
+    isFactor: true,
+    max: HOUR,
+    ...orElse(1000),
+  }),
+  metadataDelay: duration({
+    name: 'The metadata delay',
+    label: 'Metadata delay',
+    help: 'The least time that a broker takes to apply a change of the controller. After a pause, a replaced leader continues for this long.',
+    range: [0, 2000],
+    isFactor: true,
+    max: 60_000,
+    ...orElse(100),
+  }),
+  tickTime: duration({
+    name: 'The tick time',
+    label: 'ZooKeeper tickTime',
+    help: 'ZooKeeper ends sessions at its ticks, and limits their timeout to between 2 and 20 ticks.',
+    range: [500, 6000],
+    isFactor: true,
+    min: 1,
+    max: 60_000,
+    ...orElse(2000),
+  }),
+  metadataSpread: duration({
+    name: 'The metadata spread',
+    label: 'Metadata spread',
+    help: 'Each broker takes up to this much longer than the metadata delay. The random seed decides how much. An old leader that is slower than the new one loses records with acks=1.',
+    range: [0, 2000],
+    isFactor: true,
+    max: 60_000,
+    usual: 300,
+    before: 'tickTime',
+  }),
 }
 
-/** In ms. A scenario has the field only if it was set, so that the links and files of 1.0.0 read as they were written. */
-export const DEFAULT_METADATA_SPREAD = 300
+const declared = workloads({
+  failover: { help: 'A running producer writes to a replicated topic.', fields: failoverFields },
+})
 
-export const defaultFailover: Failover = {
-  kind: 'failover',
-  partitions: 1,
-  replicas: 3,
-  recordEvery: 200,
-  recordSize: 0,
-  startupTime: 3000,
-  catchUpTime: 1000,
-  metadataDelay: 100,
-  tickTime: 2000,
+export type Failover = ValueOf<typeof declared>
+
+export const defaultFailover: Failover = { kind: 'failover', ...storedValues(failoverFields, {}) }
+
+/** By default, a topic has no more replicas than there are brokers. */
+export const failoverWorkload: RecordField<Failover> = {
+  ...declared,
+  read(input, place) {
+    const workload = declared.read(input, place)
+    // A file without a workload gets the default object itself.
+    if (!workload || (input !== defaultFailover && place.reader.has(input, 'replicas'))) return workload
+    return { ...workload, replicas: Math.min(workload.replicas, place.nodes?.length ?? 0) }
+  },
+}
+
+/** The workload with all defaults. Throws if the scenario belongs to another lab. */
+export function failoverOf({ world: { workload } }: Scenario): Required<Failover> {
+  assert(workload.kind === 'failover', 'the scenario is not about a failover')
+  return withDefaults(failoverFields, workload)
 }

@@ -7,16 +7,15 @@ import { engine } from '../engine.ts'
 import { groupPresets } from '../presets.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { worldWithGroup } from '../scenario/presetParts.ts'
-import { groupBounds } from '../scenario/read.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
-import { MAX_CONSUMERS } from '../scenario/types.ts'
+import { groupFields, MAX_CONSUMERS } from '../scenario/types.ts'
 
 const DAY = 86_400_000
 
 /** Consumers and partitions. */
 const sizes = [
   [20, 200],
-  [MAX_CONSUMERS, groupBounds.partitions.max],
+  [MAX_CONSUMERS, groupFields.partitions.bounds.max],
 ] as const
 
 const cases = [

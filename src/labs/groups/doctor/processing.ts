@@ -9,8 +9,8 @@ import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { checkBatches, fixesFor, hasRecordLimit, readsWhileJoining, skipsPolls } from '../advice/batches.ts'
 import { describePolls, SKIPPED_POLLS } from '../advice/texts.ts'
-import { groupBounds } from '../scenario/read.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import { groupFields } from '../scenario/types.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { exceededLimit } from './sessionLimits.ts'
 import {
@@ -123,7 +123,7 @@ function backlog(world: GroupWorld, records: number): Setup {
   const group = {
     recordEvery: 4 * timePerRecord,
     timePerRecord,
-    backlog: Math.min(batches * records, groupBounds.backlog.max),
+    backlog: Math.min(batches * records, groupFields.backlog.bounds.max),
   }
   const faults = hasRecordLimit(world) ? [faultAt('start', 2 * batch)] : []
   return groupSetup('A backlog fills the batches', (batches + 1.5) * batch + 15_000, faults, group)

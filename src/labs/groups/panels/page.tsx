@@ -6,7 +6,6 @@ import { model } from '../model.ts'
 
 export const page: LabPage = {
   model,
-  World: lazy(() => import('./World.tsx')),
   Checks: lazy(() => import('./Checks.tsx')),
   sections: [],
   help: {

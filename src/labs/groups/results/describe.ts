@@ -3,7 +3,7 @@
 import { formatMillis, formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { groupOf } from '../scenario/edit.ts'
+import { groupOf } from '../scenario/types.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world

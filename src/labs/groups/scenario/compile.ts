@@ -2,13 +2,14 @@
 
 import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
 import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
-import { endOf, limits, type Scenario, type World } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { endOf, type Scenario, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { GroupFaultKind } from '../faults.ts'
-import { groupOf } from './edit.ts'
 import { settingKeys as keys } from './settingKeys.ts'
+import { groupOf } from './types.ts'
 import type { GroupConfig, GroupFault, GroupProtocol, GroupWorld } from './world.ts'
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */

@@ -1,6 +1,13 @@
 // The scenario types specific to a consumer group.
 
-import type { Node } from '../../../scenario/scenario.ts'
+import { assert } from '../../../core/assert.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { namedNode } from '../../../scenario/declared/nodes.ts'
+import type { ValueOf } from '../../../scenario/fields/field.ts'
+import { storedValues } from '../../../scenario/fields/fieldSet.ts'
+import { workloads } from '../../../scenario/fields/records.ts'
+import { count, duration, flag, interval } from '../../../scenario/fields/scalars.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 
 declare module '../../../scenario/scenario.ts' {
@@ -10,24 +17,70 @@ declare module '../../../scenario/scenario.ts' {
   interface Switches extends Partial<GroupBehavior> {}
 }
 
-/** A group that reads one topic. The nodes of the world are its consumers. */
-export type Group = {
-  readonly kind: 'group'
-  /** 1 to 1000. */
-  readonly partitions: number
-  /** The time between 2 records of a partition: 1 to 3,600,000 ms. */
-  readonly recordEvery: number
-  /** How long the application processes a record: 0 to 3,600,000 ms. */
-  readonly timePerRecord: number
-  /** The records that wait in each partition at the start: up to 100,000,000. Absent if there are none. */
-  readonly backlog?: number
-  /** Absent if the application subscribes with a ConsumerRebalanceListener. */
-  readonly rebalanceListener?: false
+const HOUR = 3_600_000
+
+export const groupFields = {
+  partitions: count({
+    name: 'The number of partitions',
+    label: 'Partitions',
+    help: 'The number of partitions of the topic. With fewer partitions than consumers, some consumers are idle.',
+    range: [1, 1000],
+    min: 1,
+    max: 1000,
+    default: 4,
+  }),
+  recordEvery: interval({
+    name: 'The time between records',
+    label: 'New record every',
+    note: 'per partition',
+    help: 'The time between 2 records in each partition.',
+    range: [1, 10_000],
+    isFactor: true,
+    min: 1,
+    max: HOUR,
+    default: 100,
+  }),
+  timePerRecord: duration({
+    name: 'The time per record',
+    label: 'Time per record',
+    help: 'How long the application processes 1 record. It polls again when it has processed the whole batch.',
+    range: [0, 10_000],
+    isFactor: true,
+    max: HOUR,
+    default: 1,
+  }),
+  backlog: count({
+    name: 'The backlog',
+    label: 'Backlog at the start',
+    note: 'per partition',
+    help: 'The records that already wait in each partition. Batches are full until the group has caught up.',
+    range: [0, 100_000],
+    isFactor: true,
+    max: 100_000_000,
+    omit: 0,
+  }),
+  rebalanceListener: flag({
+    label: 'Rebalance listener',
+    help: 'Whether the application subscribes with a ConsumerRebalanceListener, as Spring always does. With the consumer protocol, each callback takes a poll() of its own.',
+    omit: true,
+  }),
 }
+
+export const groupWorkload = workloads({
+  group: { help: 'A consumer group that reads one topic.', fields: groupFields },
+})
+
+export type Group = ValueOf<typeof groupWorkload>
+
+export const defaultGroup: Group = { kind: 'group', ...storedValues(groupFields, {}) }
 
 export const MAX_CONSUMERS = 200
 
-export const defaultGroup: Group = { kind: 'group', partitions: 4, recordEvery: 100, timePerRecord: 1 }
-
 /** The n-th consumer (1-based). */
-export const defaultConsumerNode = (n: number): Node => ({ name: `consumer ${n}`, bootstrap: true, addresses: 1 })
+export const defaultConsumerNode = (n: number): Node => namedNode(`consumer ${n}`)
+
+/** Throws if the scenario belongs to another lab. */
+export function groupOf({ world: { workload } }: Scenario): Group {
+  assert(workload.kind === 'group', 'the scenario has no consumer group')
+  return workload
+}

@@ -1,42 +1,31 @@
 import { useRef } from 'react'
 import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
-import { InputControls } from '../../../app/scenario/form/InputControls.tsx'
+import { ControlGroup } from '../../../app/controls/InputControl.tsx'
+import { InputControls, WorkloadControls } from '../../../app/scenario/form/InputControls.tsx'
 import { OrphanedFaultsNotice } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { limits, type Node } from '../../../scenario/scenario.ts'
-import {
-  addNode,
-  canRemoveNode,
-  quorumOf,
-  removeQuorumNode,
-  setObserver,
-  setQuorum,
-  voterCount,
-} from '../scenario/edit.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { addNode, canRemoveNode, removeQuorumNode, setObserver } from '../scenario/edit.ts'
 import { describeLatency } from '../scenario/inputs.ts'
-import type { Quorum } from '../scenario/types.ts'
+import { voterCount } from '../scenario/types.ts'
 import { LatencyTable } from './Latencies.tsx'
 
 /** The form for a quorum's nodes, latencies and initial state. */
 export default function WorldPanel() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world } = scenario
-  const quorum = quorumOf(scenario)
-  if (quorum === undefined) return null
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">Cluster and network</h3>
-      <NumberControlGroup>
+      <ControlGroup>
         <InputControls ids={['nodes']} />
         <OrphanedFaultsNotice />
         <InputControls ids={['latency']} />
-        <InitialState quorum={quorum} nodes={world.nodes} />
-        <ProposedBound on={quorum.proposedBound ?? false} />
-
+        <WorkloadControls />
         <InputControls ids={['seed', 'until']} />
         <Nodes nodes={world.nodes} />
         {world.nodes.length > 1 && (
@@ -47,7 +36,7 @@ export default function WorldPanel() {
             <LatencyTable />
           </details>
         )}
-      </NumberControlGroup>
+      </ControlGroup>
     </section>
   )
 }
@@ -141,41 +130,5 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
         </button>
       </span>
     </div>
-  )
-}
-
-function InitialState({ quorum: { start }, nodes }: { readonly quorum: Quorum; readonly nodes: readonly Node[] }) {
-  const leader = nodes.find(({ observer }) => !observer)?.name
-  return (
-    <>
-      <InputControls ids={['start']} />
-      <p className="quiet kind-help">
-        {start === 'steady'
-          ? `${leader} is the leader in epoch 1, and all logs are equal. Each follower has just received a response and sends its next Fetch.`
-          : `${leader} has just won the election for epoch 1. The other voters voted for it, but do not know the result yet.`}
-      </p>
-    </>
-  )
-}
-
-function ProposedBound({ on }: { readonly on: boolean }) {
-  return (
-    <>
-      <label className="row">
-        <span className="row-name">Check the proposed minimum of 1000 ms</span>
-        <input
-          type="checkbox"
-          checked={on}
-          onChange={(event) => {
-            const proposedBound = event.target.checked || undefined
-            edit((scenario) => setQuorum(scenario, { proposedBound }))
-          }}
-        />
-      </label>
-      <p className="quiet kind-help">
-        KIP-1236 is a draft that is in no release. The settings table marks the values that it would reject, and those
-        that it would accept although they are too short. The run does not change.
-      </p>
-    </>
   )
 }

@@ -1,28 +1,18 @@
 // Edits of a quorum scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the result.
 
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { setWorkload } from '../../../scenario/inputs/fieldInputs.ts'
+import { limits } from '../../../scenario/limits.ts'
 import type { Change } from '../../../scenario/scenario.ts'
-import { limits, type Node, type Scenario, type World, withWorld } from '../../../scenario/scenario.ts'
-import { defaultQuorumNode, type Link, type Quorum } from './types.ts'
+import { type Scenario, type World, withWorld } from '../../../scenario/scenario.ts'
+import { defaultQuorumNode, type Quorum, quorumWorkload, sortedLinks, voterCount } from './types.ts'
 
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>
   workload.kind === 'quorum' ? workload : undefined
 
-export const voterCount = (nodes: readonly Node[]): number => nodes.filter(({ observer }) => !observer).length
-
 /** Updates the initial state, the link latencies or the display of the proposed bound. */
-export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'>>): Scenario {
-  const quorum = quorumOf(scenario)
-  if (!quorum) return scenario
-  const { start, links, proposedBound } = { ...quorum, ...change }
-  return withWorld(scenario, {
-    workload: {
-      kind: 'quorum',
-      start: start ?? 'steady',
-      ...(links && links.length > 0 && { links }),
-      ...(proposedBound && { proposedBound }),
-    },
-  })
-}
+export const setQuorum = (scenario: Scenario, change: Change<Omit<Quorum, 'kind'>>): Scenario =>
+  quorumOf(scenario) ? setWorkload(quorumWorkload, scenario, change) : scenario
 
 /** The latency override of a directed link, if any. */
 export const linkLatencyOf = ({ links = [] }: Quorum, from: number, to: number): number | undefined =>
@@ -32,10 +22,8 @@ export const linkLatencyOf = ({ links = [] }: Quorum, from: number, to: number):
 export function setLinkLatency(scenario: Scenario, from: number, to: number, latency: number | undefined): Scenario {
   const others = (quorumOf(scenario)?.links ?? []).filter((link) => link.from !== from || link.to !== to)
   const links = latency === undefined || from === to ? others : [...others, { from, to, latency }]
-  return setQuorum(scenario, { links: inOrder(links) })
+  return setQuorum(scenario, { links: sortedLinks(links) })
 }
-
-const inOrder = (links: readonly Link[]): readonly Link[] => [...links].sort((a, b) => a.from - b.from || a.to - b.to)
 
 /** Appends a voter or observer, unless a limit has been reached. */
 export function addNode(scenario: Scenario, observer: boolean): Scenario {

@@ -2,54 +2,36 @@
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
+import { count } from '../../../scenario/fields/scalars.ts'
+import { fieldInput, workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
-import { sharedInput } from '../../../scenario/inputs/input.ts'
-import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import { limits } from '../../../scenario/limits.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { limits } from '../../../scenario/scenario.ts'
-import { linkLatencyOf, quorumOf, setLinkLatency, setQuorum, setVoters, voterCount } from './edit.ts'
+import { linkLatencyOf, quorumOf, setLinkLatency, setVoters } from './edit.ts'
+import { linkLatencyField, quorumWorkload, voterCount } from './types.ts'
 
-const voters = sharedInput({
-  id: 'nodes',
-  label: 'Voters',
-  help: 'The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults.',
-  path: 'world.nodes',
-  bounds: fieldBounds.voters,
-  range: [1, limits.voters],
-  get: ({ world }) => voterCount(world.nodes),
-  set: setVoters,
-})
-
-const start = sharedInput({
-  id: 'start',
-  label: 'Initial state',
-  help: 'The first voter is the leader in epoch 1, or has just won that election.',
-  path: 'world.workload.start',
-  choices: [
-    ['steady', 'stable leader'],
-    ['elected', 'newly elected leader'],
-  ],
-  get: (scenario) => quorumOf(scenario)?.start,
-  set: (scenario, value) => setQuorum(scenario, { start: value }),
-})
+const voters = fieldInput(
+  count({ name: 'The number of voters', min: 1, max: limits.voters, range: [1, limits.voters] }),
+  {
+    id: 'nodes',
+    label: 'Voters',
+    help: 'The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults.',
+    path: 'world.nodes',
+    get: ({ world }) => voterCount(world.nodes),
+    set: setVoters,
+  },
+)
 
 const ownLatency = (scenario: Scenario, from: number, to: number): number | undefined => {
   const quorum = quorumOf(scenario)
   return quorum && linkLatencyOf(quorum, from, to)
 }
 
-const link = {
-  help: 'The one-way latency of this link, in place of the common one.',
-  bounds: fieldBounds.latency,
-  range: [0, 1000],
-  whenEmpty: 'common',
-  isFactor: true,
-} as const
+const link = { ...linkLatencyField, whenEmpty: 'common' }
 
 /** `latency.n1-n2` for both directions. It has no value if they differ. Nodes are given by their index. */
 export const pairInput = (a: number, b: number): Input =>
-  sharedInput({
-    ...link,
+  fieldInput(link, {
     id: `latency.n${a + 1}-n${b + 1}`,
     label: `Latency between n${a + 1} and n${b + 1}`,
     path: `world.workload.links.${a}-${b}`,
@@ -60,8 +42,7 @@ export const pairInput = (a: number, b: number): Input =>
 
 /** `latency.n1-to-n2` for one direction. */
 export const directionInput = (from: number, to: number): Input =>
-  sharedInput({
-    ...link,
+  fieldInput(link, {
     id: `latency.n${from + 1}-to-n${to + 1}`,
     label: `Latency from n${from + 1} to n${to + 1}`,
     path: `world.workload.links.${from}-${to}`,
@@ -83,7 +64,7 @@ export function quorumInputs(scenario: Scenario): Input[] {
       ...directions.map((each): Input => (pair.get(scenario, 0) === undefined ? each : { ...each, isImplied: true })),
     ]
   })
-  return [voters, start, ...links]
+  return [voters, ...workloadInputs(quorumWorkload, scenario), ...links]
 }
 
 /** The one-way latencies that the links have: `1 ms`, `40 to 120 ms`. */

@@ -1,6 +1,14 @@
 // The scenario types specific to a KRaft quorum.
 
-import type { Node } from '../../../scenario/scenario.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { namedNode, numberedNodes } from '../../../scenario/declared/nodes.ts'
+import { latencyField } from '../../../scenario/declared/world.ts'
+import type { Place, ValueOf, ValuesOf } from '../../../scenario/fields/field.ts'
+import { placeIn, refuse, required } from '../../../scenario/fields/field.ts'
+import { list } from '../../../scenario/fields/lists.ts'
+import { record, workloads } from '../../../scenario/fields/records.ts'
+import { choice, flag, index } from '../../../scenario/fields/scalars.ts'
+import { limits } from '../../../scenario/limits.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
 declare module '../../../scenario/scenario.ts' {
@@ -10,24 +18,117 @@ declare module '../../../scenario/scenario.ts' {
   interface Switches extends Partial<QuorumBehavior> {}
 }
 
-/**
- * A KRaft quorum without clients. The node at index i has id i + 1 and is a voter or an observer.
- * `start`: the first voter leads epoch 1 and all nodes have just fetched (`steady`), or it has just won epoch 1
- * (`elected`).
- * `links`: one-way latency overrides in ms, by node index.
- * `proposedBound`: marks the fetch timeouts that a lower bound of 1000 ms would reject (KIP-1236, never released). It
- * does not affect the run.
- */
-export type Quorum = {
-  readonly kind: 'quorum'
-  readonly start: (typeof quorumStarts)[number]
-  readonly links?: readonly Link[]
-  readonly proposedBound?: true
+const nodeFields = { observer: flag({ help: 'Whether the node only fetches and does not vote.', omit: false }) }
+
+declare module '../../../scenario/declared/nodes.ts' {
+  interface NodeValues extends ValuesOf<typeof nodeFields> {}
 }
+
+/** A node is named after its id in controller.quorum.voters, starting with `n1`. */
+export const defaultQuorumNode = (id: number): Node => namedNode(`n${id}`)
+
+export const voterCount = (nodes: readonly Node[]): number => nodes.filter(({ observer }) => !observer).length
+
+/** If there are too few or too many voters, the first nodes become the voters. */
+function checkVoters(nodes: readonly Node[], place: Place): readonly Node[] {
+  const voters = voterCount(nodes)
+  if (voters > limits.voters)
+    refuse(
+      place,
+      `The quorum has ${voters} voters. The maximum is ${limits.voters}.`,
+      'Make the other nodes observers.',
+    )
+  else if (nodes.length > 0 && voters === 0)
+    refuse(place, 'The quorum has no voters, so it cannot elect a leader.', 'Make at least 1 node a voter.')
+  else return nodes
+  return nodes.map((_, n) => ({ ...defaultQuorumNode(n + 1), ...(n >= limits.voters && { observer: true }) }))
+}
+
+export const quorumNodes = numberedNodes(
+  defaultQuorumNode,
+  { of: 'nodes', max: limits.nodes, maxCount: limits.voters, check: checkVoters },
+  nodeFields,
+)
+
+const linkEnd = index({
+  name: 'The node of a link',
+  help: 'The index of the node. n1 is 0.',
+  max: limits.nodes - 1,
+  check(node, place) {
+    const { length } = place.nodes ?? []
+    return node < length || length === 0
+      ? node
+      : refuse(place, `There is no node n${node + 1}.`, `Use a node index from 0 to ${length - 1}.`)
+  },
+})
+
+const { note: _, ...latency } = latencyField
+export const linkLatencyField = { ...latency, help: 'The one-way latency of this link, in place of the common one.' }
+
+const link = record(
+  { from: required(linkEnd), to: required(linkEnd), latency: required(linkLatencyField) },
+  {
+    help: 'One direction of a link.',
+    head: ['from', 'to', 'latency'],
+    separator: '-',
+    check: (each, place) =>
+      each.from !== each.to ? each : refuse(place, 'The link connects a node to itself.', 'Use 2 different nodes.'),
+  },
+)
+
+export type Link = ValueOf<typeof link>
+
+/** So that equal sets of links are stored alike. */
+export const sortedLinks = (links: readonly Link[]): Link[] => links.toSorted((a, b) => a.from - b.from || a.to - b.to)
+
+const checkLinks = (links: readonly Link[], place: Place): Link[] =>
+  sortedLinks(
+    links.filter(
+      ({ from, to }, n) =>
+        links.findIndex((other) => other.from === from && other.to === to) === n ||
+        refuse(
+          placeIn(place, n),
+          `The link from n${from + 1} to n${to + 1} is listed twice.`,
+          'List each direction once.',
+        ),
+    ),
+  )
 
 export const quorumStarts = ['steady', 'elected'] as const
 
-export type Link = { readonly from: number; readonly to: number; readonly latency: number }
+const fields = {
+  start: choice(quorumStarts, {
+    label: 'Initial state',
+    help: 'The first voter is the leader in epoch 1, or has just won that election.',
+    choices: [
+      [
+        'steady',
+        'stable leader',
+        'The first voter is the leader in epoch 1, and all logs are equal. Each follower has just received a response and sends its next Fetch.',
+      ],
+      [
+        'elected',
+        'newly elected leader',
+        'The first voter has just won the election for epoch 1. The other voters voted for it, but do not know the result yet.',
+      ],
+    ],
+    default: 'steady',
+    linkDefault: 'steady',
+  }),
+  links: list(() => link, {
+    of: 'links',
+    help: 'The links whose latency differs from world.latency.',
+    max: limits.nodes * (limits.nodes - 1),
+    check: checkLinks,
+  }),
+  proposedBound: flag({
+    label: 'Check the proposed minimum of 1000 ms',
+    help: 'KIP-1236 is a draft that is in no release. The settings table marks the values that it would reject, and those that it would accept although they are too short. The run does not change.',
+    omit: false,
+    isImplied: true,
+  }),
+}
 
-/** A node is named after its id in controller.quorum.voters, starting with `n1`. */
-export const defaultQuorumNode = (id: number): Node => ({ name: `n${id}`, bootstrap: true, addresses: 1 })
+export const quorumWorkload = workloads({ quorum: { help: 'A KRaft quorum. The first voter is the leader.', fields } })
+
+export type Quorum = ValueOf<typeof quorumWorkload>

@@ -6,7 +6,7 @@ import { certainBrokers, MIN_ISR } from '../../../doctor/cluster.ts'
 import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { valueIn } from '../../../kafka/verdicts/verdict.ts'
-import { replicas } from '../scenario/read.ts'
+import { replicas } from '../scenario/types.ts'
 import { formatLost, lossTrial, NOT_SIMULATED, partitionSetup } from './setup.ts'
 
 const ACKS = 'acks'

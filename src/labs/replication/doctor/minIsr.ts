@@ -9,7 +9,7 @@ import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, objectionTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { lostRecords } from '../results/recordOutcomes.ts'
-import { replicas } from '../scenario/read.ts'
+import { replicas } from '../scenario/types.ts'
 import {
   factorOf,
   formatLost,

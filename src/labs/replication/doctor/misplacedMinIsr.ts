@@ -6,7 +6,7 @@ import { MIN_ISR } from '../../../doctor/cluster.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { unknownKeyTexts } from '../../../doctor/unknownKeys.ts'
 import { valueIn } from '../../../kafka/verdicts/verdict.ts'
-import { replicas } from '../scenario/read.ts'
+import { replicas } from '../scenario/types.ts'
 import { formatLost, lastReplicaLosesLog, lossTrial } from './setup.ts'
 
 export const misplacedMinIsrCheck: Check = {

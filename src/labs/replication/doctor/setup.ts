@@ -8,8 +8,9 @@ import type { Trial } from '../../../doctor/trial.ts'
 import { compareVersions } from '../../../kafka/versions.ts'
 import { labOf } from '../../index.ts'
 import { lostRecords, successWord } from '../results/recordOutcomes.ts'
-import { endOfSchedule, replicas } from '../scenario/read.ts'
+import { endOfSchedule } from '../scenario/scheduleField.ts'
 import type { Replication } from '../scenario/types.ts'
+import { replicas } from '../scenario/types.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the replication lab.'
 

@@ -7,7 +7,7 @@ import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { valueIn } from '../../../kafka/verdicts/verdict.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
-import { replicas } from '../scenario/read.ts'
+import { replicas } from '../scenario/types.ts'
 import { factorOf, formatLost, lossTrial, NOT_SIMULATED, partitionSetup, storesPartitions } from './setup.ts'
 
 export const UNCLEAN = 'unclean.leader.election.enable'

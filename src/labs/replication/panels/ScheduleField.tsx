@@ -13,8 +13,8 @@ import { linkedText } from '../../../core/text/richText.ts'
 import { formatVariants } from '../../../results/variantNames.ts'
 import { skippedSteps } from '../results/skippedSteps.ts'
 import { SCHEDULE_PATH as PATH, replicationOf, setReplication } from '../scenario/edit.ts'
-import { validateSchedule } from '../scenario/read.ts'
 import { formatSchedule } from '../scenario/schedule.ts'
+import { validateSchedule } from '../scenario/scheduleField.ts'
 
 /**
  * The text field for the schedule. Invalid text stays as typed, with an error that gives the step and column. The last

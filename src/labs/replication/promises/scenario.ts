@@ -3,9 +3,10 @@
 
 import type { Config, Value } from '../../../kafka/settings/types.ts'
 import { noClientDefaults, type Scenario, type Variant } from '../../../scenario/scenario.ts'
-import { endOfSchedule, replicas } from '../scenario/read.ts'
+import { endOfSchedule } from '../scenario/scheduleField.ts'
 import { settingNameIn } from '../scenario/settingNames.ts'
 import type { Replication } from '../scenario/types.ts'
+import { replicas } from '../scenario/types.ts'
 import { type Assignment, type PartitionConfig, partitionDefaults, STEP_MS } from '../scenario/world.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 

@@ -3,8 +3,8 @@
 
 import type { Change, Scenario } from '../../../scenario/scenario.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
-import { endOfSchedule } from './read.ts'
 import type { Step } from './schedule.ts'
+import { endOfSchedule } from './scheduleField.ts'
 import { stepsOf } from './scheduleText.ts'
 import type { Replication } from './types.ts'
 

@@ -1,9 +1,15 @@
 // The scenario types that are specific to the replication lab.
 
 import { letterOf } from '../../../core/text/letter.ts'
-import type { Node } from '../../../scenario/scenario.ts'
+import type { Node } from '../../../scenario/declared/nodes.ts'
+import { namedNode, numberedNodes } from '../../../scenario/declared/nodes.ts'
+import type { ValueOf } from '../../../scenario/fields/field.ts'
+import { workloads } from '../../../scenario/fields/records.ts'
+import { choice } from '../../../scenario/fields/scalars.ts'
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
-import type { Assignment } from './world.ts'
+import { REPLICAS } from '../simulation/brokerSet.ts'
+import { scheduleField } from './scheduleField.ts'
+import { assignments } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
@@ -12,17 +18,32 @@ declare module '../../../scenario/scenario.ts' {
   interface Switches extends Partial<ReplicationBehavior> {}
 }
 
-/**
- * One partition on brokers A, B and C, simulated in steps without a clock. Initially A is the leader, all replicas are
- * in sync and the logs are empty. `order` is the replica assignment, preferred leader first. `schedule` lists the steps
- * for all variants, such as `p; f B; c A[h=0]` (see schedule.ts). A variant reports and skips a step that is impossible
- * in it.
- */
-export type Replication = {
-  readonly kind: 'replication'
-  readonly order: Assignment
-  readonly schedule: string
-}
+const order = choice(assignments, {
+  label: 'Replicas',
+  help: 'The order of the assignment. The first replica is the preferred leader.',
+  labelOf: (letters) => letters.split('').join(', '),
+  default: 'ABC',
+  linkDefault: 'ABC',
+  mayBeMissing: true,
+})
 
-/** Replicas are named by letter. Replica 1 is A. */
-export const newReplica = (n: number): Node => ({ name: letterOf(n - 1), bootstrap: true, addresses: 1 })
+export const replicationWorkload = workloads({
+  replication: {
+    help: 'One partition follows a schedule. A is the first leader.',
+    fields: { order, schedule: scheduleField },
+  },
+})
+
+export type Replication = ValueOf<typeof replicationWorkload>
+
+/** The replicas are always A, B and C. */
+export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, n) => namedNode(letterOf(n)))
+
+export const replicaNodes = numberedNodes((n) => namedNode(letterOf(n - 1)), {
+  of: 'replicas',
+  min: REPLICAS,
+  max: REPLICAS,
+  default: replicas,
+  mayBeMissing: true,
+  check: () => replicas,
+})

@@ -3,11 +3,13 @@
 
 import { FOREVER, instant, ms } from '../../../core/time.ts'
 import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import { limits, type Variant, type World } from '../../../scenario/scenario.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { type Variant, type World } from '../../../scenario/scenario.ts'
 import type { BehaviorId } from '../behavior/connections.ts'
 import { behaviorIdOf } from '../behavior/releases.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
-import { type ApiWorkload, type ConsumerCall, DEFAULT_POLL_TIMEOUT } from '../scenario/types.ts'
+import { DEFAULT_POLL_TIMEOUT } from '../scenario/consumerMethods.ts'
+import { type ApiWorkload, type ConsumerCall } from '../scenario/types.ts'
 import { leadersOf } from './producer.ts'
 import type { ApiCall, ClientWorld, PlannedCall } from './world.ts'
 

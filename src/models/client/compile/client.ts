@@ -6,14 +6,9 @@ import { compileKernel } from '../../../kafka/kernel/timers.ts'
 import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
 import type { Component, Value } from '../../../kafka/settings/types.ts'
 import { componentOf } from '../../../labs/index.ts'
-import {
-  endOf,
-  limits,
-  type memberships,
-  type Scenario,
-  type Workload,
-  type World,
-} from '../../../scenario/scenario.ts'
+import type { memberships } from '../../../scenario/declared/nodes.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { endOf, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'

@@ -7,7 +7,8 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import type { ClientFaultKind } from '../faults.ts'
-import type { ConsumerMethod, TcpMessage } from '../scenario/types.ts'
+import type { ConsumerMethod } from '../scenario/consumerMethods.ts'
+import type { TcpMessage } from '../scenario/types.ts'
 
 /** The client's settings after Kafka's post-processing. */
 export type ClientConfig = {

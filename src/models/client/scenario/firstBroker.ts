@@ -1,7 +1,8 @@
 // The broker that a scenario makes the client try first, and its input.
 
+import { firstBrokerField } from '../../../scenario/declared/world.ts'
 import type { Choice, Input } from '../../../scenario/inputs/input.ts'
-import type { Workload, World } from '../../../scenario/scenario.ts'
+import type { Scenario, Workload, World } from '../../../scenario/scenario.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 
 const RANDOM = 'random'
@@ -32,8 +33,8 @@ export const firstBrokerOf = (world: World): number | undefined =>
 /** Its values count from 1, like the default names of brokers. */
 export const firstBrokerInput: Input = {
   id: 'firstBroker',
-  label: 'First broker',
-  help: 'Kafka chooses the first broker at random. This fixes that choice in all variants. It has no effect if the client connects to a leader first.',
+  label: firstBrokerField.label,
+  help: firstBrokerField.help,
   isShared: true,
   path: () => 'world.firstBroker',
   choices: ({ world }) => [
@@ -50,7 +51,7 @@ export const firstBrokerInput: Input = {
   },
 }
 
-export const bootstrapServersInput = (brokers: number): Input => ({
+const bootstrapServersInput = (brokers: number): Input => ({
   id: 'bootstrapServers',
   label: 'Bootstrap servers',
   help: 'The number of brokers in bootstrap.servers. Setting it lists the first ones.',
@@ -62,3 +63,6 @@ export const bootstrapServersInput = (brokers: number): Input => ({
   set: (scenario, _, count) =>
     withWorld(scenario, { nodes: scenario.world.nodes.map((node, n) => ({ ...node, bootstrap: n < Number(count) })) }),
 })
+
+export const brokerInputs = ({ world: { nodes } }: Scenario): Input[] =>
+  nodes.length > 1 ? [firstBrokerInput, bootstrapServersInput(nodes.length)] : [firstBrokerInput]

@@ -40,7 +40,7 @@ test('at least one broker stays in bootstrap.servers', async () => {
   }
   expect(nodes().map(({ bootstrap }) => bootstrap)).toEqual([false, false, true])
   await open('broker 3')
-  expect(screen.getByRole('checkbox', { name: /at least 1 is required/ })).toBeDisabled()
+  expect(screen.getByRole('checkbox', { name: 'In bootstrap.servers' })).toBeDisabled()
 })
 
 test('the busy workload moves to a remaining bootstrap server', async () => {
@@ -57,7 +57,7 @@ test.each<[string, 'left' | 'joined' | undefined]>([
 ])('sets the membership: %s', async (choice, membership) => {
   const user = userEvent.setup()
   await open('broker 3')
-  const select = screen.getByRole('combobox', { name: 'Membership of broker 3' })
+  const select = screen.getByRole('combobox', { name: 'Membership' })
   await user.selectOptions(select, membership === 'left' ? 'joined' : 'left')
   await user.selectOptions(select, choice)
   expect(nodes()[2]?.membership).toBe(membership)

@@ -48,7 +48,7 @@ test('a new call sends a record after the last call, and opens', async () => {
 test('an open call keeps its position until it is closed', async () => {
   const user = userEvent.setup()
   await user.click(line(/^at 0 s: send/))
-  const at = screen.getByRole('textbox', { name: 'At' })
+  const at = screen.getByRole('textbox', { name: 'Start' })
   await user.clear(at)
   await user.type(at, '2000{Enter}')
   expect(calls()[1]?.at).toBe(2000)
@@ -74,7 +74,7 @@ test('removing a call discards its invalid text', async () => {
 test('all calls together send at most 10,000 records', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Add a call' }))
-  await user.type(screen.getByRole('textbox', { name: 'Records' }), '9991{Enter}')
+  await user.type(screen.getByRole('textbox', { name: 'Records' }), '{Backspace}9991{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 10.?000 records.*Use at most 9990 in this call/)
 })
 

@@ -15,7 +15,8 @@ import {
 } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
-import { limits, type Scenario } from '../../../../src/scenario/scenario.ts'
+import { limits } from '../../../../src/scenario/limits.ts'
+import { type Scenario } from '../../../../src/scenario/scenario.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 100, what: 'flush' },

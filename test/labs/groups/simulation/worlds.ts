@@ -6,7 +6,7 @@ import { behaviorOf } from '../../../../src/labs/groups/behavior/releases.ts'
 import type { GroupFaultKind } from '../../../../src/labs/groups/faults.ts'
 import type { GroupConfig, GroupFault, GroupWorld } from '../../../../src/labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
-import { limits } from '../../../../src/scenario/scenario.ts'
+import { limits } from '../../../../src/scenario/limits.ts'
 
 export type FaultRow = readonly [kind: GroupFaultKind, consumer: number, at: number, until?: number, slower?: number]
 

@@ -1,17 +1,13 @@
 import { flushSync } from 'react-dom'
 import { focusField } from '../../../../app/controls/focus.ts'
-import { NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
+import { ControlGroup } from '../../../../app/controls/InputControl.tsx'
 import { Row } from '../../../../app/controls/Row.tsx'
-import { InputControls } from '../../../../app/scenario/form/InputControls.tsx'
+import { WorkloadControls } from '../../../../app/scenario/form/InputControls.tsx'
 import { edit } from '../../../../app/state/edits.ts'
 import { useAppState } from '../../../../app/state/state.ts'
 import type { ApiWorkload, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
-import { setWorld } from '../../../../scenario/edit/edit.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
-import { ProducerRow } from '../../panels/ProducerRow.tsx'
-import { workloadTexts } from '../../scenario/applicationTexts.ts'
+import { workloadHelp, workloadLabels } from '../../scenario/applicationTexts.ts'
 import { setClient } from '../../scenario/convert.ts'
-import { setProduce } from '../scenario/editCalls.ts'
 import { Calls } from './Calls.tsx'
 import { ConsumerCalls } from './ConsumerCalls.tsx'
 import { describeTopic } from './callTexts.ts'
@@ -22,22 +18,14 @@ export default function Application() {
   if (workload.kind === 'produce')
     return (
       <Calls produce={workload} client={<ClientRow workload={workload} />}>
-        <ProducerRow
-          newProducer={workload.newProducer}
-          onChange={(newProducer) => edit((scenario) => setProduce(scenario, { newProducer }))}
-        />
-        <label className="row">
-          <span className="row-name">One thread makes all calls</span>
-          <input
-            type="checkbox"
-            checked={workload.oneThread ?? false}
-            onChange={(event) => {
-              const oneThread = event.target.checked || undefined
-              edit((scenario) => setProduce(scenario, { oneThread }))
-            }}
-          />
-        </label>
-        <Topic produce={workload} />
+        <details className="more">
+          <summary>
+            Topic and producer <span className="quiet">{describeTopic(workload)}</span>
+          </summary>
+          <ControlGroup>
+            <WorkloadControls />
+          </ControlGroup>
+        </details>
       </Calls>
     )
   if (!('known' in workload)) return null
@@ -46,7 +34,7 @@ export default function Application() {
       <h3 id="calls">Application</h3>
       <ClientRow workload={workload} />
       {workload.kind === 'consumer' && <ConsumerCalls calls={workload.calls ?? []} />}
-      <CallRows workload={workload} />
+      <WorkloadControls />
     </section>
   )
 }
@@ -74,68 +62,12 @@ function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
         >
           {(['produce', 'consumer', 'admin'] as const).map((kind) => (
             <option key={kind} value={kind}>
-              {workloadTexts[kind].choice('')}
+              {workloadLabels[kind]()}
             </option>
           ))}
         </select>
       </Row>
-      <p className="quiet kind-help">{workloadTexts[workload.kind].help}</p>
+      <p className="quiet kind-help">{workloadHelp(workload.kind)}</p>
     </>
-  )
-}
-
-/** The options of a consumer or admin client call. */
-function CallRows({ workload }: { readonly workload: ApiWorkload }) {
-  const set = (change: Partial<ApiWorkload>) => (scenario: Scenario) =>
-    setWorld(scenario, { workload: { ...workload, ...change } })
-  return (
-    <>
-      <label className="row">
-        <span className="row-name">The client already knows the brokers</span>
-        <input
-          type="checkbox"
-          checked={workload.known}
-          onChange={(event) => edit(set({ known: event.target.checked }))}
-        />
-      </label>
-      <InputControls ids={['call.timeout']} />
-    </>
-  )
-}
-
-/** Edits the topic and what the client knows about it. */
-function Topic({ produce }: { readonly produce: ProduceWorkload }) {
-  const { recordSize, topicKnown } = produce
-  return (
-    <details className="more">
-      <summary>
-        Topic <span className="quiet">{describeTopic(produce)}</span>
-      </summary>
-      <NumberControlGroup>
-        <InputControls ids={['partitions', 'recordsPerBatch', 'recordSize']} />
-        <p className="quiet kind-help">
-          {recordSize === undefined
-            ? 'Without a record size, batch.size and buffer.memory have no effect.'
-            : 'Each batch uses batch.size bytes of buffer.memory. It is full when the next record does not fit.'}
-        </p>
-        <label className="row">
-          <span className="row-name">The client knows the topic</span>
-          <input
-            type="checkbox"
-            checked={topicKnown}
-            onChange={(event) => {
-              const known = event.target.checked
-              edit((scenario) => setProduce(scenario, { topicKnown: known }))
-            }}
-          />
-        </label>
-        <p className="quiet kind-help">
-          {topicKnown
-            ? 'The metadata is cached, so send() adds its record to a batch immediately.'
-            : 'The first send() waits for metadata before it adds its record to a batch.'}
-        </p>
-        <InputControls ids={['metadataLag']} />
-      </NumberControlGroup>
-    </details>
   )
 }

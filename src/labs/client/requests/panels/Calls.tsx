@@ -1,17 +1,17 @@
 import { type KeyboardEvent, memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Choice } from '../../../../app/controls/Choice.tsx'
-import { Field } from '../../../../app/controls/Field.tsx'
 import { useFocusAfterRemoval } from '../../../../app/controls/focus.ts'
 import { Icon } from '../../../../app/controls/Icon.tsx'
-import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
-import { Row } from '../../../../app/controls/Row.tsx'
-import { formatFieldValue } from '../../../../app/controls/values.ts'
-import { type Change, edit } from '../../../../app/state/edits.ts'
+import { controlsOf } from '../../../../app/controls/InputControl.tsx'
+import { edit } from '../../../../app/state/edits.ts'
 import { appState, useAppState } from '../../../../app/state/state.ts'
-import { applyFieldInput, invalidIndexUnder } from '../../../../app/state/typing.ts'
+import { invalidIndexUnder } from '../../../../app/state/typing.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
+import { producerMethods } from '../../../../models/client/scenario/calls.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
-import { limits } from '../../../../scenario/scenario.ts'
+import type { Input } from '../../../../scenario/inputs/input.ts'
+import { parseInput } from '../../../../scenario/inputs/input.ts'
+import { limits } from '../../../../scenario/limits.ts'
 import { callRemarksOn } from '../scenario/callRemarks.ts'
 import {
   addCall,
@@ -20,10 +20,12 @@ import {
   callRecordCount,
   copyCall,
   moveCall,
+  produceOf,
   removeCall,
   totalRecordCount,
   updateCall,
 } from '../scenario/editCalls.ts'
+import { callInputs } from '../scenario/inputs.ts'
 import { describeProducerCall, formatCallTime } from './callTexts.ts'
 
 /** The number of calls listed until the user asks for all. */
@@ -237,7 +239,7 @@ const CallLine = memo(function CallLine(props: LineProps) {
         </button>
       </div>
       {remarks !== '' && <p className="fault-remark">{remarks}</p>}
-      {open && <CallForm {...{ call, index, partitions, room }} first={place === 0} last={last} onMove={move} />}
+      {open && <CallForm {...{ call, index, room }} first={place === 0} last={last} onMove={move} />}
     </div>
   )
 })
@@ -261,59 +263,23 @@ function CopyCallButton({ index, spoken, acts }: { readonly spoken: string } & P
   )
 }
 
-type CallFormProps = Pick<LineProps, 'call' | 'index' | 'partitions' | 'room' | 'last'> & {
+type CallFormProps = Pick<LineProps, 'call' | 'index' | 'room' | 'last'> & {
   readonly first: boolean
   readonly onMove: (direction: -1 | 1) => void
 }
 
-const kinds: readonly (readonly [ProduceCall['what'], string])[] = [
-  ['send', 'send()'],
-  ['flush', 'flush()'],
-  ['partitionsFor', 'partitionsFor()'],
-  ['close', 'close()'],
-]
+const methods = Object.keys(producerMethods).map((what) => [what as ProduceCall['what'], `${what}()`] as const)
 
-const kindHelp: { readonly [what in ProduceCall['what']]: string } = {
-  send: 'Passes records to the producer. Each record has a future and a callback.',
-  flush: 'Blocks until all earlier records have succeeded or failed. Batches do not wait for linger.ms.',
-  partitionsFor: 'Returns the partitions of the topic. Blocks until metadata arrives if they are not known.',
-  close: 'Rejects new records. Unfinished records are aborted when the timeout expires, or immediately if it is 0.',
-}
-
-function CallForm({ call, index, partitions, room, first, last, onMove }: CallFormProps) {
-  const { what } = call
-  const path = `world.workload.calls.${index}`
-  const change =
-    (part: Parameters<typeof updateCall>[2]): Change =>
-    (scenario) =>
-      updateCall(scenario, index, part)
+function CallForm({ call, index, room, first, last, onMove }: CallFormProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const hasChoice = produceOf(scenario)?.partitions !== 1 || 'partition' in call
+  const inputs = callInputs(scenario, index).filter(({ id }) => hasChoice || !id.endsWith('.partition'))
+  const choose = (what: ProduceCall['what']): void => edit((before) => updateCall(before, index, { what }))
   return (
     <div className="fault-parts">
-      <Choice name="Method" value={what} choices={kinds} onChoose={(next) => edit(change({ what: next }))} />
-      <p className="quiet kind-help">{kindHelp[what]}</p>
-      <Row name="At">
-        <Field
-          label="At"
-          path={`${path}.at`}
-          unit="ms"
-          shown={formatFieldValue(call.at)}
-          plain={String(call.at)}
-          onText={(text) => applyFieldInput('callAt', `${path}.at`, text, (at) => change({ at }))}
-        />
-      </Row>
-      {what === 'send' && <SendRows {...{ call, path, partitions, room, change }} />}
-      {what === 'close' && (
-        <Row name="Timeout">
-          <OptionalField
-            field="closeTimeout"
-            path={`${path}.timeout`}
-            label="Timeout"
-            placeholder="none"
-            value={call.timeout}
-            change={(timeout) => change({ timeout })}
-          />
-        </Row>
-      )}
+      <Choice name="Method" value={call.what} choices={methods} onChoose={choose} />
+      <p className="quiet kind-help">{producerMethods[call.what].help}</p>
+      {controlsOf(inputs.map((input) => (input.id.endsWith('.count') ? limitedTo(room, input) : input)))}
       <p className="variant-tools">
         <button type="button" className="link" disabled={first} onClick={() => onMove(-1)}>
           Move up
@@ -326,56 +292,12 @@ function CallForm({ call, index, partitions, room, first, last, onMove }: CallFo
   )
 }
 
-type SendProps = {
-  readonly call: Extract<ProduceCall, { what: 'send' }>
-  readonly path: string
-  readonly partitions: number
-  readonly room: number
-  readonly change: (part: Parameters<typeof updateCall>[2]) => Change
-}
-
-function SendRows({ call, path, partitions, room, change }: SendProps) {
-  const { count, every, partition } = call
-  return (
-    <>
-      <Row name="Records">
-        <OptionalField
-          field="callCount"
-          path={`${path}.count`}
-          label="Records"
-          placeholder="1"
-          value={count}
-          change={(next) => change({ count: next })}
-          wrong={(next) => (next > room ? tooManyRecords(room) : undefined)}
-        />
-      </Row>
-      <Row name="Interval">
-        <OptionalField
-          field="callEvery"
-          path={`${path}.every`}
-          label="Interval"
-          placeholder="0"
-          value={every}
-          change={(next) => change({ every: next })}
-        />
-      </Row>
-      {(partitions > 1 || partition !== undefined) && (
-        <Row name={`Partition (0 to ${partitions - 1})`}>
-          <OptionalField
-            field="callPartition"
-            path={`${path}.partition`}
-            label="Partition"
-            placeholder="all"
-            value={partition}
-            change={(next) => change({ partition: next })}
-          />
-        </Row>
-      )}
-    </>
-  )
-}
-
-const tooManyRecords = (room: number) => ({
-  what: `A scenario can send at most ${formatNumber(limits.records)} records.`,
-  hint: `Use at most ${formatNumber(room)} in this call.`,
+const limitedTo = (room: number, records: Input): Input => ({
+  ...records,
+  parse(scenario, variant, text, path) {
+    const parsed = parseInput(records, scenario, variant, text, path)
+    const what = `A scenario can send at most ${formatNumber(limits.records)} records.`
+    const hint = `Use at most ${formatNumber(room)} in this call.`
+    return 'value' in parsed && Number(parsed.value) > room ? { problem: { path, what, hint } } : parsed
+  },
 })

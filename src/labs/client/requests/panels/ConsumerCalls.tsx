@@ -1,11 +1,14 @@
 import { useState } from 'react'
 import { Choice } from '../../../../app/controls/Choice.tsx'
 import { Icon } from '../../../../app/controls/Icon.tsx'
-import { InputControls } from '../../../../app/scenario/form/InputControls.tsx'
+import { controlsOf } from '../../../../app/controls/InputControl.tsx'
 import { edit } from '../../../../app/state/edits.ts'
-import { type ConsumerCall, consumerMethods, isLocalMethod } from '../../../../models/client/scenario/types.ts'
-import { limits } from '../../../../scenario/scenario.ts'
+import { useAppState } from '../../../../app/state/state.ts'
+import { consumerMethods, isLocalMethod } from '../../../../models/client/scenario/consumerMethods.ts'
+import { type ConsumerCall } from '../../../../models/client/scenario/types.ts'
+import { limits } from '../../../../scenario/limits.ts'
 import { consumerCallsOf, setConsumerCalls, updateConsumerCall } from '../scenario/editCalls.ts'
+import { callInputs } from '../scenario/inputs.ts'
 import { describeConsumerCall } from './callTexts.ts'
 
 const methods = consumerMethods.map((what) => [what, `${what}()`] as const)
@@ -67,6 +70,7 @@ export function ConsumerCalls({ calls }: { readonly calls: readonly ConsumerCall
 }
 
 function CallForm({ call, index }: { readonly call: ConsumerCall; readonly index: number }) {
+  const scenario = useAppState((state) => state.draft.scenario)
   const choose = (what: ConsumerCall['what']) => {
     const cleared = isLocalMethod(what) && { timeout: undefined, count: undefined, every: undefined }
     edit((scenario) => updateConsumerCall(scenario, index, { what, ...cleared }))
@@ -74,7 +78,7 @@ function CallForm({ call, index }: { readonly call: ConsumerCall; readonly index
   return (
     <div className="fault-parts">
       <Choice name="Method" value={call.what} choices={methods} onChoose={choose} />
-      <InputControls ids={['at', 'timeout', 'count', 'every'].map((field) => `call.${index + 1}.${field}`)} />
+      {controlsOf(callInputs(scenario, index))}
     </div>
   )
 }

@@ -1,58 +1,33 @@
 // Edits to a client's calls. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
+import { consumerCall, produceCall, producerMethods } from '../../../../models/client/scenario/calls.ts'
 import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
+import { requestWorkload } from '../../../../models/client/scenario/workloads.ts'
+import type { ValuesOf } from '../../../../scenario/fields/field.ts'
+import { withFields } from '../../../../scenario/fields/records.ts'
+import { setWorkload } from '../../../../scenario/inputs/fieldInputs.ts'
+import { limits } from '../../../../scenario/limits.ts'
 import type { Change } from '../../../../scenario/scenario.ts'
-import { limits, type Scenario, withWorld } from '../../../../scenario/scenario.ts'
+import { type Scenario } from '../../../../scenario/scenario.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
-export type CallFields = {
-  readonly at: number
-  readonly what: ProduceCall['what']
-  readonly partition?: number
-  readonly count?: number
-  readonly every?: number
-  readonly timeout?: number
-}
+export type CallFields = Pick<ProduceCall, 'at' | 'what'> &
+  ValuesOf<typeof producerMethods.send.fields & typeof producerMethods.close.fields>
 
 /** The scenario's producer workload, or undefined if it sends no records. */
 export const produceOf = ({ world: { workload } }: Scenario): ProduceWorkload | undefined =>
   workload.kind === 'produce' ? workload : undefined
 
 /** Removes fields that do not apply to the call's kind or have their default value. */
-export function normalizeCall({ at, what, partition, count, every, timeout }: CallFields): ProduceCall {
-  if (what === 'flush' || what === 'partitionsFor') return { at, what }
-  if (what === 'close') return { at, what, ...(timeout !== undefined && { timeout }) }
-  return {
-    at,
-    what,
-    ...(partition !== undefined && { partition }),
-    ...(count !== undefined && count !== 1 && { count }),
-    ...(every !== undefined && every !== 0 && { every }),
-  }
-}
-
-/** Removes fields that have their default value. */
-export const normalizeConsumerCall = ({ at, what, timeout, count = 1, every = 0 }: ConsumerCall): ConsumerCall => ({
-  at,
-  what,
-  ...(timeout !== undefined && { timeout }),
-  ...(count !== 1 && { count }),
-  ...(every !== 0 && { every }),
-})
+const normalizeCall = (call: CallFields): ProduceCall => withFields(produceCall, call)
 
 export const consumerCallsOf = ({ world: { workload } }: Scenario): readonly ConsumerCall[] =>
-  ('known' in workload && workload.calls) || []
+  (workload.kind === 'consumer' && workload.calls) || []
 
 /** Without calls, a consumer calls partitionsFor() once. */
-export function setConsumerCalls(scenario: Scenario, calls: readonly ConsumerCall[]): Scenario {
-  const { workload } = scenario.world
-  if (workload.kind !== 'consumer') return scenario
-  const { calls: _, ...rest } = workload
-  return withWorld(scenario, {
-    workload: calls.length > 0 ? { ...rest, calls: calls.map(normalizeConsumerCall) } : rest,
-  })
-}
+export const setConsumerCalls = (scenario: Scenario, calls: readonly ConsumerCall[]): Scenario =>
+  setWorkload(requestWorkload, scenario, { calls: calls.map((call) => withFields(consumerCall, call)) })
 
 export const updateConsumerCall = (scenario: Scenario, index: number, change: Change<ConsumerCall>): Scenario =>
   setConsumerCalls(
@@ -60,38 +35,16 @@ export const updateConsumerCall = (scenario: Scenario, index: number, change: Ch
     consumerCallsOf(scenario).map((call, i) => (i === index ? ({ ...call, ...change } as ConsumerCall) : call)),
   )
 
-function editProduce(scenario: Scenario, edit: (produce: ProduceWorkload) => ProduceWorkload): Scenario {
-  const produce = produceOf(scenario)
-  return produce ? withWorld(scenario, { workload: edit(produce) }) : scenario
-}
+/** Sets fields of a producer's workload. Undefined removes one. */
+export const setProduce = (scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind'>>): Scenario =>
+  produceOf(scenario) ? setWorkload(requestWorkload, scenario, change) : scenario
 
-const editCalls = (
+function editCalls(
   scenario: Scenario,
   edit: (calls: readonly ProduceCall[]) => readonly ProduceCall[] | undefined,
-): Scenario => editProduce(scenario, (produce) => ({ ...produce, calls: edit(produce.calls) ?? produce.calls }))
-
-/**
- * Sets workload fields. For `recordsPerBatch`, `recordSize` and `metadataLag`, undefined means no limit, no size and no
- * lag.
- */
-export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind' | 'calls'>>): Scenario {
-  return editProduce(scenario, (produce) => {
-    const { recordsPerBatch, recordSize, metadataLag, newProducer, oneThread, topicKnown, partitions } = {
-      ...produce,
-      ...change,
-    }
-    return {
-      kind: 'produce',
-      partitions: partitions ?? produce.partitions,
-      ...(recordsPerBatch !== undefined && { recordsPerBatch }),
-      topicKnown: topicKnown ?? produce.topicKnown,
-      ...(recordSize !== undefined && { recordSize }),
-      ...(metadataLag !== undefined && metadataLag > 0 && { metadataLag }),
-      ...(newProducer && { newProducer }),
-      ...(oneThread && { oneThread }),
-      calls: produce.calls,
-    }
-  })
+): Scenario {
+  const calls = edit(produceOf(scenario)?.calls ?? [])
+  return calls ? setProduce(scenario, { calls }) : scenario
 }
 
 /** How many records a call sends. */

@@ -10,7 +10,7 @@ import { recordIntervalsOf } from '../../../../models/client/results/recordInter
 import { asPart } from '../../../../models/client/results/recordTime.ts'
 import type { Share, WaitPart } from '../../../../results/wait.ts'
 import { sharesOf } from '../../../../results/wait.ts'
-import { limits } from '../../../../scenario/scenario.ts'
+import { limits } from '../../../../scenario/limits.ts'
 import { apiCallIn, type CallRows, callIntervalsOf } from './apiCall.ts'
 
 /**

@@ -1,50 +1,28 @@
-// Reads and validates the parts of a world that are specific to replication: the replicas, the assignment order and the
-// schedule.
+// The schedule as a field of a scenario.
 
-import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
-import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
-import { limits, type Node } from '../../../scenario/scenario.ts'
-import { REPLICAS } from '../simulation/brokerSet.ts'
+import { declareField } from '../../../scenario/fields/field.ts'
+import { limits } from '../../../scenario/limits.ts'
+import { type Reader } from '../../../scenario/parse/reader.ts'
 import { exampleSteps, formatSchedule } from './schedule.ts'
 import { readSchedule, type Schedule, scheduleInWords, stepNumberAt } from './scheduleText.ts'
-import { newReplica, type Replication } from './types.ts'
-import { assignments, STEP_MS } from './world.ts'
+import { STEP_MS } from './world.ts'
 
 /** Enough for the longest step in words at every position. */
 const MAX_SCHEDULE_LENGTH = 60 * limits.steps
 
-/** The replicas are always A, B and C. */
-export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, i) => newReplica(i + 1))
-
-/**
- * Always returns the three standard replicas. The input may be absent. Any other replicas are reported as a problem.
- */
-export function readReplicas(input: unknown, path: string, reader: Reader): readonly Node[] {
-  if (input === undefined) return replicas
-  const nodes = reader.list(input, path, REPLICAS, REPLICAS, 'replicas')
-  replicas.forEach((fresh, i) => {
-    const where = childPath(path, i)
-    const fields = i < nodes.length ? reader.fields(nodes[i], where, ['name', 'bootstrap', 'addresses']) : undefined
-    if (!fields) return
-    optionalField(fields, where, 'name', enumReader(reader, [fresh.name]))
-    optionalField(fields, where, 'bootstrap', enumReader(reader, [true]))
-    optionalField(fields, where, 'addresses', enumReader(reader, [1]))
-  })
-  return replicas
-}
-
-/**
- * Returns undefined if the input is not an object. An invalid field gets its default, so an invalid schedule becomes
- * empty.
- */
-export function readReplication(input: unknown, path: string, reader: Reader): Replication | undefined {
-  const fields = reader.fields(input, path, ['kind', 'order', 'schedule'])
-  if (!fields) return undefined
-  const { order = 'ABC' } = optionalField(fields, path, 'order', enumReader(reader, assignments))
-  const schedule =
-    readIfValid(reader, () => readSteps(fields.get('schedule'), childPath(path, 'schedule'), reader)) ?? ''
-  return { kind: 'replication', order, schedule }
-}
+/** The steps of all variants. A variant skips one that is impossible in it. A link has `p.f B.c A:h0,k1`. */
+export const scheduleField = declareField<string, string>(
+  {
+    help: `At most ${limits.steps} steps, such as: ${scheduleInWords(exampleSteps.join(';'))}.`,
+    read: (input, { reader, path }) => readSteps(input, path, reader),
+    toText: (schedule) =>
+      schedule.replaceAll('; ', '.').replace(/\[([^\]]*)\]/g, (_, kept: string) => `:${kept.replaceAll('=', '')}`),
+    fromText: (text) =>
+      text.replace(/:([hk0-9,]*)/g, (_, kept: string) => `[${kept.replace(/[hk]/g, '$&=')}]`).replaceAll('.', '; '),
+    schema: () => ({ type: 'string', default: undefined }),
+  },
+  { default: '' },
+)
 
 /** Returns the schedule in canonical form. An error gives the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
@@ -82,7 +60,7 @@ export function validateSchedule(text: string): Schedule | { readonly problem: s
 }
 
 /** The last instant of a run, STEP_MS after its last step. */
-export const endOfSchedule = ({ schedule }: Replication): number => {
+export const endOfSchedule = ({ schedule }: { readonly schedule: string }): number => {
   const read = validateSchedule(schedule)
   return STEP_MS * (('steps' in read ? read.steps.length : 0) + 1)
 }

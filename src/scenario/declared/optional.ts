@@ -1,0 +1,38 @@
+// The fields of a scenario that say what to ask of its runs, and how to present them.
+
+import type { Field } from '../fields/field.ts'
+import type { ListOptions } from '../fields/lists.ts'
+import { list } from '../fields/lists.ts'
+import { text } from '../fields/scalars.ts'
+import { limits } from '../limits.ts'
+import { stepsField, viewField } from './view.ts'
+
+/** The sweep checks what the texts mean, so that a mistake in one does not keep the scenario from opening. */
+function typedTexts(options: ListOptions<string>): Field<readonly string[]> {
+  const item = text(limits.questionLength, { check: (typed) => typed || undefined })
+  const field = list(() => item, options)
+  return {
+    ...field,
+    read: (input, place) => field.read(typeof input === 'string' ? [input] : input, place),
+    put: (texts, key, put) => texts.forEach((each, n) => put(`${key}.${n + 1}`, each)),
+    take: (key, take) => Array.from({ length: options.max }, (_, n) => take(`${key}.${n + 1}`) ?? []).flat(),
+  }
+}
+
+export const optionalFields = {
+  /** Its link name. A later release can have presets that this one lacks, so any name is accepted. */
+  preset: text(limits.nameLength, { help: 'The preset that the scenario was edited from.', omit: '' }),
+  vary: typedTexts({
+    of: 'inputs',
+    help: 'The inputs that a sweep varies, such as "linger.ms=0..100" or "acks=1,all".',
+    max: limits.axes,
+  }),
+  requirements: typedTexts({
+    of: 'requirements',
+    help: 'What must hold in a sweep and in "timeout-lab verify", such as "leaderless <= 7 s with fault 2".',
+    max: limits.requirements,
+    linkKey: 'require',
+  }),
+  steps: stepsField,
+  view: viewField,
+}

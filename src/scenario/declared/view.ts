@@ -1,0 +1,109 @@
+// What the page shows of a scenario, and the steps for presenting it. Neither affects a run.
+
+import type { Field, ValueOf, ValuesOf } from '../fields/field.ts'
+import { declareField, placeIn, refuse } from '../fields/field.ts'
+import { definition } from '../fields/jsonSchema.ts'
+import { list, pair } from '../fields/lists.ts'
+import { record } from '../fields/records.ts'
+import { choice, count, flag, index, text } from '../fields/scalars.ts'
+import { limits } from '../limits.ts'
+import { numberOrText } from '../link/text.ts'
+
+export const viewTabs = ['cluster', 'sweep'] as const
+
+/** A time of the run in ms. It can have a fraction. */
+const instant = (help = ''): Field<number> =>
+  declareField({
+    help,
+    read: (input, { reader, path, until = limits.untilMs }) => reader.number(input, path, 0, until),
+    fromText: numberOrText,
+    schema: () => ({ type: 'number', minimum: 0, maximum: limits.untilMs }),
+  })
+
+const variantAmong = (variants: number = limits.variants): Field<number> =>
+  index({ name: 'The variant', max: Math.max(variants - 1, 0) })
+
+const variant: Field<number> = {
+  ...variantAmong(),
+  read: (input, place) => variantAmong(place.variants).read(input, place),
+}
+
+const twoVariants = (help: string): Field<readonly [number, number]> =>
+  pair(variant, variant, {
+    of: 'variants',
+    help,
+    check: (both, place) =>
+      both[0] !== both[1] ? both : refuse(place, 'The same variant is listed twice.', 'Use 2 different variants.'),
+  })
+
+/** The lanes depend on the run, so any name is accepted. An unknown lane is not shown. */
+const lane = text(limits.nameLength, {
+  check: (name, place) => name || refuse(place, 'The lane has no name.', 'Use a name such as "partition 0".'),
+})
+
+const viewFields = {
+  from: instant('The start of the visible range, in ms.'),
+  to: instant('The end of the visible range, in ms.'),
+  playhead: instant('The position of the playhead, in ms.'),
+  selected: pair(variant, count({ name: 'The row', max: limits.rowsHeadless }), {
+    of: 'numbers',
+    help: 'The selected event.',
+  }),
+  axis: choice(['elastic', 'linear'], { help: 'The scale of the time axis.' }),
+  brush: pair(instant(), instant(), {
+    of: 'times',
+    help: 'The start and end of the marked range, in ms.',
+    check: (range, place) =>
+      range[0] < range[1]
+        ? range
+        : refuse(place, 'The marked range must end after it starts.', 'Use a start time and a later end time.'),
+  }),
+  overlay: twoVariants('The variants that are drawn in the same lanes.'),
+  only: choice(['differences'], { help: 'Limits the event list to the differences between the compared variants.' }),
+  opened: pair(lane, index({ name: 'The first batch', max: limits.records - 1 }), {
+    of: 'values (a lane and its first batch)',
+    help: 'The expanded lane.',
+  }),
+  compared: twoVariants('The variants that the headline compares. An overlay takes priority.'),
+  allLanes: flag({ help: 'Whether the timeline shows the detail lanes.' }),
+  allMessages: flag({ help: 'Whether the timeline shows all messages.' }),
+  realRun: flag({ help: 'Whether the timeline shows the recording of a real cluster.' }),
+  tab: choice(viewTabs, { help: 'What is shown instead of the timeline.' }),
+  node: text(limits.nameLength, { help: 'The name of the node that is selected in the cluster.' }),
+  hideRoutine: flag({ help: 'Whether the cluster leaves out routine heartbeats and fetches.' }),
+}
+
+export type View = ValuesOf<typeof viewFields>
+
+export const viewRecord: Field<View> = record(viewFields, {
+  help: 'What the page shows. It does not affect the run.',
+  isFlat: true,
+  check(view, place) {
+    const { from = -1, to = Infinity, ...withoutRange } = view
+    if (from >= to) refuse(placeIn(place, 'to'), 'The visible range must end after it starts.', 'Use a later time.')
+    const kept = from < to ? view : withoutRange
+    return Object.keys(kept).length > 0 ? kept : undefined
+  },
+})
+
+export const viewField: Field<View> = { ...viewRecord, schema: () => definition('view') }
+
+/** Edits can shorten the run or remove a variant, so a step is checked only against the limits of any scenario. */
+const anyView: Field<View> = {
+  ...viewField,
+  read: (input, { reader, path }) => viewField.read(input, { reader, path }),
+}
+
+const step = record(
+  { text: text(limits.stepLength, { help: 'The sentence of the step.', default: '' }), view: anyView },
+  { help: 'A moment and a view.', head: ['text'] },
+)
+
+export type PresentedStep = ValueOf<typeof step>
+
+export const stepsField = list(() => step, {
+  of: 'steps',
+  help: 'The steps for presenting the scenario.',
+  max: limits.presentedSteps,
+  letter: 's',
+})

@@ -1,0 +1,83 @@
+// The fields of the network, the client's host and the run.
+
+import { defaultKernel } from '../../kafka/kernel/types.ts'
+import { required } from '../fields/field.ts'
+import { list, pair } from '../fields/lists.ts'
+import { choice, count, duration, flag, index } from '../fields/scalars.ts'
+import { limits } from '../limits.ts'
+import { kernelField } from './kernel.ts'
+import { brokerIndex } from './nodes.ts'
+
+const onOff = ['on', 'off']
+
+export const seedField = count({
+  name: 'The random seed',
+  label: 'Random seed',
+  help: 'Decides the random choices, such as the first node, the jitter and the phase of timers. The same seed gives the same run.',
+  max: limits.seed,
+})
+
+export const untilField = duration({
+  name: 'The end of the run',
+  label: 'Run length',
+  help: 'The simulation stops at this time. Without a value, it runs until the outcome is known.',
+  min: 1,
+  range: [1000, 1_800_000],
+  whenEmpty: 'auto',
+})
+
+export const latencyField = duration({
+  name: 'The latency',
+  label: 'Latency',
+  note: 'one way',
+  help: 'The time that a message takes on a link, unless that link has its own latency or a fault makes it slower.',
+  max: limits.latencyMs,
+  range: [0, 1000],
+  isFactor: true,
+})
+
+const jitter = flag({ label: 'Jitter', help: 'Backoffs and setup timeouts vary by ±20%, as in Kafka.' }, onOff)
+
+/** A lab without a client uses only the latency. */
+export const networkFields = {
+  kernel: required({ ...kernelField, default: defaultKernel }),
+  latency: required({ ...latencyField, default: 1 }),
+  service: duration({
+    name: 'The response time',
+    label: 'Response time',
+    help: 'The time that a broker takes to process a request. It serves 1 request per connection at a time.',
+    max: limits.serviceMs,
+    range: [0, 60_000],
+    isFactor: true,
+    default: 0,
+  }),
+  jitter: required({ ...jitter, default: true }),
+  selectOvershootMs: choice([1, 0], {
+    label: 'select() returns 1 ms late',
+    help: 'A real selector returns late when it times out.',
+    isCheckbox: true,
+    default: 1,
+    linkKey: 'overshoot',
+  }),
+}
+
+export const firstBrokerField = {
+  ...brokerIndex,
+  label: 'First broker',
+  help: 'Kafka chooses the first broker at random. This fixes that choice in all variants. It has no effect if the client connects to a leader first.',
+}
+
+export const faultOverrideField = pair(
+  index({ name: 'The fault', max: limits.faults - 1 }),
+  flag({ default: true }, onOff),
+  { of: 'parts', help: 'An index into world.faults, and whether that fault is enabled.', separator: '-' },
+)
+
+/** What a variant can override. */
+export const overrideFields = {
+  kernel: kernelField,
+  latency: latencyField,
+  jitter,
+  seed: seedField,
+  faults: list(() => faultOverrideField, { of: 'pairs', help: 'Enables or disables faults.', max: limits.faults }),
+}

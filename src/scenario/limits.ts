@@ -1,0 +1,45 @@
+/** Exported separately from `limits`, because a run needs none of the other limits. */
+export const MAX_EVENTS_PER_INSTANT = 10_000
+
+/** The size limits of a scenario. `parse` reports violations. A run that reaches a limit records a visible event. */
+export const limits = {
+  nodes: 20,
+  /** Applies both to the voters and to the total number of nodes in a quorum. */
+  voters: 9,
+  faults: 200,
+  variants: 4,
+  untilMs: 24 * 3_600_000,
+  rows: 1_000_000,
+  rowsHeadless: 10_000_000,
+  eventsAnInstant: MAX_EVENTS_PER_INSTANT,
+  nameLength: 32,
+  titleLength: 120,
+  latencyMs: 60_000,
+  serviceMs: 3_600_000,
+  /** Addresses that one name resolves to. */
+  addresses: 16,
+  /** The kernel's maximum for tcp_syn_retries and tcp_syn_linear_timeouts. */
+  syns: 127,
+  slowerMs: 60_000,
+  nth: 1_000,
+  partitions: 50,
+  /** The total number of records that a scenario sends. */
+  records: 10_000,
+  recordsPerBatch: 10_000,
+  /** In bytes. Slightly below Kafka's default max.request.size, so that no record is rejected as too large. */
+  recordSize: 1_000_000,
+  calls: 200,
+  /** Steps of a schedule. */
+  steps: 100,
+  /** The inputs that a sweep varies. */
+  axes: 2,
+  requirements: 8,
+  /** The characters of one requirement or one varied input. */
+  questionLength: 200,
+  /** The steps for presenting a scenario, and the characters of each. */
+  presentedSteps: 30,
+  stepLength: 240,
+  seed: 0xffff_ffff,
+  linkLength: 8_000,
+  fileBytes: 1_000_000,
+} as const
