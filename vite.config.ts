@@ -112,7 +112,7 @@ export default defineConfig({
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
           groups: [
-            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' },
+            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'entry/worker.ts' },
             // Each of these would be a script of a few hundred bytes.
             {
               name: 'shared',

@@ -2,7 +2,7 @@
 
 import type { Measure, Measures, Reading } from '../core/measure.ts'
 import { isBad } from '../results/measures.ts'
-import type { Measurement } from '../results/trial.ts'
+import type { Measurement } from '../runs/trial.ts'
 
 /** The relative change of a value, from -1 to 1. It is positive if the value gets better. */
 function relativeGain({ better }: Measure, before: number, after: number): number {

@@ -3,7 +3,7 @@
 import type { Measure, Measures, Reading, Readings } from '../core/measure.ts'
 import type { Spread, VariantAnswer } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'

@@ -2,7 +2,7 @@
 
 import { labOf } from '../labs/index.ts'
 import { isBad, rankOf } from '../results/measures.ts'
-import type { Experiment, Measurement } from '../results/trial.ts'
+import type { Experiment, Measurement } from '../runs/trial.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'

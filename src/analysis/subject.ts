@@ -6,7 +6,7 @@ import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf }
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import { explainedIn } from '../results/table.ts'
-import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
+import type { Experiment, Measurement, TrialResult } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'

@@ -3,7 +3,7 @@
 import type { VariantAnswer } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
 import { Tester } from '../trials/tester.ts'
 import type { Finding } from './cause.ts'

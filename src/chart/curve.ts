@@ -1,9 +1,9 @@
 // Draws the measure of a requirement along the first axis: a line for each variant, in a band from best to worst run.
 
 import { scaleLinear } from 'd3'
-import type { Palette } from '../image/palette.ts'
-import type { Rect, Shape } from '../image/shapes.ts'
-import { path } from '../image/shapes.ts'
+import type { Palette } from '../svg/palette.ts'
+import type { Rect, Shape } from '../svg/shapes.ts'
+import { path } from '../svg/shapes.ts'
 import { describeRequirement } from '../sweep/card.ts'
 import { describePositions, scenarioOfRun } from '../sweep/runs.ts'
 import type { Sweep, TestedValue, VariantSweep } from '../sweep/sweep.ts'

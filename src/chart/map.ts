@@ -1,8 +1,8 @@
 // Draws where the requirements hold over 2 axes. Each kind of cell has a color and a sign.
 
-import type { Palette } from '../image/palette.ts'
-import type { Rect, Shape } from '../image/shapes.ts'
-import { path } from '../image/shapes.ts'
+import type { Palette } from '../svg/palette.ts'
+import type { Rect, Shape } from '../svg/shapes.ts'
+import { path } from '../svg/shapes.ts'
 import { ownPositionOf } from '../sweep/axis.ts'
 import type { Finding, Verdict } from '../sweep/points.ts'
 import { verdictOf } from '../sweep/points.ts'

@@ -4,6 +4,7 @@ import { formatList } from '../core/text/grammar.ts'
 import { version } from '../export/version.ts'
 import { formatColumns } from './arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
+import { command as check } from './commands/check.ts'
 import { diagnose } from './commands/diagnose.ts'
 import { doctor } from './commands/doctor.ts'
 import { inputs } from './commands/inputs.ts'
@@ -19,8 +20,6 @@ import { transcript } from './commands/transcript.ts'
 import { verify } from './commands/verify.ts'
 import { namesScenario, SCENARIO_HELP } from './readScenario.ts'
 
-const labCommands = import.meta.glob<Command>('../labs/*/cli/*.ts', { eager: true, import: 'command' })
-
 const commands: readonly Command[] = [
   open,
   run,
@@ -33,7 +32,7 @@ const commands: readonly Command[] = [
   site,
   inputs,
   presets,
-  ...Object.values(labCommands),
+  check,
   replay,
   transcript,
 ]

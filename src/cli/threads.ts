@@ -3,8 +3,8 @@
 import { availableParallelism } from 'node:os'
 import { parentPort, Worker } from 'node:worker_threads'
 import { errorMessage } from '../core/errorMessage.ts'
-import type { Trial, TrialResult } from '../results/trial.ts'
-import { runTrialsHere } from '../runs/runScenario.ts'
+import { runTrialsHere } from '../results/runScenario.ts'
+import type { Trial, TrialResult } from '../runs/trial.ts'
 import { createJobHost } from '../worker/jobHost.ts'
 import { Pool } from '../worker/pool.ts'
 

@@ -1,8 +1,8 @@
 // Draws a link and the messages that travel on it.
 
-import type { Point, Rect } from '../image/shapes.ts'
-import { path, rect, text } from '../image/shapes.ts'
-import { textWidth } from '../image/text.ts'
+import type { Point, Rect } from '../svg/shapes.ts'
+import { path, rect, text } from '../svg/shapes.ts'
+import { textWidth } from '../svg/text.ts'
 import { describeLink, describeMessage } from './describe.ts'
 import type { Frame, Shape } from './shapes.ts'
 import { borderPoint, centerOf, colorsOf, FONT, hitArea } from './shapes.ts'

@@ -1,8 +1,8 @@
 // Draws a state machine. The current state is filled, and the last transition is a bold arrow with its trigger below.
 
-import type { Rect } from '../image/shapes.ts'
-import { path, rect, text } from '../image/shapes.ts'
-import { textWidth, wrapAtMost } from '../image/text.ts'
+import type { Rect } from '../svg/shapes.ts'
+import { path, rect, text } from '../svg/shapes.ts'
+import { textWidth, wrapAtMost } from '../svg/text.ts'
 import type { MachineState } from './cluster.ts'
 import { describeMachine } from './describe.ts'
 import type { Drawing, Frame, Shape } from './shapes.ts'

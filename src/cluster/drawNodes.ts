@@ -1,10 +1,10 @@
 // Places the nodes, and draws each with its state and its records or partitions.
 
 import { capitalize } from '../core/text/grammar.ts'
-import type { Palette } from '../image/palette.ts'
-import type { Rect } from '../image/shapes.ts'
-import { path, rect, text } from '../image/shapes.ts'
-import { textWidth } from '../image/text.ts'
+import type { Palette } from '../svg/palette.ts'
+import type { Rect } from '../svg/shapes.ts'
+import { path, rect, text } from '../svg/shapes.ts'
+import { textWidth } from '../svg/text.ts'
 import { describeNode } from './describe.ts'
 import type { Frame, Shape } from './shapes.ts'
 import { centerOf, colorsOf, FONT, hitArea, ringOf } from './shapes.ts'

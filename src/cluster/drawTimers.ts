@@ -1,9 +1,9 @@
 // Draws the running timers as bars that run down. The height is fixed, so that nothing below them moves.
 
 import { formatCount } from '../core/text/grammar.ts'
-import { rect, text } from '../image/shapes.ts'
-import { textWidth } from '../image/text.ts'
 import type { ArmedTimer } from '../results/result.ts'
+import { rect, text } from '../svg/shapes.ts'
+import { textWidth } from '../svg/text.ts'
 import { describeTimeLeft } from './describe.ts'
 import type { Drawing, Frame } from './shapes.ts'
 import { FONT, hitArea } from './shapes.ts'

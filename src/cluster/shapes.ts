@@ -1,9 +1,9 @@
 // The colors, click targets and geometry of the cluster picture.
 
 import type { Tone } from '../core/lanes/lane.ts'
-import type { Palette } from '../image/palette.ts'
-import type { Shape as ImageShape, Point, Rect } from '../image/shapes.ts'
-import { rect } from '../image/shapes.ts'
+import type { Palette } from '../svg/palette.ts'
+import type { Shape as ImageShape, Point, Rect } from '../svg/shapes.ts'
+import { rect } from '../svg/shapes.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
 
 /** What a click selects. */

@@ -2,9 +2,9 @@
 
 import { SCENARIO_ID } from '../export/htmlIds.ts'
 import type { SvgImage } from '../image/svg.ts'
-import { element, escapeXml } from '../image/xml.ts'
 import { toStored } from '../scenario/currentWording.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { element, escapeXml } from '../svg/xml.ts'
 
 /** The file can request nothing. */
 const POLICY = [

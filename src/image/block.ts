@@ -1,8 +1,8 @@
 // An image is a stack of blocks.
 
+import { type TextStyle, textElement, wrap } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import type { Sheet } from './sheet.ts'
-import { type TextStyle, textElement, wrap } from './text.ts'
-import { element } from './xml.ts'
 
 /** A part of an image whose top is at y = 0. The height is in pixels. */
 export type Block = { readonly xml: string; readonly height: number }

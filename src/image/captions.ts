@@ -4,10 +4,10 @@ import { tones } from '../core/lanes/lane.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import { version } from '../export/version.ts'
 import { legendOf } from '../results/legend.ts'
+import { textElement, textWidth } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import { type Block, MARGIN, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
-import { textElement, textWidth } from './text.ts'
-import { element } from './xml.ts'
 
 const SWATCH = { width: 24, height: 14 }
 const LEGEND_ROW_HEIGHT = 22

@@ -7,12 +7,12 @@ import { STILL } from '../cluster/stillCursor.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import { formatExactInstant } from '../results/instantText.ts'
+import { shapesToXml } from '../svg/shapes.ts'
+import { textElement, wrapAtMost } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import type { Block } from './block.ts'
 import { MARGIN, moved, paragraph, stack } from './block.ts'
-import { shapesToXml } from './shapes.ts'
 import type { Sheet } from './sheet.ts'
-import { textElement, wrapAtMost } from './text.ts'
-import { element } from './xml.ts'
 
 const HEADER_HEIGHT = 36
 

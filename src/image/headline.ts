@@ -5,12 +5,12 @@ import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import type { Headline } from '../results/result.ts'
+import { type Palette, TONE_COLORS } from '../svg/palette.ts'
+import { wrap } from '../svg/text.ts'
+import { element, escapeXml } from '../svg/xml.ts'
 import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
-import { type Palette, TONE_COLORS } from './palette.ts'
 import type { Sheet } from './sheet.ts'
 import { tableBlock } from './table.ts'
-import { wrap } from './text.ts'
-import { element, escapeXml } from './xml.ts'
 
 const SIZE = 20
 const LINE_HEIGHT = 27

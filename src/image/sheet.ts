@@ -2,11 +2,11 @@
 
 import { assert } from '../core/assert.ts'
 import { type Tone, tones } from '../core/lanes/lane.ts'
+import { type Palette, palettes } from '../svg/palette.ts'
+import { element } from '../svg/xml.ts'
 import type { CanvasApi } from '../timeline/canvasApi.ts'
 import { type Theme, type ToneStyle, themeFrom } from '../timeline/theme.ts'
-import { type Palette, palettes } from './palette.ts'
 import { SvgCanvas } from './svgCanvas.ts'
-import { element } from './xml.ts'
 
 export type Sheet = {
   /** In pixels. */

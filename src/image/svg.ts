@@ -2,6 +2,7 @@
 
 import type { Snapshot } from '../export/snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from '../export/summary.ts'
+import { element, escapeXml } from '../svg/xml.ts'
 import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
 import { clusterBlock } from './cluster.ts'
@@ -9,7 +10,6 @@ import { headlineBlock } from './headline.ts'
 import { type Sheet, sheetOf } from './sheet.ts'
 import { tableBlock } from './table.ts'
 import { timelineBlock } from './timeline.ts'
-import { element, escapeXml } from './xml.ts'
 
 /** The text of an SVG file, its size in pixels, and the headline that it shows. */
 export type SvgImage = {

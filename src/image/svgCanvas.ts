@@ -2,10 +2,10 @@
 // code hosts remove or ignore style sheets.
 
 import { assert } from '../core/assert.ts'
+import { fontOf, textElement, textWidth } from '../svg/text.ts'
+import { type Attributes, element, rounded } from '../svg/xml.ts'
 import type { CanvasApi } from '../timeline/canvasApi.ts'
 import { SvgPath } from './svgPath.ts'
-import { fontOf, textElement, textWidth } from './text.ts'
-import { type Attributes, element, rounded } from './xml.ts'
 
 /** Unlike a canvas, it applies the transform when a path is painted, and always centers text vertically. */
 export class SvgCanvas extends SvgPath implements CanvasApi {

@@ -1,7 +1,7 @@
 // Turns the path calls of a canvas into SVG path data.
 
+import { rounded } from '../svg/xml.ts'
 import type { Path } from '../timeline/canvasApi.ts'
-import { rounded } from './xml.ts'
 
 export class SvgPath implements Path {
   data = ''

@@ -2,10 +2,10 @@
 
 import { toPlainText } from '../core/text/richText.ts'
 import type { Summary } from '../export/summary.ts'
+import { type TextStyle, textWidth, wrap } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import { type Block, gap, MARGIN, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
-import { type TextStyle, textWidth, wrap } from './text.ts'
-import { element } from './xml.ts'
 
 const COLUMN_GAP = 16
 const ROW_PADDING = 3

@@ -6,6 +6,8 @@ import type { Summary } from '../export/summary.ts'
 import { labOf } from '../labs/index.ts'
 import { faultLaneOf } from '../results/faultLane.ts'
 import { chainOf } from '../results/view.ts'
+import { fontOf, textElement, textWidth } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
 import { foldsOf } from '../timeline/axis/folds.ts'
 import { type AxisLabels, axisLabelsOf } from '../timeline/axis/ticks.ts'
@@ -20,9 +22,7 @@ import type { Sheet } from './sheet.ts'
 import { SvgCanvas } from './svgCanvas.ts'
 import { SvgPath } from './svgPath.ts'
 import { SvgPixelColumns } from './svgPixelColumns.ts'
-import { fontOf, textElement, textWidth } from './text.ts'
 import { variantLabels } from './variantLabels.ts'
-import { element } from './xml.ts'
 
 const AXIS_HEIGHT = 32
 const AXIS_FONT = { size: 12 }

@@ -3,12 +3,12 @@
 import type { Lane } from '../core/lanes/lane.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
+import { textWidth, wrap, wrapAtMost } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
 import type { LaneBox, Layout } from '../timeline/layout.ts'
 import { OVERLAY_MARKERS } from '../timeline/layout.ts'
 import { MARGIN, moved, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
-import { textWidth, wrap, wrapAtMost } from './text.ts'
-import { element } from './xml.ts'
 
 export function variantLabels({ shown, overlay }: Snapshot, { names }: Summary, layout: Layout, sheet: Sheet): string {
   const parts = names.flatMap((variant, i) => {

@@ -2,12 +2,12 @@
 
 import { assert } from '../core/assert.ts'
 import type { Component } from '../kafka/settings/types.ts'
+import type { Lab } from '../scenario/lab.ts'
 import type { Workload } from '../scenario/scenario.ts'
 import { lab as client } from './client/lab.ts'
 import { lab as requests } from './client/requests/lab.ts'
 import { lab as failover } from './failover/lab.ts'
 import { lab as groups } from './groups/lab.ts'
-import type { Lab } from './lab.ts'
 import { lab as quorum } from './quorum/lab.ts'
 import { lab as replication } from './replication/lab.ts'
 

@@ -1,6 +1,6 @@
 // Loads the engine or a job of a lab, for a worker.
 
-import type { LabEngine } from './engine.ts'
+import type { LabEngine } from '../runs/labEngine.ts'
 import type { PromiseInput, PromiseResult } from './replication/promises/promise.ts'
 import type { CheckProgress } from './replication/promises/search.ts'
 

@@ -2,8 +2,8 @@
 
 import { assert } from '../core/assert.ts'
 import type { Problem } from '../core/problem.ts'
-import type { LabModel } from '../labs/model.ts'
-import type { Experiment } from '../results/trial.ts'
+import type { LabModel } from '../results/labModel.ts'
+import type { Experiment } from '../runs/trial.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { parseInput } from '../scenario/inputs/input.ts'
 import { variableInputsOf } from '../scenario/inputs/inputs.ts'

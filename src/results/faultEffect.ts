@@ -11,7 +11,7 @@ import {
   type Trace,
   timeOfRow,
 } from '../core/trace/trace.ts'
-import type { LabEvents } from '../labs/model.ts'
+import type { LabEvents } from './labModel.ts'
 import { notableRows } from './notableEvents.ts'
 
 const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''

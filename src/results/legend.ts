@@ -1,5 +1,5 @@
 import { type LaneGroup, tones } from '../core/lanes/lane.ts'
-import type { LabModel } from '../labs/model.ts'
+import type { LabModel } from './labModel.ts'
 
 /** The lab's colors that occur in the visible lanes. */
 export function legendOf({ legend }: LabModel, shown: readonly LaneGroup[]): LabModel['legend'] {

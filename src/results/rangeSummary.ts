@@ -3,7 +3,7 @@
 import type { Range } from '../core/range.ts'
 import { formatCount } from '../core/text/grammar.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import type { LabEvents } from '../labs/model.ts'
+import type { LabEvents } from './labModel.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
 
 /** The maximum number of event kinds in a summary. */

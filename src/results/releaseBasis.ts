@@ -2,7 +2,7 @@
 
 import { formatList } from '../core/text/grammar.ts'
 import { listedRelease, releaseName } from '../kafka/releases.ts'
-import type { Lab } from '../labs/lab.ts'
+import type { Lab } from '../scenario/lab.ts'
 
 /** `Kafka 3.5.1 follows the recordings of 3.5.2.` Empty for a listed release or draft that names no recordings. */
 export function describeReleaseBasis({ releases, switches, behaviorOf }: Lab, kafka: string): string {

@@ -2,10 +2,10 @@
 
 import { memoize } from '../core/memoize.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import type { LabModel } from '../labs/model.ts'
 import type { Outcome } from '../runs/outcome.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
+import type { LabModel } from './labModel.ts'
 import type { Wait } from './wait.ts'
 
 export type Run = Outcome & {

@@ -4,10 +4,10 @@
 import type { Simulation } from '../core/engine/simulation.ts'
 import type { Progress } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import type { LabEngine, RunInput } from '../labs/engine.ts'
-import type { Plan } from '../scenario/compile.ts'
 import { limits } from '../scenario/limits.ts'
+import type { LabEngine, RunInput } from './labEngine.ts'
 import { type Measured, withLaterOutcome } from './laterOutcome.ts'
+import type { Plan } from './plan.ts'
 
 export type Attempt = Measured & { readonly traces: readonly Trace[] }
 

@@ -1,9 +1,9 @@
 // Runs trials in slices, and keeps the results of recent ones.
 
-import type { LabEngine } from '../labs/engine.ts'
-import type { Trial, TrialResult } from '../results/trial.ts'
+import type { LabEngine } from './labEngine.ts'
 import type { Attempt, Steps } from './outcome.ts'
 import { ENTRIES_PER_STEP, extend, isSettled, Runner, reachesLimit } from './outcome.ts'
+import type { Trial, TrialResult } from './trial.ts'
 
 /** The total length of the keys, which take most of the memory. */
 const MAX_KEPT_CHARACTERS = 10_000_000

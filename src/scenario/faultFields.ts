@@ -2,7 +2,6 @@
 
 import { memoize } from '../core/memoize.ts'
 import { labOf, labs } from '../labs/index.ts'
-import type { Lab } from '../labs/lab.ts'
 import type { Node } from './declared/nodes.ts'
 import type { FaultKindRecord, FaultWording } from './faultKind.ts'
 import type { Fault } from './faults.ts'
@@ -11,6 +10,7 @@ import type { FieldSet, FieldValues } from './fields/field.ts'
 import { required } from './fields/field.ts'
 import { mapFields, storedValues } from './fields/fieldSet.ts'
 import { choice, flag, index } from './fields/scalars.ts'
+import type { Lab } from './lab.ts'
 import { limits } from './limits.ts'
 import { Reader } from './parse/reader.ts'
 

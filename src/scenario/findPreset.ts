@@ -2,7 +2,7 @@
 
 import { isEqual } from '../core/isEqual.ts'
 import { labOf, labs } from '../labs/index.ts'
-import type { Lab } from '../labs/lab.ts'
+import type { Lab } from './lab.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
 import { isFaultEnabledIn } from './variantWorld.ts'

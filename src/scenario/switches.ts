@@ -1,8 +1,8 @@
 // Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
 import { labOf, labs } from '../labs/index.ts'
-import type { BehaviorSwitch, Lab } from '../labs/lab.ts'
 import { setSwitchOverrides } from './edit/edit.ts'
+import type { BehaviorSwitch, Lab } from './lab.ts'
 import type { Change, Scenario, SwitchName, Variant } from './scenario.ts'
 
 /** The first lab that has a switch. Labs that share a switch agree on its values. */

@@ -1,8 +1,8 @@
 // Resolves the effective world and seed of a variant.
 
 import { assert } from '../core/assert.ts'
-import type { Lab } from '../labs/lab.ts'
 import type { Fault } from './faults.ts'
+import type { Lab } from './lab.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
 /** The shared world with the variant's overrides applied. */

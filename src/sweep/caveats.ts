@@ -1,7 +1,7 @@
 // What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
 
 import { toPlainText } from '../core/text/richText.ts'
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import { inputOf } from '../scenario/inputs/inputs.ts'
 import { formatPosition } from './axis.ts'
 import type { Line } from './findRanges.ts'

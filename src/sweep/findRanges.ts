@@ -1,7 +1,7 @@
 // Finds the ranges of the first axis in which the requirements hold. Each requirement has its own boundaries, so a
 // narrow range between 2 failing values is found too.
 
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Check, Job } from '../trials/check.ts'
 import { runJobs } from '../trials/check.ts'

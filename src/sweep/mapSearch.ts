@@ -1,6 +1,6 @@
 // Tests a grid over 2 axes, first coarsely and then cell by cell.
 
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { runJobs } from '../trials/check.ts'
 import { gridOf } from './grid.ts'

@@ -1,6 +1,6 @@
 // The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
 
-import type { Experiment } from '../results/trial.ts'
+import type { Experiment } from '../runs/trial.ts'
 import type { Parsed } from '../scenario/parse/bounds.ts'
 import { parse } from '../scenario/parse/parse.ts'
 import type { Scenario } from '../scenario/scenario.ts'

@@ -2,7 +2,7 @@
 
 import type { Problem } from '../core/problem.ts'
 import { releaseName } from '../kafka/releases.ts'
-import type { LabModel } from '../labs/model.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
 import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
 import { limits } from '../scenario/limits.ts'

@@ -1,9 +1,9 @@
 // Answers a question by running it. The same question has the same answer on every machine.
 
 import type { Readings } from '../core/measure.ts'
-import type { Experiment } from '../results/trial.ts'
+import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
+import type { Experiment } from '../runs/trial.ts'
 import type { Check } from '../trials/check.ts'
-import { MARGIN, ROUND_TIMES } from '../trials/remedy.ts'
 import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'

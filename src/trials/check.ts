@@ -2,8 +2,8 @@
 
 import type { Readings } from '../core/measure.ts'
 import { timeOfRow } from '../core/trace/trace.ts'
-import type { LabModel } from '../labs/model.ts'
-import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
+import type { LabModel } from '../results/labModel.ts'
+import type { Experiment, Trial, TrialResult } from '../runs/trial.ts'
 import { limits } from '../scenario/limits.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Case } from './cases.ts'

@@ -2,9 +2,9 @@
 
 import type { Measure, Reading } from '../core/measure.ts'
 import { labOf } from '../labs/index.ts'
-import type { LabModel } from '../labs/model.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { isProblem, rankOf } from '../results/measures.ts'
-import type { Experiment, Measurement, TrialResult } from '../results/trial.ts'
+import type { Experiment, Measurement, TrialResult } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type Case, Cases } from './cases.ts'
 

@@ -4,11 +4,11 @@ import { capitalize, formatList } from '../core/text/grammar.ts'
 import { labOf } from '../labs/index.ts'
 import type { Cost } from '../results/analysis.ts'
 import { amountOf, isBad } from '../results/measures.ts'
-import type { Experiment } from '../results/trial.ts'
+import type { Remedy, UsualFault } from '../results/remedy.ts'
+import type { Experiment } from '../runs/trial.ts'
 import { type Scenario, withWorld } from '../scenario/scenario.ts'
 import { Baseline, endingOf, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
-import type { Remedy, UsualFault } from './remedy.ts'
 
 export type Goal<Tried> = Pick<Remedy, 'exposes' | 'mayFail'> & {
   /** A test with few runs, before the comparison. */

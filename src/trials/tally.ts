@@ -1,7 +1,7 @@
 // What the runs of one value show about one requirement. Only sums and the worst run are kept.
 
 import type { Reading } from '../core/measure.ts'
-import type { Condition } from '../labs/model.ts'
+import type { Condition } from '../results/labModel.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Case } from './cases.ts'
 import type { Requirement } from './requirement.ts'

@@ -2,9 +2,9 @@
 
 import { memoize } from '../core/memoize.ts'
 import { labOf } from '../labs/index.ts'
-import type { LabModel } from '../labs/model.ts'
-import type { Experiment, Measurement, Trial } from '../results/trial.ts'
-import { planOf } from '../scenario/compile.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { planOf } from '../runs/plan.ts'
+import type { Experiment, Measurement, Trial } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { seedOf, worldOf } from '../scenario/variantWorld.ts'
 

@@ -13,7 +13,7 @@ export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' 
 
 /** The worker starts to load the engine of `lab` at once, while the page still loads its own part of that lab. */
 export const createWorker = (lab = ''): WorkerPort =>
-  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: lab })
+  new Worker(new URL('../entry/worker.ts', import.meta.url), { type: 'module', name: lab })
 
 /** After this many failures without a response, the worker is replaced only on the next request. */
 const MAX_FAILURES = 3

@@ -1,9 +1,9 @@
 // The jobs of the pool, and the messages between the pool and its workers. All are plain data.
 
 import type { labJobs } from '../labs/loadEngine.ts'
-import type { Trial, TrialResult } from '../results/trial.ts'
 import type { Outcome } from '../runs/outcome.ts'
-import type { Plan } from '../scenario/compile.ts'
+import type { Plan } from '../runs/plan.ts'
+import type { Trial, TrialResult } from '../runs/trial.ts'
 import type { doctorJobs } from './doctorJobs.ts'
 
 type JobsOf<Starters> = {

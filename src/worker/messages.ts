@@ -1,9 +1,9 @@
 // Messages between the page and the worker. They are plain data.
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
-import type { InitialView } from '../labs/engine.ts'
+import type { InitialView } from '../runs/labEngine.ts'
 import type { Outcome } from '../runs/outcome.ts'
-import type { Plan } from '../scenario/compile.ts'
+import type { Plan } from '../runs/plan.ts'
 
 /** The lanes of one variant. `opens` is the initial view, if the lab suggests one. */
 export type VariantOutput = { readonly group: LaneGroup; readonly opens?: InitialView; readonly panelData?: unknown }

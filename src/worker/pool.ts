@@ -1,6 +1,6 @@
 // The pool for all work with many runs. Its workers start when they are first needed, and none of them handles edits.
 
-import type { Trial, TrialResult } from '../results/trial.ts'
+import type { Trial, TrialResult } from '../runs/trial.ts'
 import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
 
 /** A Web Worker or a worker thread that runs `createJobHost`. */

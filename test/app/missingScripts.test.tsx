@@ -3,8 +3,8 @@ import { lazy, Suspense } from 'react'
 import { expect, test, vi } from 'vitest'
 import { ErrorBoundary } from '../../src/app/controls/ErrorBoundary.tsx'
 import { openFile } from '../../src/app/state/files.ts'
+import * as loadPage from '../../src/app/state/loadPage.ts'
 import { appState } from '../../src/app/state/state.ts'
-import * as loadPage from '../../src/labs/loadPage.ts'
 import { openLab } from '../support/page.ts'
 
 test('opening a file reports an error if its lab cannot be loaded', async () => {

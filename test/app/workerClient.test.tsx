@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { planOf } from '../../src/scenario/compile.ts'
+import { planOf } from '../../src/runs/plan.ts'
 import {
   createWorkerClient,
   type WorkerPort,

@@ -1,6 +1,6 @@
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import { planOf } from '../../src/scenario/compile.ts'
+import { planOf } from '../../src/runs/plan.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { modelOf, presetScenario } from '../support/run.ts'
 import { replyTo } from '../support/worker.ts'

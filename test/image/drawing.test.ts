@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { palettes } from '../../src/image/palette.ts'
 import { SvgCanvas } from '../../src/image/svgCanvas.ts'
 import { SvgPixelColumns } from '../../src/image/svgPixelColumns.ts'
-import { wrap, wrapAtMost } from '../../src/image/text.ts'
+import { palettes } from '../../src/svg/palette.ts'
+import { wrap, wrapAtMost } from '../../src/svg/text.ts'
 
 test('the palettes have the colors of theme.css', () => {
   const [light, dark] = readFileSync('src/app/styles/theme.css', 'utf8')

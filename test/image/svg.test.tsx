@@ -3,10 +3,10 @@ import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { summaryOf } from '../../src/export/summary.ts'
 import { version } from '../../src/export/version.ts'
-import { palettes } from '../../src/image/palette.ts'
 import { toSvg } from '../../src/image/svg.ts'
 import { labs } from '../../src/labs/index.ts'
 import { legendOf } from '../../src/results/legend.ts'
+import { palettes } from '../../src/svg/palette.ts'
 import { runNamed, shownRun } from '../export/shownRun.ts'
 
 function parsed(...args: Parameters<typeof toSvg>): Document {

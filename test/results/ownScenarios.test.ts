@@ -2,7 +2,7 @@
 
 import { assert, expect, test } from 'vitest'
 import { reportOf } from '../../src/export/report.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
+import { runScenario } from '../../src/results/runScenario.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { analyzed } from '../support/results.ts'
 

@@ -6,7 +6,7 @@ import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
 import { doctors } from '../../src/labs/doctors.ts'
-import { runTrialsHere } from '../../src/runs/runScenario.ts'
+import { runTrialsHere } from '../../src/results/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { runOf } from './run.ts'
 

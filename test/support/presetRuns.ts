@@ -2,7 +2,7 @@
 
 import { memoize } from '../../src/core/memoize.ts'
 import type { Run } from '../../src/results/run.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
+import { runScenario } from '../../src/results/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { analyzed } from './results.ts'
 

@@ -11,7 +11,7 @@ import { headlessLabs } from '../../src/labs/headless.ts'
 import { labs } from '../../src/labs/index.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
-import { runScenario } from '../../src/runs/runScenario.ts'
+import { runScenario } from '../../src/results/runScenario.ts'
 import { presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 

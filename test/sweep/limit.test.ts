@@ -1,7 +1,7 @@
 // What a sweep says when its search runs out of events.
 
 import { expect, test } from 'vitest'
-import { perform } from '../../src/runs/runScenario.ts'
+import { perform } from '../../src/results/runScenario.ts'
 import { Line } from '../../src/sweep/findRanges.ts'
 import { checksOf, Points } from '../../src/sweep/points.ts'
 import { readQuestion } from '../../src/sweep/question.ts'

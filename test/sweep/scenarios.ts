@@ -1,5 +1,5 @@
 import { parse } from '../../src/library/index.ts'
-import { perform } from '../../src/runs/runScenario.ts'
+import { perform } from '../../src/results/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readQuestion } from '../../src/sweep/question.ts'
 import { sweepOf } from '../../src/sweep/sweep.ts'

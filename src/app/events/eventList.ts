@@ -3,7 +3,7 @@
 import type { Range } from '../../core/range.ts'
 import { isQuiet } from '../../core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import type { LabEvents } from '../../labs/model.ts'
+import type { LabEvents } from '../../results/labModel.ts'
 import type { Run } from '../state/state.ts'
 
 export type EventFilter = {

@@ -1,6 +1,6 @@
-import type { KeyGroup } from '../../labs/page.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
+import type { KeyGroup } from '../labPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { setLetterShortcuts } from '../state/preferences.ts'
 import { useAppState } from '../state/state.ts'

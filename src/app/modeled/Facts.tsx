@@ -1,5 +1,5 @@
-import type { Lab } from '../../labs/lab.ts'
 import type { ModeledFact } from '../../results/modeled.ts'
+import type { Lab } from '../../scenario/lab.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { describeEvidence } from './Evidence.tsx'
 

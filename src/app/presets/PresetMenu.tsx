@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { labNames } from '../../labs/index.ts'
-import { loadPage } from '../../labs/loadPage.ts'
+import { loadPage } from '../state/loadPage.ts'
 import type { Pages } from './search.ts'
 import { errorEntries, openCheck, searchGroups } from './search.ts'
 import './presetMenu.css'

@@ -1,5 +1,5 @@
-import { escapeXml } from '../../image/xml.ts'
 import { faultLaneOf } from '../../results/faultLane.ts'
+import { escapeXml } from '../../svg/xml.ts'
 import { layoutOf } from '../../timeline/layout.ts'
 import type { AppState } from '../state/state.ts'
 import { activeOverlay } from '../state/view/view.ts'

@@ -1,15 +1,15 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
 import type { CheckSource } from '../../export/compareCheck.ts'
-import { loadPage } from '../../labs/loadPage.ts'
-import type { LabPage } from '../../labs/page.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import { checkIn, parseCheck } from '../../scenario/link/check.ts'
 import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import type { LabPage } from '../labPage.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { reportLoadError } from './loadError.ts'
+import { loadPage } from './loadPage.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'

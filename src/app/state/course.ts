@@ -1,10 +1,10 @@
 // The runs of the course, and the learner's progress. A lesson has its own worker, so the open lab stays as it is.
 
-import { loadPage } from '../../labs/loadPage.ts'
-import { planOf } from '../../scenario/compile.ts'
+import { planOf } from '../../runs/plan.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { WorkerClient, WorkerResponse } from '../../worker/client.ts'
 import { createWorkerClient } from '../../worker/client.ts'
+import { loadPage } from './loadPage.ts'
 import { readStored, writeStored } from './localStorage.ts'
 import type { Run } from './state.ts'
 

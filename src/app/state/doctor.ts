@@ -9,12 +9,12 @@ import type { Recheck } from '../../doctor/combinedFix.ts'
 import type { ReadOptions } from '../../doctor/input/context.ts'
 import type { Input } from '../../doctor/input/types.ts'
 import type { Options, Report } from '../../doctor/report.ts'
-import { loadPage } from '../../labs/loadPage.ts'
-import type { Trial } from '../../results/trial.ts'
-import { planOf } from '../../scenario/compile.ts'
+import { planOf } from '../../runs/plan.ts'
+import type { Trial } from '../../runs/trial.ts'
 import { textOfFile } from '../../scenario/file.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { pool } from '../../worker/pagePool.ts'
+import { loadPage } from './loadPage.ts'
 
 const TYPING_PAUSE_MS = 150
 /** If the runs finish within this time, the report appears in one step. Otherwise it first appears without them. */

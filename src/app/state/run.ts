@@ -4,7 +4,7 @@
 import { endsTooEarly } from '../../results/runLength.ts'
 import { initialRange } from '../../results/view.ts'
 import { withWaitLane } from '../../results/waitLane.ts'
-import { planOf } from '../../scenario/compile.ts'
+import { planOf } from '../../runs/plan.ts'
 import { configRejectionsOf } from '../../scenario/configRejections.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
 import { differsFromPreset, sourcePresetOf } from '../../scenario/findPreset.ts'

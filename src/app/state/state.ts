@@ -4,13 +4,13 @@ import { create } from 'zustand'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
-import type { LabPage } from '../../labs/page.ts'
 import type { Compared, EventRef } from '../../results/result.ts'
 import type { Run as ResultRun } from '../../results/run.ts'
 import type { ExpandedLane, Revealed } from '../../results/shownLanes.ts'
 import type { View } from '../../scenario/declared/view.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
+import type { LabPage } from '../labPage.ts'
 
 /** Field text that is not a valid value. It is kept as typed, while the value from before remains in effect. */
 export type InvalidInput = {

@@ -1,6 +1,6 @@
 import { sweepToSvg } from '../../chart/cardImage.ts'
 import { formatList } from '../../core/text/grammar.ts'
-import { runScenario } from '../../runs/runScenario.ts'
+import { runScenario } from '../../results/runScenario.ts'
 import { limits } from '../../scenario/limits.ts'
 import { sweepToText } from '../../sweep/card.ts'
 import { sweepToMarkdown } from '../../sweep/markdown.ts'

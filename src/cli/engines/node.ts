@@ -1,6 +1,6 @@
 // Runs every preset in Node and prints its id and digest to stdout.
 
-import { runScenario } from '../../runs/runScenario.ts'
+import { runScenario } from '../../results/runScenario.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import { digestOf } from './digest.ts'
 

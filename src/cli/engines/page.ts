@@ -1,7 +1,7 @@
 // Runs every preset in the app's worker, in the browser that opens this page, and posts the digests back to the server.
 
-import { loadPage } from '../../labs/loadPage.ts'
-import { planOf } from '../../scenario/compile.ts'
+import { loadPage } from '../../app/state/loadPage.ts'
+import { planOf } from '../../runs/plan.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerClient, type WorkerResponse } from '../../worker/client.ts'

@@ -3,7 +3,7 @@
 import { type Lane, type LaneGroup, type Track, tones } from '../../core/lanes/lane.ts'
 import { FAULT, HEALED, LIMIT } from '../../core/trace/eventKinds.ts'
 import { kindOf, subjectAt, subjectOf, type Trace } from '../../core/trace/trace.ts'
-import type { LabModel } from '../../labs/model.ts'
+import type { LabModel } from '../../results/labModel.ts'
 import { notableRows } from '../../results/notableEvents.ts'
 import type { Sequence, SequenceMessage } from '../../results/sequence.ts'
 

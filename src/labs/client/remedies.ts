@@ -2,9 +2,9 @@
 
 import { DEFAULT_IDLE_LIMIT } from '../../models/client/faults.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
+import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../results/remedy.ts'
 import { inputsOf } from '../../scenario/inputs/inputs.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../trials/remedy.ts'
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const ofCalls = inputsOf(scenario).filter(({ id }) => /^call\.(\d+\.)?timeout$/.test(id))

@@ -3,7 +3,7 @@
 import { clusterReleases } from '../../kafka/releases.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { brokerList } from '../../scenario/declared/nodes.ts'
-import type { Lab } from '../lab.ts'
+import type { Lab } from '../../scenario/lab.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { failoverFaults } from './faults.ts'

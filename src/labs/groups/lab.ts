@@ -2,8 +2,8 @@
 
 import { numberedNodes } from '../../scenario/declared/nodes.ts'
 import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
+import type { Lab } from '../../scenario/lab.ts'
 import { withRevisions } from '../../scenario/preset.ts'
-import type { Lab } from '../lab.ts'
 import { behaviorOf, groupReleases, newestRelease } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { groupFaults } from './faults.ts'

@@ -3,7 +3,7 @@
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import { instant } from '../../core/time.ts'
 import type { Trace } from '../../core/trace/trace.ts'
-import type { LabEngine } from '../engine.ts'
+import type { LabEngine } from '../../runs/labEngine.ts'
 import { quorumLanes } from './lanes/quorum.ts'
 import { analyzeRun } from './results/analysis.ts'
 import { progressOf, readingsOf } from './results/readings.ts'

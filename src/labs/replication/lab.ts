@@ -2,9 +2,9 @@
 
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
 import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
+import type { Lab } from '../../scenario/lab.ts'
 import { withRevisions } from '../../scenario/preset.ts'
 import { noClientDefaults } from '../../scenario/scenario.ts'
-import type { Lab } from '../lab.ts'
 import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
 import { partitionMeasures } from './measures.ts'

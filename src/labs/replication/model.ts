@@ -2,9 +2,9 @@
 
 import { RUN } from '../../core/trace/eventKinds.ts'
 import { kindOf, subjectAt, timeOfRow } from '../../core/trace/trace.ts'
+import type { LabEvents, LabModel } from '../../results/labModel.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
-import type { LabEvents, LabModel } from '../model.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'

@@ -1,8 +1,8 @@
 // What an operator can set for a partition with 3 replicas.
 
+import type { Present, Remedy } from '../../results/remedy.ts'
+import { atLeast } from '../../results/remedy.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import type { Present, Remedy } from '../../trials/remedy.ts'
-import { atLeast } from '../../trials/remedy.ts'
 import { labOf } from '../index.ts'
 
 const MIN_ISR = 'min.insync.replicas'

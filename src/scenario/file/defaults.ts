@@ -1,7 +1,7 @@
 // The values of the fields that a file omits. They come from the lab's new scenario, so a lab declares nothing else.
 
 import { defaultKernel } from '../../kafka/kernel/types.ts'
-import type { Lab } from '../../labs/lab.ts'
+import type { Lab } from '../lab.ts'
 import { fieldIn } from '../parse/reader.ts'
 
 /** Returns the default of a field of the object at `path`. Undefined if it has none. */

@@ -1,13 +1,13 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
 import { labs } from '../../labs/index.ts'
-import type { Lab } from '../../labs/lab.ts'
 import { faultOverrideField } from '../declared/world.ts'
 import { faultFieldsOf, faultKindsWith } from '../faultFields.ts'
 import { type Fault, faultLengthField } from '../faults.ts'
 import type { FieldSet, Place } from '../fields/field.ts'
 import { placeIn, refuse } from '../fields/field.ts'
 import { readFields, storedValues, withoutFields } from '../fields/fieldSet.ts'
+import type { Lab } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { childPath, formatChoices, type Reader, readIfValid } from './reader.ts'
 

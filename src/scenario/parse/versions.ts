@@ -4,7 +4,7 @@ import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
 import { listedRelease } from '../../kafka/releases.ts'
 import { compareVersions, kafkaVersionIn, minorOf, patchesOf } from '../../kafka/versions.ts'
-import type { Lab } from '../../labs/lab.ts'
+import type { Lab } from '../lab.ts'
 import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'
 

@@ -1,10 +1,10 @@
 // Parses a scenario's world from untrusted input. Each lab parses its own fields.
 
-import type { Lab } from '../../labs/lab.ts'
 import { firstBrokerField, networkFields, overrideFields } from '../declared/world.ts'
 import type { FieldValues, Place } from '../fields/field.ts'
 import { placeIn, readField } from '../fields/field.ts'
 import { readFields } from '../fields/fieldSet.ts'
+import type { Lab } from '../lab.ts'
 import { noClientDefaults, type Variant, type World } from '../scenario.ts'
 import { overridableFieldsOf } from '../variantWorld.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'

@@ -1,12 +1,12 @@
 // The schema of a lab's faults.
 
-import type { Lab } from '../../labs/lab.ts'
 import { faultFieldsOf, faultKindsWith } from '../faultFields.ts'
 import { faultLengthField } from '../faults.ts'
 import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
 import { mapFields } from '../fields/fieldSet.ts'
 import { described, describedChoice, having, listSchema, objectSchema, when } from '../fields/jsonSchema.ts'
+import type { Lab } from '../lab.ts'
 import { limits } from '../limits.ts'
 
 export function faultsSchema(lab: Lab): Schema {

@@ -1,7 +1,6 @@
 // Generates public/scenario.schema.json. Only test/scenario/schema.test.ts imports it, so it is in no bundle.
 
 import { components } from '../../kafka/settings/types.ts'
-import type { Lab } from '../../labs/lab.ts'
 import { KEEP_WORDING } from '../currentWording.ts'
 import { connectTimeoutField, linuxFields } from '../declared/kernel.ts'
 import { optionalFields } from '../declared/optional.ts'
@@ -13,6 +12,7 @@ import { mapFields } from '../fields/fieldSet.ts'
 import type { Properties } from '../fields/jsonSchema.ts'
 import { definition, described, describedChoice, having, objectSchema, when } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
+import type { Lab } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { fieldIn } from '../parse/reader.ts'
 import { faultsSchema } from './faults.ts'

@@ -1,12 +1,12 @@
 // The schema of a lab's variants.
 
 import { minorOf, patchesOf } from '../../kafka/versions.ts'
-import type { Lab, SwitchTexts } from '../../labs/lab.ts'
 import { overrideFields } from '../declared/world.ts'
 import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
 import { described, listSchema, objectSchema } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
+import type { Lab, SwitchTexts } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
 import { type Variant } from '../scenario.ts'

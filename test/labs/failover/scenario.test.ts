@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { model } from '../../../src/labs/failover/model.ts'
-import { runScenario } from '../../../src/runs/runScenario.ts'
+import { runScenario } from '../../../src/results/runScenario.ts'
 import { configRejectionsOf } from '../../../src/scenario/configRejections.ts'
 import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
 import { inputOf } from '../../../src/scenario/inputs/inputs.ts'

@@ -5,7 +5,7 @@ import { type SettingRow, settingOf, settingPath } from '../../../kafka/settings
 import type { Component, Value } from '../../../kafka/settings/types.ts'
 import { type EffectiveValue, effectiveValueOf } from '../../../kafka/settings/validation.ts'
 import { componentOf } from '../../../labs/index.ts'
-import type { SettingMark } from '../../../labs/model.ts'
+import type { SettingMark } from '../../../results/labModel.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
 import { optionsFor, unlessDefault } from '../../../scenario/inputs/settingValues.ts'
 import type { Variant } from '../../../scenario/scenario.ts'

@@ -1,7 +1,7 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
 import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../labs/model.ts'
+import type { LabEvents } from '../../../results/labModel.ts'
 import { faultSubject } from '../../../scenario/faultFields.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'

@@ -1,9 +1,9 @@
+import type { Modeled } from '../../../app/labPage.ts'
 import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import { capitalize } from '../../../core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
 import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
-import type { Modeled } from '../../page.ts'
 import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
 import { workloadHelp, workloadLabels } from '../scenario/applicationTexts.ts'
 

@@ -1,6 +1,6 @@
 // The panels of the `failover` lab.
 
-import type { LabPage } from '../../page.ts'
+import type { LabPage } from '../../../app/labPage.ts'
 import { model } from '../model.ts'
 
 export const page: LabPage = {

@@ -2,7 +2,7 @@
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../model.ts'
+import type { LabEvents } from '../../../results/labModel.ts'
 import * as kind from '../trace/events.ts'
 import { nameAt } from './rows.ts'
 

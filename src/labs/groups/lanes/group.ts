@@ -6,7 +6,7 @@ import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { hasRule, subjectOf } from '../../../core/trace/trace.ts'
-import type { InitialView } from '../../engine.ts'
+import type { InitialView } from '../../../runs/labEngine.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { lengthOf } from '../results/gaps.ts'
 import { isOverloaded } from '../results/lag.ts'

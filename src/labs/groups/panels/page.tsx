@@ -1,7 +1,7 @@
 // The panels of the `groups` lab.
 
 import { lazy } from 'react'
-import type { LabPage } from '../../page.ts'
+import type { LabPage } from '../../../app/labPage.ts'
 import { model } from '../model.ts'
 
 export const page: LabPage = {

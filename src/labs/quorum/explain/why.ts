@@ -1,10 +1,10 @@
 // Divides the explanation of an event between its chain of causes and the note that is shown on demand.
 
 import { linkedText, toPlainText } from '../../../core/text/richText.ts'
+import type { LabEvents } from '../../../results/labModel.ts'
 import { withSetting } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { LabEvents } from '../../model.ts'
 import { quorumWorldOf } from '../results/variantWorlds.ts'
 import { quorumCauses } from './causes.ts'
 import { beginQuorumEpochReason, describeNecessity } from './circumstances.ts'

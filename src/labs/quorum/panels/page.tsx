@@ -1,7 +1,7 @@
 // The panels of the lab `quorum`.
 
 import { lazy } from 'react'
-import type { LabPage } from '../../page.ts'
+import type { LabPage } from '../../../app/labPage.ts'
 import { model } from '../model.ts'
 import { LatencyRow } from './Latencies.tsx'
 

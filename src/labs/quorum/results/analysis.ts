@@ -2,7 +2,7 @@
 
 import { rangeOfRows } from '../../../core/lanes/countLane.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import type { InitialView } from '../../engine.ts'
+import type { InitialView } from '../../../runs/labEngine.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'

@@ -4,9 +4,9 @@
 
 import { groupBy } from '../../../core/groupBy.ts'
 import { formatList } from '../../../core/text/grammar.ts'
+import type { SettingMark } from '../../../results/labModel.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import type { SettingMark } from '../../model.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
 import { linkLatencyOf } from './edit.ts'

@@ -1,5 +1,5 @@
+import type { Modeled } from '../../../app/labPage.ts'
 import { Facts } from '../../../app/modeled/Facts.tsx'
-import type { Modeled } from '../../page.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
 import { modeledPartition, partitionLimitations } from '../modeled.ts'
 

@@ -1,7 +1,7 @@
 // The panels of the `replication` lab.
 
 import { lazy } from 'react'
-import type { LabPage } from '../../page.ts'
+import type { LabPage } from '../../../app/labPage.ts'
 import { model } from '../model.ts'
 import { followRuns } from './cursor.ts'
 import { Schedule } from './Schedule.tsx'

@@ -16,7 +16,7 @@ import {
   wordAt,
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import type { LabEvents } from '../../../labs/model.ts'
+import type { LabEvents } from '../../../results/labModel.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'

@@ -14,7 +14,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../labs/model.ts'
+import type { LabEvents } from '../../../results/labModel.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { ATTEMPTED } from '../trace/callEvents.ts'

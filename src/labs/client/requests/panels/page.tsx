@@ -1,7 +1,7 @@
 // The panels of the lab `requests`.
 
 import { lazy } from 'react'
-import type { LabPage } from '../../../page.ts'
+import type { LabPage } from '../../../../app/labPage.ts'
 import { page as client } from '../../panels/page.tsx'
 import { model } from '../model.ts'
 

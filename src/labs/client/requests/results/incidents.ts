@@ -2,8 +2,8 @@
 
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import { code } from '../../../../core/text/richText.ts'
+import type { LabModel } from '../../../../results/labModel.ts'
 import { isFaultEnabledIn } from '../../../../scenario/variantWorld.ts'
-import type { LabModel } from '../../../model.ts'
 import { outcomeOf } from '../headline/outcome.ts'
 
 const hints: { readonly [kind: string]: RichTextParts } = {

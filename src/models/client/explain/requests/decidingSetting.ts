@@ -2,7 +2,7 @@
 
 import type { Rule } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../../labs/model.ts'
+import type { LabEvents } from '../../../../results/labModel.ts'
 import { batchIntervalsOf } from '../../results/recordIntervals.ts'
 import { describeRecordLifetime } from '../../results/recordTime.ts'
 import * as producerKind from '../../trace/producerEvents.ts'

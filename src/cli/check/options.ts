@@ -1,11 +1,11 @@
 // Parses the command-line options of `check`.
 
-import { parseTypedNumber } from '../../../../core/text/typedNumber.ts'
-import { listedRelease, partitionReleases } from '../../../../kafka/releases.ts'
-import { kafkaVersionIn } from '../../../../kafka/versions.ts'
-import { type ReplicationBehaviorId, replicationBehaviors } from '../../behavior/behavior.ts'
-import type { CheckInput } from '../../promises/search.ts'
-import { partitionSpecOf } from '../../scenario/compile.ts'
+import { parseTypedNumber } from '../../core/text/typedNumber.ts'
+import { listedRelease, partitionReleases } from '../../kafka/releases.ts'
+import { kafkaVersionIn } from '../../kafka/versions.ts'
+import { type ReplicationBehaviorId, replicationBehaviors } from '../../labs/replication/behavior/behavior.ts'
+import type { CheckInput } from '../../labs/replication/promises/search.ts'
+import { partitionSpecOf } from '../../labs/replication/scenario/compile.ts'
 import {
   assignments,
   historyClasses,
@@ -15,7 +15,7 @@ import {
   partitionDefaults,
   partitionProblems,
   unbounded,
-} from '../../scenario/world.ts'
+} from '../../labs/replication/scenario/world.ts'
 
 const DEFAULT_MAX_STATES = 10_000_000
 /** More states than are expected to fit in memory. */

@@ -8,10 +8,10 @@ import { buffersOf } from '../core/trace/trace.ts'
 import { loadEngine } from '../labs/loadEngine.ts'
 import type { Outcome, Steps } from '../runs/outcome.ts'
 import { runPlan } from '../runs/outcome.ts'
-import { createJobHost } from './jobHost.ts'
-import type { JobRequest } from './jobs.ts'
-import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
-import { runSlice, yieldToMessages } from './slices.ts'
+import { createJobHost } from '../worker/jobHost.ts'
+import type { JobRequest } from '../worker/jobs.ts'
+import type { VariantOutput, WorkerRequest, WorkerResponse } from '../worker/messages.ts'
+import { runSlice, yieldToMessages } from '../worker/slices.ts'
 
 /** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024

@@ -1,14 +1,14 @@
 // Converts the scenario of a producer without a cluster into a failover.
 
-import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
-import { removeFault } from '../../../scenario/edit/edit.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { parse } from '../../../scenario/parse/parse.ts'
-import { type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
-import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
-import { failoverFaults, isClusterFault } from '../faults.ts'
-import { defaultFailover, type Failover, failoverFields } from './types.ts'
+import type { ProduceWorkload } from '../../models/client/scenario/types.ts'
+import { removeFault } from '../../scenario/edit/edit.ts'
+import type { Fault } from '../../scenario/faults.ts'
+import { limits } from '../../scenario/limits.ts'
+import { parse } from '../../scenario/parse/parse.ts'
+import { type Scenario, type Variant, type World } from '../../scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../scenario/variantWorld.ts'
+import { failoverFaults, isClusterFault } from './faults.ts'
+import { defaultFailover, type Failover, failoverFields } from './scenario/types.ts'
 
 const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 

@@ -1,9 +1,9 @@
 // A lab as the page loads it: its model and its React panels, in one value.
 
 import type { ComponentType, ReactNode } from 'react'
+import type { LabModel } from '../results/labModel.ts'
 import type { hasRealRun, withRealRuns } from '../results/realRun.ts'
-import type { SwitchTexts } from './lab.ts'
-import type { LabModel } from './model.ts'
+import type { SwitchTexts } from '../scenario/lab.ts'
 
 export type LabPage = {
   readonly model: LabModel

@@ -1,10 +1,10 @@
 // Compiles a scenario into a plan for its lab's engine.
 
-import type { RunInput } from '../labs/engine.ts'
 import { labOf } from '../labs/index.ts'
-import type { LabModel } from '../labs/model.ts'
-import type { Scenario } from './scenario.ts'
-import { worldOf } from './variantWorld.ts'
+import type { LabModel } from '../results/labModel.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { worldOf } from '../scenario/variantWorld.ts'
+import type { RunInput } from './labEngine.ts'
 
 /** What an engine needs to run a scenario. It is plain data for a worker. Times are in ms. */
 export type Plan = {

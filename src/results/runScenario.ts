@@ -1,13 +1,13 @@
 // Runs a scenario or an experiment in this thread, for the command and the library.
 
 import { headlessLabs } from '../labs/headless.ts'
-import type { Run } from '../results/run.ts'
-import type { Experiment, Trial, TrialResult } from '../results/trial.ts'
-import { planOf } from '../scenario/compile.ts'
+import type { Steps } from '../runs/outcome.ts'
+import { finish, runPlan } from '../runs/outcome.ts'
+import { planOf } from '../runs/plan.ts'
+import type { Experiment, Trial, TrialResult } from '../runs/trial.ts'
+import { runTrials } from '../runs/trials.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Steps } from './outcome.ts'
-import { finish, runPlan } from './outcome.ts'
-import { runTrials } from './trials.ts'
+import type { Run } from './run.ts'
 
 /** The scenario must have passed `parse`. */
 export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>[2]): Steps<Run> {

@@ -2,7 +2,7 @@
 
 import type { Readings } from '../core/measure.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import type { Plan } from '../scenario/compile.ts'
+import type { Plan } from './plan.ts'
 
 export type Trial = {
   /** It has 1 input, which is compiled without an end, and a length in ms. */

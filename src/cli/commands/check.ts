@@ -1,18 +1,23 @@
 // The command that checks every history of a partition within bounds.
 
-import { type Command, EXIT, InputError, type Terminal } from '../../../cli/command.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { partitionReleases } from '../../../kafka/releases.ts'
-import { replicationBehaviors } from '../behavior/behavior.ts'
-import { type CheckInput, type CheckProgress, maxCheckBytes, PartitionCheck } from '../promises/search.ts'
-import { describeBounds } from '../promises/table.ts'
-import { exampleSteps } from '../scenario/schedule.ts'
-import { readSchedule, scheduleInWords } from '../scenario/scheduleText.ts'
-import { historyClasses, partitionLimits } from '../scenario/world.ts'
-import { snapshotsOf } from '../simulation/snapshots.ts'
-import { parseCheckCommand } from './check/options.ts'
-import { describeScheduleResult, describeSpec, formatErrorAt, formatReport, stepLines } from './check/report.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { formatNumber } from '../../core/text/number.ts'
+import { partitionReleases } from '../../kafka/releases.ts'
+import { replicationBehaviors } from '../../labs/replication/behavior/behavior.ts'
+import {
+  type CheckInput,
+  type CheckProgress,
+  maxCheckBytes,
+  PartitionCheck,
+} from '../../labs/replication/promises/search.ts'
+import { describeBounds } from '../../labs/replication/promises/table.ts'
+import { exampleSteps } from '../../labs/replication/scenario/schedule.ts'
+import { readSchedule, scheduleInWords } from '../../labs/replication/scenario/scheduleText.ts'
+import { historyClasses, partitionLimits } from '../../labs/replication/scenario/world.ts'
+import { snapshotsOf } from '../../labs/replication/simulation/snapshots.ts'
+import { parseCheckCommand } from '../check/options.ts'
+import { describeScheduleResult, describeSpec, formatErrorAt, formatReport, stepLines } from '../check/report.ts'
+import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
 
 const exitCodes = { holds: EXIT.fine, broken: EXIT.findings, undecided: 3 } as const
 

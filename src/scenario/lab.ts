@@ -5,12 +5,12 @@ import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
 import type { Release } from '../kafka/releases.ts'
 import type { Component } from '../kafka/settings/types.ts'
-import type { Node, NodesField } from '../scenario/declared/nodes.ts'
-import type { FaultKinds } from '../scenario/faultKind.ts'
-import type { RecordField } from '../scenario/fields/records.ts'
-import type { Input } from '../scenario/inputs/input.ts'
-import type { Preset } from '../scenario/preset.ts'
-import type { Scenario, Variant, Workload } from '../scenario/scenario.ts'
+import type { Node, NodesField } from './declared/nodes.ts'
+import type { FaultKinds } from './faultKind.ts'
+import type { RecordField } from './fields/records.ts'
+import type { Input } from './inputs/input.ts'
+import type { Preset } from './preset.ts'
+import type { Scenario, Variant, Workload } from './scenario.ts'
 
 export type Lab = {
   /** Its name in scenarios and links. */

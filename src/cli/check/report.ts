@@ -1,18 +1,18 @@
 // Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
-import { formatCount } from '../../../../core/text/grammar.ts'
-import type { SwitchName } from '../../../../scenario/scenario.ts'
-import { switchNamed } from '../../../../scenario/switches.ts'
-import { replicationBehaviors } from '../../behavior/behavior.ts'
-import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
-import { describeBounds } from '../../promises/table.ts'
-import { scheduleInWords } from '../../scenario/scheduleText.ts'
-import { formatSettings } from '../../scenario/settingNames.ts'
-import { effectiveBehavior, type PartitionSpec } from '../../scenario/world.ts'
-import type { Partition } from '../../simulation/partition.ts'
-import { type PlayedStep, play } from '../../simulation/play.ts'
-import type { Property } from '../../simulation/properties.ts'
-import { joinDescriptions } from '../../simulation/stepEvents.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { replicationBehaviors } from '../../labs/replication/behavior/behavior.ts'
+import type { CheckInput, CheckResult, Violation } from '../../labs/replication/promises/search.ts'
+import { describeBounds } from '../../labs/replication/promises/table.ts'
+import { scheduleInWords } from '../../labs/replication/scenario/scheduleText.ts'
+import { formatSettings } from '../../labs/replication/scenario/settingNames.ts'
+import { effectiveBehavior, type PartitionSpec } from '../../labs/replication/scenario/world.ts'
+import type { Partition } from '../../labs/replication/simulation/partition.ts'
+import { type PlayedStep, play } from '../../labs/replication/simulation/play.ts'
+import type { Property } from '../../labs/replication/simulation/properties.ts'
+import { joinDescriptions } from '../../labs/replication/simulation/stepEvents.ts'
+import type { SwitchName } from '../../scenario/scenario.ts'
+import { switchNamed } from '../../scenario/switches.ts'
 
 type PropertyTexts = { readonly [property in Property]: string }
 
