@@ -170,10 +170,18 @@ export default defineConfig({
           environment: 'node',
           include: ['test/**/*.test.ts'],
           exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', UNLOADING_TEST],
-          setupFiles: ['test/support/propertySeed.ts'],
+          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'],
         },
       },
-      { extends: true, test: { name: 'unloading', environment: 'node', include: [UNLOADING_TEST] } },
+      {
+        extends: true,
+        test: {
+          name: 'unloading',
+          environment: 'node',
+          include: [UNLOADING_TEST],
+          setupFiles: ['test/support/setupLabs.ts'],
+        },
+      },
       {
         extends: true,
         test: {
@@ -181,7 +189,7 @@ export default defineConfig({
           environment: 'jsdom',
           include: ['test/{app,labs/*/panels}/**/*.test.ts', 'test/**/*.test.tsx'],
           exclude: ['test/browser/**'],
-          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupPanels.ts'],
+          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts', 'test/support/setupPanels.ts'],
         },
       },
     ],

@@ -1,6 +1,8 @@
 // npm run bench: prints rates and ratios, all measured in one run. Ratios vary less between machines than rates. No
 // test depends on them.
 
+import { partOf } from '../src/scenario/labs.ts'
+import '../src/labs/headless.ts'
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
 import { replayRecording } from '../src/cli/replay/layers.ts'
@@ -12,7 +14,6 @@ import { uniform } from '../src/core/random.ts'
 import { quickReport } from '../src/doctor/buildReport.ts'
 import { readInput } from '../src/doctor/input/read.ts'
 import { definitionsOf } from '../src/kafka/verdicts/definitions.ts'
-import { headlessLabs } from '../src/labs/headless.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import { MAX_PASTED_LENGTH } from '../src/scenario/link/pasted.ts'
@@ -77,11 +78,11 @@ function benchQueues(): void {
   }
 }
 
-const presets = allPresets
+const presets = allPresets()
 const [defaultPreset] = presets
 
 function runAndBuildLanes(scenario: Scenario): number {
-  const { model, engine } = headlessLabs[scenario.lab]
+  const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
   return scenario.variants.reduce((rows, _, variant) => {
     const input = model.compile(scenario, variant)
     const { trace } = runToEnd(engine.begin(input, endOf(scenario)))

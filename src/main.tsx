@@ -1,12 +1,13 @@
 // Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
 
+import './labs/forPage.ts'
 import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { EffectsBeforePaint } from './app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
 import { followRoom } from './app/frame/screenSize.ts'
-import { labInUrl, openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
+import { openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
 import { analyzeRuns } from './app/state/analysis.ts'
 import { initLetterShortcuts, initTheme } from './app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from './app/state/run.ts'
@@ -15,11 +16,17 @@ import { createWorker, createWorkerClient } from './worker/client.ts'
 import { preparePool } from './worker/pagePool.ts'
 
 restoreEscapedHash()
-const firstLab = labInUrl()
-startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
-
-preparePool(firstLab)
 analyzeRuns()
+
+let firstLab: string | undefined
+
+/** The workers load the engine while the page loads its own part of the lab. */
+function startWorkers(lab: string): void {
+  if (firstLab) return
+  firstLab = lab
+  startWorker((onReply) => createWorkerClient(onReply, () => createWorker(lab)))
+  preparePool(lab)
+}
 
 /** Startup runs in short tasks, so that a slow phone stays responsive. */
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
@@ -29,7 +36,7 @@ async function firstScreen(): Promise<ReactNode> {
   initTheme()
   initLetterShortcuts()
   const isEmbedded = new URLSearchParams(location.search).has('embed')
-  const [embed] = await Promise.all([isEmbedded && import('./app/embed/Embed.tsx'), openInitialUrl()])
+  const [embed] = await Promise.all([isEmbedded && import('./app/embed/Embed.tsx'), openInitialUrl(startWorkers)])
   await nextTask()
   runCurrentScenario()
   if (!embed) {

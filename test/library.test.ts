@@ -1,8 +1,8 @@
 // The example and the types of the installed package are tested in browser/install.spec.ts.
 
 import { expect, test, vi } from 'vitest'
-import { labs } from '../src/labs/index.ts'
 import { fromLink, parse, presets, run, ScenarioError, toLink } from '../src/library/index.ts'
+import { labs } from './support/labs.ts'
 
 test.each(labs)('a run in $title is plain data, and the same by name and by object', ({ name }) => {
   const { id, scenario } = presets.find((preset) => preset.scenario.lab === name)!

@@ -1,23 +1,25 @@
 // Texts that users see use Kafka's usual terms. These phrases were replaced and must not return.
 
 import { expect, test } from 'vitest'
-import { allSwitchTexts, modeledByLabs } from '../src/app/modeled/labTexts.ts'
+import { allSwitchTexts } from '../src/app/modeled/labTexts.ts'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { type RichTextParts, toPlainText } from '../src/core/text/richText.ts'
 import { kindOf, ruleOf, type Trace } from '../src/core/trace/trace.ts'
 import { declaredSetting, settingKeys, settingText } from '../src/kafka/settings/form.ts'
-import { labs } from '../src/labs/index.ts'
-import { releaseNotesByLab } from '../src/labs/releaseNotes.ts'
-import { thingsToTry } from '../src/labs/thingsToTry.ts'
 import { headlineOf, headlineText } from '../src/results/headline.ts'
 import { chooseCompared, shortResultsOf } from '../src/results/measures.ts'
 import { runScenario } from '../src/results/runScenario.ts'
 import { transcript } from '../src/results/transcript.ts'
 import { inputsOf } from '../src/scenario/inputs/inputs.ts'
 import type { Lab } from '../src/scenario/lab.ts'
+import { allOf, loadAll } from '../src/scenario/labs.ts'
 import type { Preset } from '../src/scenario/preset.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
+import { releaseNotesByLab, thingsToTry } from './support/labParts.ts'
+import { labs } from './support/labs.ts'
 import { engineFor, modelOf, runInputOf } from './support/run.ts'
+
+await loadAll('modeled')
 
 /** Patterns to avoid, by what to write instead. */
 const replaced: { readonly [use: string]: string } = {
@@ -71,7 +73,7 @@ function labTexts({ name: lab, notOffered = [], switches, faults, measures }: La
   return [
     ...Object.values(releaseNotesByLab[lab]),
     ...notOffered.map(({ reason }) => reason),
-    ...Object.entries(switches).flatMap(([name, { label }]) => [label, ...Object.values(allSwitchTexts[name])]),
+    ...Object.entries(switches).flatMap(([name, { label }]) => [label, ...Object.values(allSwitchTexts()[name])]),
     ...Object.values(faults).flatMap(({ label, help }) => [label, help]),
     ...Object.values(measures).map(({ label }) => label),
     ...Object.values(events.deciders),
@@ -162,7 +164,7 @@ test('the texts of settings and limitations use no replaced phrase', () => {
     findReplacedPhrases([
       ...help,
       ...settingKeys.map((key) => declaredSetting(key).modeled),
-      ...modeledByLabs.flatMap(({ gaps }) => gaps),
+      ...allOf('modeled').flatMap(({ gaps }) => gaps),
     ]),
   ).toEqual([])
 })

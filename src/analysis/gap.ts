@@ -2,12 +2,12 @@
 
 import type { Reading } from '../core/measure.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import { labOf } from '../labs/index.ts'
 import { differenceOf, endAlike } from '../results/measures.ts'
 import type { Experiment } from '../runs/trial.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
 import { inputsOf } from '../scenario/inputs/inputs.ts'
 import { settingInput } from '../scenario/inputs/settings.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../scenario/switches.ts'

@@ -1,9 +1,9 @@
 // Runs changes of a variant, and ranks their effects.
 
-import { labOf } from '../labs/index.ts'
 import { isBad, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement } from '../runs/trial.ts'
 import type { Input } from '../scenario/inputs/input.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { faultsOf, withFaultsLater, withoutFaults } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'

@@ -1,12 +1,12 @@
 // The result of a variant that an analysis explains.
 
 import type { Trace } from '../core/trace/trace.ts'
-import { labOf } from '../labs/index.ts'
 import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import { explainedIn } from '../results/table.ts'
 import type { Experiment, Measurement, TrialResult } from '../runs/trial.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'

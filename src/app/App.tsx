@@ -1,4 +1,5 @@
 import { sourcePresetOf } from '../scenario/findPreset.ts'
+import { loadAll } from '../scenario/labs.ts'
 import { Lazy } from './controls/Lazy.tsx'
 import { Computing } from './frame/Computing.tsx'
 import { Dialogs } from './frame/Dialogs.tsx'
@@ -25,7 +26,7 @@ import { lazy, useEffect } from 'react'
 import Announcements from './frame/Announcements.tsx'
 import ScenarioPanel from './scenario/ScenarioPanel.tsx'
 
-const Learn = lazy(() => import('./learn/Learn.tsx'))
+const Learn = lazy(() => loadAll('lab', 'clusterOf').then(() => import('./learn/Learn.tsx')))
 const Present = lazy(() => import('./present/Present.tsx'))
 
 /** The page: a lab, the course, or a scenario that is presented. */

@@ -52,3 +52,10 @@ export type Modeled = {
   readonly switches: { readonly [name: string]: SwitchTexts }
   readonly gaps: readonly string[]
 }
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly page: LabPage
+    readonly modeled: Modeled | undefined
+  }
+}

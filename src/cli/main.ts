@@ -1,5 +1,6 @@
 // The entry point of `timeout-lab`, and of its worker threads.
 
+import '../labs/headless.ts'
 import { isMainThread } from 'node:worker_threads'
 import { runCommandLine } from './commands.ts'
 import { openTerminal } from './terminal.ts'

@@ -10,14 +10,12 @@ import { checkedLink } from '../export/resultCheck.ts'
 import type { Snapshot } from '../export/snapshot.ts'
 import { snapshotOf } from '../export/snapshotOf.ts'
 import { toSvg } from '../image/svg.ts'
-import { convertedTo } from '../labs/conversions.ts'
-import { headlessLabs } from '../labs/headless.ts'
-import { labOf } from '../labs/index.ts'
 import { referralOf } from '../results/caveats.ts'
 import { comparedOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { transcriptLines } from '../results/transcript.ts'
 import { withWaitLane } from '../results/waitLane.ts'
+import { labOf, partOf } from '../scenario/labs.ts'
 import { limits } from '../scenario/limits.ts'
 import { encode } from '../scenario/link/link.ts'
 import { choiceOf, choices, type OptionValues } from './arguments.ts'
@@ -58,7 +56,7 @@ const toText = (run: Run, { events, base }: Settings): Iterable<string> =>
 /** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
 function describeReferral(run: Run, base: string | undefined): string | undefined {
   const lab = referralOf(run, comparedOf(run))
-  const scenario = lab && convertedTo(lab, run.scenario)
+  const scenario = lab && partOf(lab, 'convert')?.(run.scenario)
   if (!scenario) return undefined
   const url = shareableUrlOf(encode(scenario), base)
   return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
@@ -116,7 +114,7 @@ function parseWidth(text: string | undefined): number {
 function takeSnapshot(run: Run, base: string | undefined): Snapshot {
   const { scenario, model, traces } = run
   const variants = traces.map((trace, variant) => {
-    const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, model.compile(scenario, variant))
+    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant))
     return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
   })
   const url = shareableUrlOf(checkedLink(run), base)

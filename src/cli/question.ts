@@ -1,7 +1,7 @@
 // The question of `sweep` and `verify`: that of the scenario, with the command's options in its place.
 
-import { headlessLabs } from '../labs/headless.ts'
 import { setQuestion } from '../scenario/edit/edit.ts'
+import { partOf } from '../scenario/labs.ts'
 import { encode } from '../scenario/link/link.ts'
 import { describeProblem } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -25,7 +25,7 @@ export const withGiven = (scenario: Scenario, { vary, require }: Given): Scenari
 
 /** Throws an InputError that lists all problems, each under its option or its place in the file. */
 export function questionOf(scenario: Scenario, { vary, require }: Given): Question {
-  const question = readQuestion(headlessLabs[scenario.lab].model, scenario)
+  const question = readQuestion(partOf(scenario.lab, 'model'), scenario)
   if (!('problems' in question)) return question
   const placeOf = (path: string): string =>
     (path.startsWith('vary') ? vary && '--vary' : require && '--require') ?? path

@@ -34,7 +34,7 @@ const readInput = (stream: AsyncIterable<Uint8Array>, source: string): Promise<s
 
 function presetNamed(text: string): Preset | undefined {
   const name = text.trim().toLowerCase()
-  return allPresets.find(({ id }) => id === name) ?? allPresets.find(({ link }) => link === name)
+  return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
 }
 
 /** Whether the text is a preset's name, a link or the path of a file. */
@@ -110,7 +110,7 @@ function parseLink(link: string): Opened {
 const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`
 
 function unknownPreset(name: string): InputError {
-  const ids = allPresets.map(({ id }) => id)
+  const ids = allPresets().map(({ id }) => id)
   const similar = similarWord(name, ids) ?? ids.find((id) => id.includes(name))
   const hint = similar ? ` Did you mean ${similar}?` : ''
   return new InputError(`There is no preset ${quote(name)}.${hint} 'timeout-lab presets' lists the presets.`)

@@ -1,12 +1,12 @@
 // The options that change a scenario before a command uses it.
 
 import { matchWord } from '../core/text/spelling.ts'
-import { labOf } from '../labs/index.ts'
 import { configRejectionsOf } from '../scenario/configRejections.ts'
 import { seedField, untilField } from '../scenario/declared/world.ts'
 import { setMeasure, setSeed, setUntil, setVariantWorld } from '../scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../scenario/findPreset.ts'
+import { labOf } from '../scenario/labs.ts'
 import { parseField } from '../scenario/parse/bounds.ts'
 import type { parse } from '../scenario/parse/parse.ts'
 import { describeProblem, Reader } from '../scenario/parse/reader.ts'

@@ -1,9 +1,9 @@
 // Applies the options --kafka and --kernel to a scenario.
 
 import { withKernelRelease } from '../kafka/kernel/edit.ts'
-import { labOf } from '../labs/index.ts'
 import { comparedVariant } from '../scenario/edit/compareRelease.ts'
 import { setVariantWorld, setWorld } from '../scenario/edit/edit.ts'
+import { labOf } from '../scenario/labs.ts'
 import { limits } from '../scenario/limits.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import { parseKafkaVersion, parseKernelVersion } from '../scenario/parse/versions.ts'

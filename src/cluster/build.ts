@@ -2,14 +2,17 @@
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import { sequenceOf } from '../export/sequence/fromLanes.ts'
-import { clusterBuilders } from '../labs/clusters.ts'
 import type { Run } from '../results/run.ts'
+import { partOf } from '../scenario/labs.ts'
 import type { Cluster } from './cluster.ts'
 
 /** `group` has the lanes of the variant. */
 export function buildCluster({ model, scenario, traces }: Run, variant: number, group: LaneGroup): Cluster {
   const trace = traces[variant]
-  return clusterBuilders[scenario.lab]({
+  return partOf(
+    scenario.lab,
+    'clusterOf',
+  )({
     scenario,
     variant,
     trace,

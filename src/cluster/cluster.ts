@@ -98,3 +98,9 @@ export type MachineState = {
   /** The event that made it happen. */
   readonly triggerRow: number
 }
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly clusterOf: ClusterBuilder
+  }
+}

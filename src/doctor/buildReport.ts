@@ -3,8 +3,8 @@
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import { doctors } from '../labs/doctors.ts'
 import type { Run } from '../results/run.ts'
+import { allOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { barsOf } from './bars.ts'
 import { unreadNotes, withCertainty } from './certainty.ts'
@@ -215,7 +215,7 @@ async function reportWithRuns(input: Input, options: Options, run: Runner): Prom
     const failedBefore = failures.length
     const fail = (title: string, error: unknown): undefined =>
       void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
-    const found = await examine(subject.config, frame.to, { doctors, run: completeRuns(run), fail })
+    const found = await examine(subject.config, frame.to, { doctors: allOf('doctor'), run: completeRuns(run), fail })
     const complete = failures.length === failedBefore
     sections.push(sectionReport(draftOf(subject, found, frame), subject.config, { ...frame, complete }, options))
   }

@@ -131,3 +131,9 @@ export type LabDoctor = {
   /** The fault that hurts this component most. Undefined if the lab is not about the component. */
   baseline(config: Configuration): Setup | undefined
 }
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly doctor: LabDoctor | undefined
+  }
+}

@@ -1,11 +1,12 @@
 // The script of all workers. The worker for edits runs in time slices and abandons a long request when a newer one
 // arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
+import { loadPart } from '../scenario/labs.ts'
+import '../labs/forWorker.ts'
 import type { Simulation } from '../core/engine/simulation.ts'
 import { errorMessage } from '../core/errorMessage.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
 import { buffersOf } from '../core/trace/trace.ts'
-import { loadEngine } from '../labs/loadEngine.ts'
 import type { Outcome, Steps } from '../runs/outcome.ts'
 import { runPlan } from '../runs/outcome.ts'
 import { createJobHost } from '../worker/jobHost.ts'
@@ -32,7 +33,7 @@ let cancelableAt = 0
 let running: Simulation | undefined
 
 // If this fails, the first request reports it.
-if (self.name) void Promise.allSettled([loadEngine(self.name)])
+if (self.name) void Promise.allSettled([loadPart(self.name, 'engine')])
 
 const handleJobRequest = createJobHost((response) => self.postMessage(response))
 
@@ -40,7 +41,7 @@ self.onmessage = async ({ data }: MessageEvent<WorkerRequest | JobRequest>): Pro
   if (!('plan' in data)) return handleJobRequest(data)
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([loadEngine(data.plan.lab)])
+  await Promise.allSettled([loadPart(data.plan.lab, 'engine')])
   if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
@@ -74,7 +75,7 @@ const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
 async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
-  const engine = await loadEngine(plan.lab)
+  const engine = await loadPart(plan.lab, 'engine')
   const outcome = await runSteps(runPlan(engine, plan))
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {

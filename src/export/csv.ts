@@ -1,7 +1,7 @@
 // A run as CSV (RFC 4180): a row per variant, or a row per event.
 
-import { labOf } from '../labs/index.ts'
 import type { Run } from '../results/run.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import { checkedLink } from './resultCheck.ts'

@@ -3,9 +3,9 @@
 
 import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
-import { labOf } from '../labs/index.ts'
 import { faultLaneOf } from '../results/faultLane.ts'
 import { chainOf } from '../results/view.ts'
+import { labOf } from '../scenario/labs.ts'
 import { fontOf, textElement, textWidth } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'

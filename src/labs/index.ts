@@ -1,35 +1,30 @@
-// The list of labs, in the order of their tabs.
+// The list of labs. Only the entry points import the files of this folder, and provide the labs to all other code.
 
-import { assert } from '../core/assert.ts'
-import type { Component } from '../kafka/settings/types.ts'
-import type { Lab } from '../scenario/lab.ts'
-import type { Workload } from '../scenario/scenario.ts'
-import { lab as client } from './client/lab.ts'
-import { lab as requests } from './client/requests/lab.ts'
-import { lab as failover } from './failover/lab.ts'
-import { lab as groups } from './groups/lab.ts'
-import { lab as quorum } from './quorum/lab.ts'
-import { lab as replication } from './replication/lab.ts'
+import type { PartName } from '../scenario/labs.ts'
 
-export const labs: readonly Lab[] = [client, requests, failover, quorum, replication, groups]
+/** In the order of the tabs. A lab has the name of its folder. */
+const folders = ['client', 'client/requests', 'failover', 'quorum', 'replication', 'groups']
 
-export const labNames: readonly string[] = labs.map(({ name }) => name)
-
-export const workloadKinds: readonly string[] = labs.flatMap(({ workloads }) => Object.keys(workloads))
-
-/** The lab of a scenario or a trace. */
-export function labOf({ lab }: { readonly lab: string }): Lab {
-  const found = labs.find(({ name }) => name === lab)
-  assert(found !== undefined, `there is no lab ${lab}`)
-  return found
+/** Each file exports its part under this name. The globs in the other files of this folder must match these paths. */
+export const partFiles: { readonly [part in PartName]: string } = {
+  lab: 'lab.ts',
+  model: 'model.ts',
+  engine: 'engine.ts',
+  job: 'job.ts',
+  clusterOf: 'cluster.ts',
+  doctor: 'doctor/doctor.ts',
+  releaseNotes: 'releaseNotes.ts',
+  convert: 'convert.ts',
+  thingsToTry: 'thingsToTry.ts',
+  page: 'panels/page.tsx',
+  modeled: 'panels/Modeled.tsx',
 }
 
-const labOfWorkload = (kind: string): Lab | undefined => labs.find(({ workloads }) => Object.hasOwn(workloads, kind))
+/** By the name of the lab. */
+export const labFolders = new Map(folders.map((folder) => [folder.replace(/.*\//, ''), folder]))
 
-/** The lab that reads unchecked input: the one that has its workload, else the one that it names, else the first. */
-export const labOfInput = (name: unknown, kind = ''): Lab =>
-  labOfWorkload(kind) ?? labs.find((lab) => lab.name === name) ?? labs[0]
-
-/** The component whose settings apply to a workload. */
-export const componentOf = ({ kind }: Pick<Workload, 'kind'>): Component =>
-  labOfWorkload(kind)?.workloads[kind] ?? 'producer'
+/** Finds a file in the result of `import.meta.glob`. A lab inside another one's folder inherits the files that it lacks. */
+export function labFileIn<File>(files: { readonly [path: string]: File }, lab: string, file: string): File | undefined {
+  const folder = labFolders.get(lab)
+  return files[`./${folder}/${file}`] ?? files[`./${folder?.split('/')[0]}/${file}`]
+}

@@ -79,3 +79,9 @@ export const all =
   (...edits: readonly Edit[]): Edit =>
   (scenario) =>
     edits.reduce((edited, edit) => edit(edited), scenario)
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly thingsToTry: ThingsToTry | undefined
+  }
+}

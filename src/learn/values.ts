@@ -13,10 +13,10 @@ import { parseTypedNumber } from '../core/text/typedNumber.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { declarationOf, fieldAt, subjectOf, timeOfRow } from '../core/trace/trace.ts'
 import { words } from '../core/trace/words.ts'
-import { labOf } from '../labs/index.ts'
 import type { EventRef } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { inputOf } from '../scenario/inputs/inputs.ts'
+import { labOf } from '../scenario/labs.ts'
 
 /**
  * Events by name. A pattern such as `v2, STATE, broker 1, READY` lists the variant (by default the first), and any of

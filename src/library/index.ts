@@ -1,10 +1,11 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
+import { partOf } from '../scenario/labs.ts'
+import '../labs/headless.ts'
 import { analysisOf } from '../analysis/analyze.ts'
 import { readFileText } from '../export/reopen.ts'
 import { reportOf } from '../export/report.ts'
 import type { ReportOptions, RunReport } from '../export/types.ts'
-import { headlessLabs } from '../labs/headless.ts'
 import { comparedOf } from '../results/measures.ts'
 import { perform, runScenario } from '../results/runScenario.ts'
 import { KEEP_WORDING } from '../scenario/currentWording.ts'
@@ -38,7 +39,7 @@ export class ScenarioError extends Error {
 }
 
 /** The built-in scenarios, grouped by lab. */
-export const presets: readonly Preset[] = allPresets.map(({ id, title, question, scenario }) =>
+export const presets: readonly Preset[] = allPresets().map(({ id, title, question, scenario }) =>
   copyOf({ id, title, question, scenario }),
 )
 
@@ -88,7 +89,7 @@ function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requir
     vary: given.vary ?? vary ?? [],
     requirements: given.requirements ?? requirements ?? [],
   })
-  const question = readQuestion(headlessLabs[asked.lab].model, asked)
+  const question = readQuestion(partOf(asked.lab, 'model'), asked)
   if ('problems' in question) throw new ScenarioError(question.problems)
   return question
 }

@@ -3,7 +3,7 @@
 import { formatCount } from '../core/text/grammar.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import { asSentence, joinRichText, linkedNumber, toPlainText } from '../core/text/richText.ts'
-import { labOf } from '../labs/index.ts'
+import { labOf } from '../scenario/labs.ts'
 import { formatStop } from './instants.ts'
 import { amountOf, differenceOf, endAlike, formatMeasured, isExactIn, measureOf } from './measures.ts'
 import type { Run } from './run.ts'

@@ -3,7 +3,7 @@
 import type { Range } from '../core/range.ts'
 import { formatDuration, formatPreciseDuration } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
-import { labOf } from '../labs/index.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { endOf } from '../scenario/scenario.ts'
 import { formatInstantIn } from './instants.ts'

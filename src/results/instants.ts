@@ -1,7 +1,7 @@
 // Formats an instant in the unit of its lab.
 
 import { formatDuration, formatMillis } from '../core/text/duration.ts'
-import { labOf } from '../labs/index.ts'
+import { labOf } from '../scenario/labs.ts'
 import { stepName } from './names.ts'
 
 /** `10,047 ms`, or `step 4` in a lab that counts steps. */

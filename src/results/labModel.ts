@@ -5,6 +5,7 @@ import type { RichTextParts } from '../core/text/richText.ts'
 import type { RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { RunInput } from '../runs/labEngine.ts'
+import type { Compiler } from '../runs/plan.ts'
 import type { FaultRemark } from '../scenario/faultRemarks.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -15,9 +16,7 @@ import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResul
 import type { Sequence } from './sequence.ts'
 import type { Wait } from './wait.ts'
 
-export type LabModel = {
-  /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
-  compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
+export type LabModel = Compiler & {
   /** The cluster and the workload, in sentences. */
   describe(scenario: Scenario): readonly string[]
   /** Notes on a variant's settings, each with a short label and a sentence. */
@@ -34,7 +33,7 @@ export type LabModel = {
   statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
   /** Caveats about the compared variants that name no cause, such as a setting that has no effect. */
   remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
-  /** The name of a lab that simulates what a remark says that this one leaves out. `conversions.ts` leads there. */
+  /** The name of a lab that simulates what a remark says that this one leaves out. Its `convert` leads there. */
   referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
   /** What decides the test cases of a scenario with 1 variant. Absent in a lab without time and random numbers. */
   verification?(scenario: Scenario): Verification
@@ -126,4 +125,14 @@ export type ComparisonRules = {
   restOf?(trace: Trace, row: number): readonly number[] | undefined
   /** Classifies an event that comes from the run's input. Undefined if the simulation produced it. */
   given(trace: Trace, row: number): 'faults' | 'starts' | undefined
+}
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly model: LabModel
+    /** Converts the scenario of a referral to this lab. Undefined if the lab cannot express it. */
+    readonly convert: ((from: Scenario) => Scenario | undefined) | undefined
+    /** How each release differs from the previous one, by its id. */
+    readonly releaseNotes: { readonly [id: string]: string } | undefined
+  }
 }

@@ -1,24 +1,24 @@
 // Runs a scenario or an experiment in this thread, for the command and the library.
 
-import { headlessLabs } from '../labs/headless.ts'
 import type { Steps } from '../runs/outcome.ts'
 import { finish, runPlan } from '../runs/outcome.ts'
 import { planOf } from '../runs/plan.ts'
 import type { Experiment, Trial, TrialResult } from '../runs/trial.ts'
 import { runTrials } from '../runs/trials.ts'
+import { partOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Run } from './run.ts'
 
 /** The scenario must have passed `parse`. */
 export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>[2]): Steps<Run> {
-  const { model, engine } = headlessLabs[scenario.lab]
+  const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
   return { model, scenario, ...(yield* runPlan(engine, planOf(model, scenario, options))) }
 }
 
 export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))
 
 export const runTrialsHere = (trials: readonly Trial[]): TrialResult[] =>
-  finish(runTrials(headlessLabs[trials[0].plan.lab].engine, trials))
+  finish(runTrials(partOf(trials[0].plan.lab, 'engine'), trials))
 
 export function perform<Result>(experiment: Experiment<Result>): Result {
   let step = experiment.next([])

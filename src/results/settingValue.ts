@@ -1,6 +1,6 @@
 import { formerNames } from '../kafka/settings/settings.ts'
 import { effectiveValueOf } from '../kafka/settings/validation.ts'
-import { componentOf } from '../labs/index.ts'
+import { componentOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { SettingWithOrigin } from './result.ts'
 

@@ -41,3 +41,9 @@ export type InitialView = {
   /** The range of all events that the lab's measures count, if there are any. */
   readonly counted?: Range | undefined
 }
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly engine: LabEngine
+  }
+}

@@ -1,7 +1,6 @@
 // Compiles a scenario into a plan for its lab's engine.
 
-import { labOf } from '../labs/index.ts'
-import type { LabModel } from '../results/labModel.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import type { RunInput } from './labEngine.ts'
@@ -18,6 +17,11 @@ export type Plan = {
   readonly faultsEndAt: number
 }
 
+export type Compiler = {
+  /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
+  compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
+}
+
 type Options = {
   /** The maximum number of events per run. */
   readonly rowLimit?: number
@@ -26,7 +30,7 @@ type Options = {
 }
 
 /** The scenario must have passed `parse`, and `model` must be that of its lab. */
-export function planOf(model: LabModel, scenario: Scenario, { rowLimit, extend = true }: Options = {}): Plan {
+export function planOf(model: Compiler, scenario: Scenario, { rowLimit, extend = true }: Options = {}): Plan {
   const { lab, until, variants } = scenario
   const inputsOf = (of: Scenario): RunInput[] => variants.map((_, variant) => model.compile(of, variant, rowLimit))
   return {

@@ -4,7 +4,7 @@ import type { Problem } from '../core/problem.ts'
 import { validateWithMessages } from '../kafka/settings/messages.ts'
 import { missingClientProblem, settingPath } from '../kafka/settings/settings.ts'
 import { propertiesOf } from '../kafka/settings/validation.ts'
-import { componentOf, labOf } from '../labs/index.ts'
+import { componentOf, labOf } from './labs.ts'
 import type { Scenario } from './scenario.ts'
 
 /**

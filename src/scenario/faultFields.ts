@@ -1,7 +1,6 @@
 // The kind-specific fields of faults, as each lab declares them. Used by the parser, edits, links and forms.
 
 import { memoize } from '../core/memoize.ts'
-import { labOf, labs } from '../labs/index.ts'
 import type { Node } from './declared/nodes.ts'
 import type { FaultKindRecord, FaultWording } from './faultKind.ts'
 import type { Fault } from './faults.ts'
@@ -11,6 +10,7 @@ import { required } from './fields/field.ts'
 import { mapFields, storedValues } from './fields/fieldSet.ts'
 import { choice, flag, index } from './fields/scalars.ts'
 import type { Lab } from './lab.ts'
+import { labOf, loadedLabs } from './labs.ts'
 import { limits } from './limits.ts'
 import { Reader } from './parse/reader.ts'
 
@@ -24,7 +24,7 @@ export const faultKindOf = (inLab: InLab, kind: string): FaultKindRecord => labO
 
 /** What a kind does, in the words of any lab that has it. Other words are returned as they are. */
 export const faultLabel = (kind: string): string =>
-  labs.find(({ faults }) => Object.hasOwn(faults, kind))?.faults[kind].label ?? kind
+  loadedLabs().find(({ faults }) => Object.hasOwn(faults, kind))?.faults[kind].label ?? kind
 
 /** How many nodes a fault can name. A lab with fewer nodes keeps the faults of the others. */
 export const nodeLimitOf = ({ nodes }: Lab): number => Math.max(nodes.max, limits.nodes)

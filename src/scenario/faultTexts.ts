@@ -3,11 +3,11 @@
 import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
 import { formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
-import { labOf } from '../labs/index.ts'
 import type { Node } from './declared/nodes.ts'
 import { faultHasDuration, faultKindOf, faultLabel, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
 import type { Fault } from './faults.ts'
 import { messageLabel } from './faults.ts'
+import { labOf } from './labs.ts'
 import type { Scenario } from './scenario.ts'
 
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))

@@ -3,10 +3,10 @@
 
 import type { Problem } from '../core/problem.ts'
 import { matchWord } from '../core/text/spelling.ts'
-import { labNames, labOfInput, workloadKinds } from '../labs/index.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
+import { labNames, labOfInput, workloadKinds } from './labs.ts'
 import { limits } from './limits.ts'
 import { parse } from './parse/parse.ts'
 import { formatChoices, isObject } from './parse/reader.ts'
@@ -85,8 +85,8 @@ const asWarning = (problem: Problem): Problem => ({
 
 /** The defaults depend on the lab and on the kind of workload. */
 function readerFor(data: unknown): ForgivingReader {
-  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds)
-  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames), kind), kind)
+  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds())
+  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames()), kind), kind)
 }
 
 function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {

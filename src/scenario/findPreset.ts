@@ -1,27 +1,39 @@
 // Finds presets, and the preset that a scenario comes from.
 
 import { isEqual } from '../core/isEqual.ts'
-import { labOf, labs } from '../labs/index.ts'
+import { memoize } from '../core/memoize.ts'
 import type { Lab } from './lab.ts'
+import { allOf, labOf, labSummaries, loadedLabs, relatedLabNames } from './labs.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
 import { isFaultEnabledIn } from './variantWorld.ts'
 
-const latestOf = ({ presets }: Lab): readonly Preset[] =>
-  presets.filter(({ id, revision }) => !presets.some((other) => other.id === id && other.revision > revision))
+const latestOf = memoize(({ presets }: Lab): readonly Preset[] =>
+  presets.filter(({ id, revision }) => !presets.some((other) => other.id === id && other.revision > revision)),
+)
 
 /** The latest revision of each preset, grouped by lab. */
-export const allPresets: readonly Preset[] = labs.flatMap(latestOf)
+export const allPresets = (): Preset[] => allOf('lab').flatMap(latestOf)
 
-export const presetOf = (id: string): Preset | undefined => allPresets.find((offered) => offered.id === id)
+/** The latest revision. It finds only the presets of loaded labs. */
+export const presetOf = (id: string): Preset | undefined =>
+  loadedLabs()
+    .flatMap(latestOf)
+    .find((offered) => offered.id === id)
+
+/** The name of the lab that has a preset with this link name. */
+export const labWithLink = (link: string): string | undefined =>
+  labSummaries().find(({ links }) => links.includes(link))?.name
 
 /** The preset with this link name and revision. */
-export const presetOfLink = (link: string, revision: number): Preset | undefined =>
-  labs.flatMap(({ presets }) => presets).find((each) => each.link === link && each.revision === revision)
+export function presetOfLink(link: string, revision: number): Preset | undefined {
+  const lab = labWithLink(link)
+  return lab ? labOf({ lab }).presets.find((each) => each.link === link && each.revision === revision) : undefined
+}
 
-/** The presets that a scenario may derive from, in all revisions: those of its lab and of the sibling lab. */
-export const relatedPresets = ({ lab }: Scenario): readonly Preset[] =>
-  labs.filter(({ name, sibling }) => name === lab || sibling === lab).flatMap(({ presets }) => presets)
+/** The presets that a scenario may derive from, in all revisions. */
+export const relatedPresets = (scenario: Scenario): readonly Preset[] =>
+  relatedLabNames(scenario.lab).flatMap((lab) => labOf({ lab }).presets)
 
 /** The preset that a scenario names, or else the one with its world and its releases. The title plays no part. */
 export function sourcePresetOf(scenario: Scenario): Preset | undefined {

@@ -1,5 +1,4 @@
-// What a lab declares. This part is data and small functions, and every script has it for all labs: so any link, file or
-// search works at once. The rest of a lab is loaded on demand (model.ts, engine.ts and page.ts).
+// What a lab declares. This part is data and small functions, and is all that reading a link or a file needs.
 
 import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'

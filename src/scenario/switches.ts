@@ -1,12 +1,13 @@
 // Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
-import { labOf, labs } from '../labs/index.ts'
 import { setSwitchOverrides } from './edit/edit.ts'
 import type { BehaviorSwitch, Lab } from './lab.ts'
+import { labOf, loadedLabs } from './labs.ts'
 import type { Change, Scenario, SwitchName, Variant } from './scenario.ts'
 
-/** The first lab that has a switch. Labs that share a switch agree on its values. */
-const labWith = (name: SwitchName): Lab => labs.find(({ switches }) => Object.hasOwn(switches, name)) ?? labs[0]
+/** A lab that has these switches. Labs that share switches agree on their values and their order. */
+const labWith = (...names: SwitchName[]): Lab =>
+  loadedLabs().find(({ switches }) => names.every((name) => Object.hasOwn(switches, name))) ?? loadedLabs()[0]
 
 /** The texts and allowed values of a switch. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => labWith(name).switches[name]
@@ -30,7 +31,7 @@ export function changedSwitches({ kafka, knobs = {} }: VariantSwitches): SwitchN
   const set = (Object.keys(knobs) as SwitchName[]).filter(
     (name) => knobs[name] !== undefined && knobs[name] !== releaseSwitchValue(kafka, name),
   )
-  const place = (name: SwitchName): number => Object.keys(labWith(name).switches).indexOf(name)
+  const place = (name: SwitchName): number => Object.keys(labWith(...set).switches).indexOf(name)
   return set.sort((a, b) => place(a) - place(b))
 }
 

@@ -3,7 +3,7 @@
 import { formatList } from '../core/text/grammar.ts'
 import { matchWord } from '../core/text/spelling.ts'
 import { parseTypedNumber } from '../core/text/typedNumber.ts'
-import { labOf } from '../labs/index.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Parsed } from '../scenario/parse/bounds.ts'
 import { excerpt } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'

@@ -1,12 +1,12 @@
 // Completes a question: a scenario without one gets an input, a range and a requirement that show something.
 
-import { labOf } from '../labs/index.ts'
 import { isBad, measureOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { setQuestion } from '../scenario/edit/edit.ts'
 import { basePresetOf } from '../scenario/findPreset.ts'
 import type { Input } from '../scenario/inputs/input.ts'
 import { variableInputsOf } from '../scenario/inputs/inputs.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatRequirement, usualRequirementOf } from '../trials/requirement.ts'
 import { variantAlone } from '../trials/tester.ts'

@@ -2,10 +2,10 @@
 
 import { memoize } from '../core/memoize.ts'
 import { ceilToSeconds } from '../core/time.ts'
-import { labOf } from '../labs/index.ts'
 import type { Condition, LabModel } from '../results/labModel.ts'
 import { faultsEndOf } from '../runs/plan.ts'
 import type { Trial } from '../runs/trial.ts'
+import { labOf } from '../scenario/labs.ts'
 import { limits } from '../scenario/limits.ts'
 import { type Scenario } from '../scenario/scenario.ts'
 import { faultsOf, withFaultsLater } from './faults.ts'

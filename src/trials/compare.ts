@@ -1,10 +1,10 @@
 // Runs the same cases with and without a change, and finds the measures that it moves.
 
 import type { Measure, Reading } from '../core/measure.ts'
-import { labOf } from '../labs/index.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { isProblem, rankOf } from '../results/measures.ts'
 import type { Experiment, Measurement, TrialResult } from '../runs/trial.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type Case, Cases } from './cases.ts'
 

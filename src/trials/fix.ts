@@ -1,11 +1,11 @@
 // Finds the first change that meets a goal and does no harm, and what it costs. All advice goes through this.
 
 import { capitalize, formatList } from '../core/text/grammar.ts'
-import { labOf } from '../labs/index.ts'
 import type { Cost } from '../results/analysis.ts'
 import { amountOf, isBad } from '../results/measures.ts'
 import type { Remedy, UsualFault } from '../results/remedy.ts'
 import type { Experiment } from '../runs/trial.ts'
+import { labOf } from '../scenario/labs.ts'
 import { type Scenario, withWorld } from '../scenario/scenario.ts'
 import { Baseline, endingOf, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'

@@ -2,8 +2,8 @@
 
 import type { Measure, Reading } from '../core/measure.ts'
 import { formatList } from '../core/text/grammar.ts'
-import { labOf } from '../labs/index.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { roundUp } from './round.ts'
 

@@ -1,10 +1,10 @@
 // Runs the trials of one variant within a budget of events, so that an analysis is the same on every machine.
 
 import { memoize } from '../core/memoize.ts'
-import { labOf } from '../labs/index.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { planOf } from '../runs/plan.ts'
 import type { Experiment, Measurement, Trial } from '../runs/trial.ts'
+import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { seedOf, worldOf } from '../scenario/variantWorld.ts'
 

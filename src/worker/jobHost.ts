@@ -1,9 +1,9 @@
 // The worker's side of the pool. Its jobs take turns in time slices, so a long job holds up no other.
 
 import { errorMessage } from '../core/errorMessage.ts'
-import { labJobs, loadEngine } from '../labs/loadEngine.ts'
 import { runPlan } from '../runs/outcome.ts'
 import { runTrials } from '../runs/trials.ts'
+import { loadPart } from '../scenario/labs.ts'
 import { doctorJobs } from './doctorJobs.ts'
 import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
 import { runSlice, yieldToMessages } from './slices.ts'
@@ -12,10 +12,9 @@ const PROGRESS_INTERVAL_MS = 100
 
 type Work<Name extends JobName> = Generator<Jobs[Name]['progress'], Jobs[Name]['result']>
 
-const starters: { readonly [Name in JobName]: (input: Jobs[Name]['input']) => Promise<Work<Name>> } = {
-  trials: async (trials) => runTrials(await loadEngine(trials[0].plan.lab), trials),
-  run: async (plan) => withoutProgress(runPlan(await loadEngine(plan.lab), plan)),
-  ...labJobs,
+const starters: { readonly [Name in JobName]?: (input: Jobs[Name]['input']) => Promise<Work<Name>> } = {
+  trials: async (trials) => runTrials(await loadPart(trials[0].plan.lab, 'engine'), trials),
+  run: async (plan) => withoutProgress(runPlan(await loadPart(plan.lab, 'engine'), plan)),
   ...doctorJobs,
 }
 
@@ -30,7 +29,8 @@ export function createJobHost(post: (response: JobResponse) => void): (request: 
   const jobs = new Map<number, { isPaused: boolean; resume?: () => void }>()
 
   async function run(id: number, name: JobName, input: unknown): Promise<void> {
-    const work: Generator<unknown, unknown> = await starters[name](input as never)
+    const start = starters[name] ?? (await loadPart(name, 'job'))
+    const work: Generator<unknown, unknown> = await start(input as never)
     let step = work.next()
     let reportedAt = performance.now()
     for (let job = jobs.get(id); job; job = jobs.get(id)) {

@@ -1,6 +1,5 @@
 // The jobs of the pool, and the messages between the pool and its workers. All are plain data.
 
-import type { labJobs } from '../labs/loadEngine.ts'
 import type { Outcome } from '../runs/outcome.ts'
 import type { Plan } from '../runs/plan.ts'
 import type { Trial, TrialResult } from '../runs/trial.ts'
@@ -14,13 +13,18 @@ type JobsOf<Starters> = {
     : never
 }
 
+/** A lab's own job has the lab's name. */
+// biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
+export interface LabJobs {}
+
 /** By name. */
-export type Jobs = JobsOf<typeof labJobs & typeof doctorJobs> & {
-  /** `progress` is the number of finished trials. */
-  trials: { input: readonly Trial[]; progress: number; result: readonly TrialResult[] }
-  /** A whole scenario with its traces. */
-  run: { input: Plan; progress: undefined; result: Outcome }
-}
+export type Jobs = LabJobs &
+  JobsOf<typeof doctorJobs> & {
+    /** `progress` is the number of finished trials. */
+    trials: { input: readonly Trial[]; progress: number; result: readonly TrialResult[] }
+    /** A whole scenario with its traces. */
+    run: { input: Plan; progress: undefined; result: Outcome }
+  }
 
 export type JobName = keyof Jobs
 
@@ -31,3 +35,9 @@ export type JobRequest =
 export type JobResponse =
   | { readonly kind: 'progress' | 'done'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failed'; readonly id: number; readonly message: string }
+
+declare module '../scenario/labs.ts' {
+  interface LabParts {
+    readonly job: (input: never) => Generator
+  }
+}

@@ -3,10 +3,11 @@
 import { expect, test } from 'vitest'
 import { definitionOf } from '../../src/kafka/verdicts/definitions.ts'
 import { verdictOf } from '../../src/kafka/verdicts/verdict.ts'
-import { doctors } from '../../src/labs/doctors.ts'
-import { componentOf, labs } from '../../src/labs/index.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { componentOf } from '../../src/scenario/labs.ts'
 import { configOf, examine } from '../support/doctor.ts'
+import { doctors } from '../support/labParts.ts'
+import { labs } from '../support/labs.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
 
 const checks = new Set(doctors.flatMap((doctor) => doctor.checks.map(({ id }) => id)))
@@ -38,7 +39,7 @@ test.each(labs)(
   { timeout: 120_000 },
   async ({ name }) => {
     const added = []
-    for (const { id, scenario } of allPresets.filter((preset) => preset.scenario.lab === name))
+    for (const { id, scenario } of allPresets().filter((preset) => preset.scenario.lab === name))
       for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())
         for (const { apply, settings, label } of changes) {
           const keys = settings.map((setting) => setting.id)

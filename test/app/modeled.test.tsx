@@ -12,11 +12,11 @@ import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../src/kafka/settings/form.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
 import { workloadHelp, workloadLabels } from '../../src/labs/client/scenario/applicationTexts.ts'
-import { labs } from '../../src/labs/index.ts'
 import { quorumFaults } from '../../src/labs/quorum/faults.ts'
 import { quorumLimitations } from '../../src/labs/quorum/modeled.ts'
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
 import { brokerFaults } from '../../src/models/client/faults.ts'
+import { labs } from '../support/labs.ts'
 import { openLab } from '../support/page.ts'
 
 beforeEach(() => openLab())
@@ -75,7 +75,7 @@ describe('the dialog describes', () => {
   test('every behavior switch', () => {
     const said = facts()
     for (const [name, { label }] of labs.flatMap(({ switches }) => Object.entries(switches))) {
-      expect(said.get(label)).toContain(allSwitchTexts[name].help)
+      expect(said.get(label)).toContain(allSwitchTexts()[name].help)
     }
   })
 

@@ -8,7 +8,7 @@ import { currentScenario, openLab, pages } from '../support/page.ts'
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
 const firstLink = (query: string, lab?: string): string | undefined => {
   const first = search(query, lab).find(({ heading }) => heading !== 'Your error')
-  return allPresets.find(({ title }) => title === first?.title)?.link
+  return allPresets().find(({ title }) => title === first?.title)?.link
 }
 
 // biome-ignore format: a case is one line.
@@ -70,7 +70,7 @@ test.each([
 })
 
 test('every preset is the first match for its title', () => {
-  for (const { title, link } of allPresets) expect(firstLink(title)).toBe(link)
+  for (const { title, link } of allPresets()) expect(firstLink(title)).toBe(link)
 })
 
 test('every setting has a match', () => {

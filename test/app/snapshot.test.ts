@@ -6,8 +6,9 @@ import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.ts'
 import type { Snapshot } from '../../src/export/snapshot.ts'
 import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import { labOf, labs } from '../../src/labs/index.ts'
 import type { View } from '../../src/scenario/declared/view.ts'
+import { labOf } from '../../src/scenario/labs.ts'
+import { labs } from '../support/labs.ts'
 import { openLab, shown } from '../support/page.ts'
 
 const views: readonly (View | undefined)[] = [

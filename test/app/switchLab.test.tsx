@@ -10,14 +10,14 @@ import { edit } from '../../src/app/state/edits.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { labs } from '../../src/labs/index.ts'
 import { setSeed } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { loadForms } from '../support/form.tsx'
+import { labs } from '../support/labs.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
 
-const presets = allPresets
+const presets = allPresets()
 
 beforeAll(loadForms, 60_000)
 

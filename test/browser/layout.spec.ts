@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { labs } from '../../src/labs/index.ts'
+import { labs } from '../support/labs.ts'
 import {
   band,
   chooseFromMenu,

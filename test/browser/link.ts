@@ -1,3 +1,4 @@
+import '../support/labs.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 

@@ -14,7 +14,7 @@ const NAME = '=2+2|"<b>y</b>;'
 const SAME = /^Same results as when/
 
 function linkWith(title: string): string {
-  const { scenario } = allPresets[0]
+  const { scenario } = allPresets()[0]
   const [first, ...others] = scenario.variants
   return linkTo({ ...scenario, title, variants: [{ ...first, name: NAME }, ...others] })
 }

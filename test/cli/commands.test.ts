@@ -10,11 +10,12 @@ import { afterAll, describe, expect, test, vi } from 'vitest'
 import { version } from '../../package.json'
 import { oncePerSecond } from '../../src/cli/terminal.ts'
 import { reportOf } from '../../src/export/report.ts'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { runScenario } from '../../src/results/runScenario.ts'
 import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
+import { labs } from '../support/labs.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
 
@@ -168,7 +169,7 @@ describe('scenario', () => {
 })
 
 test('presets starts each line with a name', async () => {
-  expect((await output('presets')).match(/^\S+/gm)).toEqual(allPresets.map(({ id }) => id))
+  expect((await output('presets')).match(/^\S+/gm)).toEqual(allPresets().map(({ id }) => id))
 })
 
 test('check takes typed numbers, and exits with 1 for a violation', async () => {

@@ -7,10 +7,11 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { readText } from '../../src/cli/readText.ts'
 import { readExport, readFileStart } from '../../src/export/reopen.ts'
 import { version } from '../../src/export/version.ts'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { limits } from '../../src/scenario/limits.ts'
 import { command } from '../support/command.ts'
+import { labs } from '../support/labs.ts'
 
 const SAME = 'Same results as when the file was made.'
 const typed = { ...presetOf('two-dead-of-three')!.scenario, until: 500, title: '=1+1|<b>x</b>;="é", {\\' }

@@ -8,12 +8,11 @@ import { STILL } from '../../src/cluster/stillCursor.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { kinds } from '../../src/core/trace/eventKinds.ts'
 import { kindOf, wordAt } from '../../src/core/trace/trace.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
-import { labOf } from '../../src/labs/index.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { parse } from '../../src/library/index.ts'
 import { setNodeCount } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { labOf, partOf } from '../../src/scenario/labs.ts'
 import { limits } from '../../src/scenario/limits.ts'
 import { palettes } from '../../src/svg/palette.ts'
 import { runOf } from '../support/run.ts'
@@ -21,13 +20,13 @@ import { runOf } from '../support/run.ts'
 function clusterOf(scenario, variant = 0) {
   const run = runOf(scenario)
   const trace = run.traces[variant]
-  const { builder } = headlessLabs[scenario.lab].engine.lanes(trace, run.model.compile(scenario, variant))
+  const { builder } = partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant))
   const cluster = buildCluster(run, variant, buildLanes(builder))
   const read = stateReader(cluster)
   return { run, trace, cluster, stateAt: (at, choice = {}) => read(at + STILL, choice) }
 }
 
-const preset = (id) => allPresets.find((each) => each.id === id).scenario
+const preset = (id) => allPresets().find((each) => each.id === id).scenario
 const blank = (lab, until = 20_000) => ({ ...labOf({ lab }).blank, until })
 const statesOf = ({ nodes }) => Object.fromEntries(nodes.map(({ node, state }) => [node.name, state]))
 
@@ -37,7 +36,7 @@ function act(scenario, actions, label) {
   return parse(JSON.stringify(action.apply(scenario)))
 }
 
-describe.each(allPresets)('$id', ({ scenario }) => {
+describe.each(allPresets())('$id', ({ scenario }) => {
   const variants = () => scenario.variants.map((_, variant) => clusterOf(scenario, variant))
 
   test('every transition is an edge of its diagram, and the picture is well-formed', () => {

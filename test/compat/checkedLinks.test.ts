@@ -6,10 +6,10 @@ import { assert, expect, test } from 'vitest'
 import { compareCheck } from '../../src/export/compareCheck.ts'
 import { corrections, correctionsSince } from '../../src/export/corrections.ts'
 import { checkOf } from '../../src/export/resultCheck.ts'
-import { labs } from '../../src/labs/index.ts'
 import { checkIn, parseCheck } from '../../src/scenario/link/check.ts'
 import { decode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { labs } from '../support/labs.ts'
 import { runOf } from '../support/run.ts'
 
 const file = new URL('checkedLinks.json', import.meta.url)

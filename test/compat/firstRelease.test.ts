@@ -4,12 +4,12 @@
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { fromFile } from '../../src/scenario/file.ts'
+import { labOf, partOf } from '../../src/scenario/labs.ts'
 import { decode } from '../../src/scenario/link/link.ts'
 import { endOf } from '../../src/scenario/scenario.ts'
 import { corpus, firstRelease } from '../support/corpus.ts'
+import { labs } from '../support/labs.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { runInputsOf } from '../support/run.ts'
 import { expectPinnedResults } from './pinnedResults.ts'
@@ -42,7 +42,7 @@ test.each(labs)('a file of $name with an unknown kind of workload is refused', (
 test('each link gives the recorded digests, and has lanes', { timeout: 300_000 }, async () => {
   const now = corpus.map(({ scenario }) => ({
     digests: runInputsOf(scenario, ROW_LIMIT).map((input) => {
-      const { engine } = headlessLabs[scenario.lab]
+      const engine = partOf(scenario.lab, 'engine')
       const { trace } = runToEnd(engine.begin(input, endOf(scenario)))
       if (trace.rows < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
       return trace.digest

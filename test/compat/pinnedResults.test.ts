@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { corrections } from '../../src/export/corrections.ts'
-import { labNames, labs } from '../../src/labs/index.ts'
+import { labNames } from '../../src/scenario/labs.ts'
+import { labs } from '../support/labs.ts'
 import { unexplainedChanges } from './pinnedResults.ts'
 
 const entries = labs.flatMap(({ name, presets }) => presets.map(({ scenario }) => ({ link: name, scenario })))
@@ -9,7 +10,7 @@ const entries = labs.flatMap(({ name, presets }) => presets.map(({ scenario }) =
 function excusedLabs(recordedAfter: number): string[] {
   const isExcused = (entry) =>
     unexplainedChanges([entry], [{ corrections: recordedAfter }], [{ digests: [1] }], [{ digests: [2] }]).length === 0
-  return labNames.filter((name) => entries.some((entry) => entry.link === name && isExcused(entry)))
+  return labNames().filter((name) => entries.some((entry) => entry.link === name && isExcused(entry)))
 }
 
 test('a new rule excuses changes only in the labs that it names', () =>

@@ -10,8 +10,8 @@ import { objectionTo, withChanges } from '../../src/doctor/trial.ts'
 import { unknownKeyFindings } from '../../src/doctor/unknownKeys.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
 import { verdictOf } from '../../src/kafka/verdicts/verdict.ts'
-import { doctors } from '../../src/labs/doctors.ts'
 import { configOf, formatChanges, runDirectly, withBrokers } from '../support/doctor.ts'
+import { doctors } from '../support/labParts.ts'
 
 const settingsOf = (text: string): { [key: string]: string } =>
   Object.fromEntries(text.split(' ').flatMap((setting) => (setting ? [setting.split('=')] : [])))

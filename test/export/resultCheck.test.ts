@@ -4,12 +4,12 @@ import { compareCheck } from '../../src/export/compareCheck.ts'
 import { corrections, correctionsSince } from '../../src/export/corrections.ts'
 import { checkedLink, checkOf, variantDigestsOf } from '../../src/export/resultCheck.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { labs } from '../../src/labs/index.ts'
 import { setSetting } from '../../src/scenario/edit/edit.ts'
 import { fromValue } from '../../src/scenario/file.ts'
 import { limits } from '../../src/scenario/limits.ts'
 import { checkIn, formatCheck } from '../../src/scenario/link/check.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
+import { labs } from '../support/labs.ts'
 import { runOf, tracesOf } from '../support/run.ts'
 
 const { scenario } = defaultPreset

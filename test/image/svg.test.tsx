@@ -4,10 +4,10 @@ import type { Snapshot } from '../../src/export/snapshot.ts'
 import { summaryOf } from '../../src/export/summary.ts'
 import { version } from '../../src/export/version.ts'
 import { toSvg } from '../../src/image/svg.ts'
-import { labs } from '../../src/labs/index.ts'
 import { legendOf } from '../../src/results/legend.ts'
 import { palettes } from '../../src/svg/palette.ts'
 import { runNamed, shownRun } from '../export/shownRun.ts'
+import { labs } from '../support/labs.ts'
 
 function parsed(...args: Parameters<typeof toSvg>): Document {
   const svg = new DOMParser().parseFromString(toSvg(...args).text, 'image/svg+xml')

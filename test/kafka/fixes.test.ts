@@ -3,7 +3,8 @@ import { fixes } from '../../src/kafka/fixes.ts'
 import { releasesWith, settingOf } from '../../src/kafka/settings/settings.ts'
 import { components } from '../../src/kafka/settings/types.ts'
 import { compareVersions } from '../../src/kafka/versions.ts'
-import { componentOf, labs } from '../../src/labs/index.ts'
+import { componentOf } from '../../src/scenario/labs.ts'
+import { labs } from '../support/labs.ts'
 
 function changesIn(kafka, component, read) {
   const ids = releasesWith(component).flatMap(({ id }) => (/^\d/.test(id) ? id : []))

@@ -8,13 +8,13 @@ import { stateReader } from '../../src/cluster/state.ts'
 import { STILL } from '../../src/cluster/stillCursor.ts'
 import { tones } from '../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
 import { addressOf, lessons, placeOf } from '../../src/learn/course.ts'
 import { instantOf, partsOf, scenarioOfScene } from '../../src/learn/lesson.ts'
 import { shownState } from '../../src/learn/stage.ts'
 import { judge, withTyped } from '../../src/learn/task.ts'
 import { isTrue } from '../../src/learn/values.ts'
 import { perform } from '../../src/results/runScenario.ts'
+import { partOf } from '../../src/scenario/labs.ts'
 import { palettes } from '../../src/svg/palette.ts'
 import { modelOf, runOf } from '../support/run.ts'
 
@@ -32,7 +32,7 @@ const wordsOf = (step, source) =>
   wordsIn([step.text, step.prediction?.prompt ?? '', ...(step.summary ?? [])].join(' '), source)
 
 const lanesOf = ({ scenario, model, traces }, variant) =>
-  buildLanes(headlessLabs[scenario.lab].engine.lanes(traces[variant], model.compile(scenario, variant)).builder)
+  buildLanes(partOf(scenario.lab, 'engine').lanes(traces[variant], model.compile(scenario, variant)).builder)
 
 /** All texts and labels of the picture. */
 function pictureOf(step, source) {

@@ -1,7 +1,6 @@
 // Runs every thing to try as the page does, and checks its claims and its length.
 
 import { expect, test } from 'vitest'
-import { thingsToTry } from '../../src/labs/thingsToTry.ts'
 import { runsAlike, scenarioToTry } from '../../src/learn/thingToTry.ts'
 import { eventOf, isTrue, withValues } from '../../src/learn/values.ts'
 import { endsTooEarly } from '../../src/results/runLength.ts'
@@ -9,8 +8,9 @@ import { runScenario } from '../../src/results/runScenario.ts'
 import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
 import { allPresets, basePresetOf } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
+import { thingsToTry } from '../support/labParts.ts'
 
-const cases = allPresets.flatMap((preset) =>
+const cases = allPresets().flatMap((preset) =>
   (thingsToTry[preset.id] ?? []).map((thing) => [preset.id, thing.action, preset, thing] as const),
 )
 
@@ -18,7 +18,11 @@ const cases = allPresets.flatMap((preset) =>
 const wordCount = (text: string): number => text.replace(/\{[^}]+\}/g, '0').split(' ').length
 
 test('each preset has 1 or 2 things to try', () => {
-  expect(Object.keys(thingsToTry).sort()).toEqual(allPresets.map(({ id }) => id).sort())
+  expect(Object.keys(thingsToTry).sort()).toEqual(
+    allPresets()
+      .map(({ id }) => id)
+      .sort(),
+  )
   expect(new Set(Object.values(thingsToTry).map(({ length }) => length))).toEqual(new Set([1, 2]))
 })
 

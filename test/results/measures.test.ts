@@ -3,7 +3,6 @@
 import { assert, beforeAll, describe, expect, test } from 'vitest'
 import { formatResultDuration } from '../../src/core/text/duration.ts'
 import { reportOf } from '../../src/export/report.ts'
-import { labOf } from '../../src/labs/index.ts'
 import { headlineOf, headlineText, nameCompared } from '../../src/results/headline.ts'
 import { formatStop } from '../../src/results/instants.ts'
 import { chooseCompared, shortResultsOf } from '../../src/results/measures.ts'
@@ -12,6 +11,7 @@ import { formatVariants, variantNamesOf } from '../../src/results/variantNames.t
 import { removeFault, setTitle, setWorld } from '../../src/scenario/edit/edit.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { allPresets, keepsPremise } from '../../src/scenario/findPreset.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { bandsLine, headlineTextsOf } from '../support/results.ts'
@@ -33,7 +33,7 @@ const pause = fromJson({
   variants: [{}, { [FETCH]: 700 }, { [FETCH]: 1500 }].map((config) => ({ kafka: '3.9', config })),
 })
 
-describe.each(allPresets)('$id', ({ scenario, compare }) => {
+describe.each(allPresets())('$id', ({ scenario, compare }) => {
   let run: ReturnType<typeof runOf>
   beforeAll(() => {
     run = runOf(scenario)
@@ -119,7 +119,7 @@ test.each([
 )
 
 test('a preset’s text is hidden when an edit removes its premise, and exports mark the edit', () => {
-  const [preset] = allPresets
+  const [preset] = allPresets()
   const healthy = removeFault(removeFault(preset.scenario, 0), 0)
   expect(keepsPremise(preset, setWorld(preset.scenario, { latency: 5 }))).toBe(true)
   expect(keepsPremise(preset, healthy)).toBe(false)

@@ -2,18 +2,18 @@
 
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
 import { faultLaneOf } from '../../src/results/faultLane.ts'
 import { chooseCompared, measureOf } from '../../src/results/measures.ts'
 import { foldableLaneIds, shownLanes } from '../../src/results/shownLanes.ts'
 import { initialRange } from '../../src/results/view.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { partOf } from '../../src/scenario/labs.ts'
 import { runOf } from '../support/run.ts'
 
 function firstView(scenario) {
   const plain = runOf(scenario)
   const variants = plain.traces.map((trace, variant) => {
-    const { builder, opens } = headlessLabs[scenario.lab].engine.lanes(trace, plain.model.compile(scenario, variant))
+    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(trace, plain.model.compile(scenario, variant))
     return { group: buildLanes(builder), opens }
   })
   const run = { ...plain, variants }
@@ -30,7 +30,7 @@ function firstView(scenario) {
   }
 }
 
-const preset = (id) => allPresets.find((each) => each.id === id).scenario
+const preset = (id) => allPresets().find((each) => each.id === id).scenario
 const marksOf = ({ tracks, labels }, mark) =>
   tracks.flatMap((track) =>
     track.mark === mark
@@ -44,7 +44,7 @@ const marksOf = ({ tracks, labels }, mark) =>
   )
 const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 
-test.each(allPresets)(
+test.each(allPresets())(
   '$id: the first view has the faults and all that is counted, in the same lanes',
   ({ scenario }) => {
     const { run, open, shown, tight, range } = firstView(scenario)

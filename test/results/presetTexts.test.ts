@@ -4,17 +4,17 @@ import { expect, test } from 'vitest'
 import { countWords, toPlainText } from '../../src/core/text/richText.ts'
 import { declarationOf, ruleOf } from '../../src/core/trace/trace.ts'
 import { reportOf } from '../../src/export/report.ts'
-import { labs } from '../../src/labs/index.ts'
 import { headlineOf, headlineText } from '../../src/results/headline.ts'
 import { comparedOf } from '../../src/results/measures.ts'
 import { notableRows } from '../../src/results/notableEvents.ts'
 import { tableTextOf } from '../../src/results/tableText.ts'
 import { normalizeSpaces, transcript } from '../../src/results/transcript.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { labs } from '../support/labs.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
 
 const timeout = 120_000
-const presetsOf = (lab: string) => allPresets.filter(({ scenario }) => scenario.lab === lab)
+const presetsOf = (lab: string) => allPresets().filter(({ scenario }) => scenario.lab === lab)
 const expectLines = (lines: string[], file: string) =>
   expect(`${normalizeSpaces(lines.join('\n'))}\n`).toMatchFileSnapshot(`texts/${file}.txt`)
 

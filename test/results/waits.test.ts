@@ -6,7 +6,7 @@ import { partsOf } from '../../src/results/wait.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 
-test.each(allPresets.filter(({ scenario }) => scenario.lab !== 'replication'))(
+test.each(allPresets().filter(({ scenario }) => scenario.lab !== 'replication'))(
   'the parts of each wait of $id cover its measure',
   ({ scenario }) => {
     const run = runOf(scenario)

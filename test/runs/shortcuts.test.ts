@@ -2,15 +2,15 @@
 
 import { describe, expect, test } from 'vitest'
 import { uniform } from '../../src/core/random.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
-import { labs } from '../../src/labs/index.ts'
 import { parse, ScenarioError } from '../../src/library/index.ts'
 import { finish, Runner, reachesLimit } from '../../src/runs/outcome.ts'
 import { planOf } from '../../src/runs/plan.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { inputsOf } from '../../src/scenario/inputs/inputs.ts'
+import { partOf } from '../../src/scenario/labs.ts'
 import { withWorld } from '../../src/scenario/scenario.ts'
 import { variantAlone } from '../../src/trials/tester.ts'
+import { labs } from '../support/labs.ts'
 
 const CASES = Number(process.env.SHORTCUT_CASES ?? 100)
 /** The least share of the cases that end early, so that the test cannot pass without any. */
@@ -21,7 +21,9 @@ function randomCase(lab, seed) {
   let draws = 0
   const below = (bound) => Math.floor(uniform(seed, 'test', lab, draws++) * bound)
   const pick = (values) => values[below(values.length)]
-  const presets = allPresets.map(({ scenario }) => scenario).filter((each) => each.lab === lab)
+  const presets = allPresets()
+    .map(({ scenario }) => scenario)
+    .filter((each) => each.lab === lab)
   const preset = pick(presets)
   let scenario = { ...variantAlone(preset, below(preset.variants.length)), seed }
   const added = Array.from({ length: below(3) }, () => {
@@ -37,7 +39,7 @@ function randomCase(lab, seed) {
     scenario = set(scenario, [0], Math.min(Math.max(value, bounds.min), bounds.max))
   }
   try {
-    const plan = planOf(headlessLabs[lab].model, parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
+    const plan = planOf(partOf(lab, 'model'), parse(scenario, { onWarning() {} }), { rowLimit: 60_000 })
     // A group has long timeouts, and skips time in a long run.
     const scale = lab === 'groups' ? pick([1, 1, 8, 30]) : 1
     return { plan, lengths: [1 + below(20_000), 20_001 + below(50_000), 70_001 + below(scale * 100_000)] }
@@ -59,7 +61,7 @@ describe.each(labs.filter(({ steps }) => !steps))('$name', ({ name, measures }) 
     for (let seed = 1; seed <= CASES; seed++) {
       const { plan, lengths } = randomCase(name, seed) ?? {}
       if (!plan) continue
-      const { engine } = headlessLabs[name]
+      const engine = partOf(name, 'engine')
       let starts = 0
       const counting = { ...engine, begin: (...request) => ++starts && engine.begin(...request) }
       const runners = [new Runner(counting, plan, plan.inputs), new Runner(engine, plan, plan.inputs, true)]

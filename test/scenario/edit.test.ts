@@ -7,7 +7,7 @@ import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
-const presets = allPresets
+const presets = allPresets()
 
 const start = defaultPreset.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'

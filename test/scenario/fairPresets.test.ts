@@ -2,19 +2,22 @@
 // and fails the test when it is no longer needed.
 
 import { describe, expect, test } from 'vitest'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { choosesFirstBroker, firstBrokerOf, initialBrokers } from '../../src/models/client/scenario/firstBroker.ts'
 import { chooseCompared, measureOf } from '../../src/results/measures.ts'
 import { settingValue } from '../../src/results/settingValue.ts'
 import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import type { Preset } from '../../src/scenario/preset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { seedOf, worldOf } from '../../src/scenario/variantWorld.ts'
+import { labs } from '../support/labs.ts'
 import { modelOf, runOf } from '../support/run.ts'
 
 function expectOfAll(holds: (preset: Preset) => boolean, exceptions: { readonly [id: string]: string } = {}): void {
-  const others = allPresets.filter((preset) => !holds(preset)).map(({ id }) => id)
+  const others = allPresets()
+    .filter((preset) => !holds(preset))
+    .map(({ id }) => id)
   expect(others.sort()).toEqual(Object.keys(exceptions).sort())
 }
 
@@ -106,7 +109,7 @@ test('the shown run is typical, or the question states its condition', () => {
 }, 120_000)
 
 describe.each(labs)('the lab $name', ({ presets: [first] }) => {
-  test('opens with a latest revision', () => expect(allPresets).toContain(first))
+  test('opens with a latest revision', () => expect(allPresets()).toContain(first))
 
   test('opens with a small run, because it is repeated for many seeds', () =>
     expect(runOf(first.scenario).traces.reduce((sum, { rows }) => sum + rows, 0)).toBeLessThan(6000))

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatFieldDuration, formatFieldValue } from '../../src/app/controls/values.ts'
 import type { Config, Value } from '../../src/kafka/settings/types.ts'
-import { labs } from '../../src/labs/index.ts'
 import { connectTimeoutField, sysctlFields, wheelFields } from '../../src/scenario/declared/kernel.ts'
 import { brokerFields } from '../../src/scenario/declared/nodes.ts'
 import { faultFieldsOf } from '../../src/scenario/faultFields.ts'
@@ -9,6 +8,7 @@ import { allPresets } from '../../src/scenario/findPreset.ts'
 import { inputsOf } from '../../src/scenario/inputs/inputs.ts'
 import { parseField } from '../../src/scenario/parse/bounds.ts'
 import { parseSetting } from '../../src/scenario/parse/settingValues.ts'
+import { labs } from '../support/labs.ts'
 
 const declared = Object.assign(
   {},
@@ -18,7 +18,9 @@ const declared = Object.assign(
   { connectTimeoutField },
   ...labs.map((lab) => faultFieldsOf(lab)),
 )
-const inputs = allPresets.toReversed().flatMap(({ scenario }) => inputsOf(scenario).filter(({ keyIn }) => !keyIn))
+const inputs = allPresets()
+  .toReversed()
+  .flatMap(({ scenario }) => inputsOf(scenario).filter(({ keyIn }) => !keyIn))
 const fieldBounds = Object.fromEntries(
   [...Object.entries(declared), ...inputs.map((input) => [input.id.replace(/\d+/g, 'N'), input])].flatMap(
     ([id, { bounds }]) => (bounds ? [[id, bounds]] : []),

@@ -1,14 +1,15 @@
 // The named inputs of a scenario.
 
 import { expect, test } from 'vitest'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { formatInputValue, parseInput } from '../../src/scenario/inputs/input.ts'
 import { inputOf, inputsOf } from '../../src/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import { command } from '../support/command.ts'
+import { labs } from '../support/labs.ts'
 
-const scenarios = [...labs.map(({ blank }) => blank), ...allPresets.map(({ scenario }) => scenario)]
+const scenarios = [...labs.map(({ blank }) => blank), ...allPresets().map(({ scenario }) => scenario)]
 
 test.each(scenarios)('the inputs of "$title" have distinct ids, and read back what they show', (scenario) => {
   const inputs = inputsOf(scenario)

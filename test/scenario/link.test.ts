@@ -20,7 +20,7 @@ import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { presetScenario } from '../support/run.ts'
 
-const presets = allPresets
+const presets = allPresets()
 
 const start = defaultPreset.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'

@@ -11,7 +11,7 @@ import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { presetScenario, run, runInputOf } from '../support/run.ts'
 
-const presets = allPresets
+const presets = allPresets()
 
 describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, preset) => {
   test('is a valid scenario in canonical form', () => {

@@ -1,13 +1,13 @@
 // Checks the latest revisions of the presets that have several. The lessons of each lab check the earlier ones.
 
 import { expect, test } from 'vitest'
-import { labs } from '../../src/labs/index.ts'
 import { measureOf } from '../../src/results/measures.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import { presetOf, sourcePresetOf, withSourcePreset } from '../../src/scenario/findPreset.ts'
 import { inputOf } from '../../src/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { labs } from '../support/labs.ts'
 import { latestScenario, presetScenario, runOf } from '../support/run.ts'
 
 type Change = (scenario: Scenario) => Scenario

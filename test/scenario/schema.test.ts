@@ -5,14 +5,17 @@ import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { allSwitchTexts } from '../../src/app/modeled/labTexts.ts'
 import { components } from '../../src/kafka/settings/types.ts'
-import { labs } from '../../src/labs/index.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
+import { loadAll } from '../../src/scenario/labs.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { scenarioSchema } from '../../src/scenario/schema/scenario.ts'
 import { corpus } from '../support/corpus.ts'
+import { labs } from '../support/labs.ts'
 import { headlineTextsOf } from '../support/results.ts'
 
-const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts), null, 2)}\n`
+await loadAll('modeled')
+
+const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts()), null, 2)}\n`
 const ajv = new Ajv({
   allErrors: true,
   strictTypes: true,

@@ -39,7 +39,7 @@ test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>
   expect(edited.variants[variant].name).toBe(name)
 })
 
-test.each(allPresets)('the names of $link survive an unrelated edit and follow the release', ({ scenario }) => {
+test.each(allPresets())('the names of $link survive an unrelated edit and follow the release', ({ scenario }) => {
   expect(renameOutdatedVariants(scenario, { ...scenario, title: 'Mine' }).variants).toBe(scenario.variants)
   scenario.variants.forEach(({ kafka }, variant) => {
     const other = kafka === '4.0' ? '4.1' : '4.0'
@@ -49,7 +49,7 @@ test.each(allPresets)('the names of $link survive an unrelated edit and follow t
 })
 
 test('every value in the name of a preset variant is one that can be updated', () => {
-  const unknown = allPresets.flatMap(({ scenario }) =>
+  const unknown = allPresets().flatMap(({ scenario }) =>
     scenario.variants.flatMap(({ name }, variant) => {
       const known = Object.values(namePartsOf(scenario, variant))
       return name

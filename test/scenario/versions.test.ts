@@ -5,11 +5,11 @@ import { releaseById } from '../../src/kafka/releases.ts'
 import { settingKeys } from '../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../src/kafka/settings/settings.ts'
 import { exactVersions, minorOf } from '../../src/kafka/versions.ts'
-import { componentOf, labOf } from '../../src/labs/index.ts'
 import { describeReleaseBasis } from '../../src/results/releaseBasis.ts'
 import { transcript } from '../../src/results/transcript.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { componentOf, labOf } from '../../src/scenario/labs.ts'
 import { decode, encode, withChecksum } from '../../src/scenario/link/link.ts'
 import { describeProblem } from '../../src/scenario/parse/reader.ts'
 import { parseKafkaVersion, parseKernelVersion } from '../../src/scenario/parse/versions.ts'
@@ -60,7 +60,7 @@ describe('Kafka versions', () => {
   test.each(['send', 'produce', 'consumer', 'admin', 'quorum', 'replication'])(
     'each release and patch release has a transcript of the workload %s',
     (kind) => {
-      const [{ scenario: preset }] = allPresets.filter(({ scenario }) => scenario.world.workload.kind === kind)
+      const [{ scenario: preset }] = allPresets().filter(({ scenario }) => scenario.world.workload.kind === kind)
 
       const { releases } = labOf(preset)
       const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }

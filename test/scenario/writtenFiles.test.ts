@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { labOf, labs } from '../../src/labs/index.ts'
 import { fromFile, fromValue, textOfFile, toFile } from '../../src/scenario/file.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { describeProblem, isObject } from '../../src/scenario/parse/reader.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
+import { labs } from '../support/labs.ts'
 import { anyQuorumScenario } from '../support/quorum/anyScenario.ts'
 
 const presets = labs.flatMap((lab) => lab.presets.map(({ scenario }) => scenario))

@@ -10,7 +10,7 @@ import { storyOf } from './story.ts'
 
 const textOf = (scenario: Scenario): string => storyOf(analyzedPreset(scenario))
 
-test.each(allPresets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
+test.each(allPresets().map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
   await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)
 })
 

@@ -5,9 +5,9 @@ import { withTradeOffs } from '../../src/doctor/sentences.ts'
 import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
 import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
-import { doctors } from '../../src/labs/doctors.ts'
 import { runTrialsHere } from '../../src/results/runScenario.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { doctors } from './labParts.ts'
 import { runOf } from './run.ts'
 
 export const configOf = (

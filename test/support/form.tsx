@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { Suspense } from 'react'
 import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
-import { labs } from '../../src/labs/index.ts'
+import { labs } from './labs.ts'
 import { openLab } from './page.ts'
 
 /** Renders each lab's lazy form parts once, so that they render synchronously afterwards. */

@@ -6,13 +6,13 @@ import { usePanels } from '../../src/app/state/panels.ts'
 import { runCurrentScenario, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { labNames } from '../../src/labs/index.ts'
+import { labNames } from '../../src/scenario/labs.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import type { WorkerRequest } from '../../src/worker/client.ts'
 import { replyTo } from './worker.ts'
 
 /** The panels of all labs, by the name of the lab. */
-export const pages = Object.fromEntries(await Promise.all(labNames.map(async (name) => [name, await loadPage(name)])))
+export const pages = Object.fromEntries(await Promise.all(labNames().map(async (name) => [name, await loadPage(name)])))
 
 /** The requests sent to the worker since the lab was opened. Set `crashes` to make the worker fail. */
 export type Bench = { readonly requests: WorkerRequest[]; crashes: string | undefined }

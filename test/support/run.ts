@@ -7,20 +7,20 @@ import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as failover } from '../../src/labs/failover/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
-import { headlessLabs } from '../../src/labs/headless.ts'
-import { labs } from '../../src/labs/index.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { runScenario } from '../../src/results/runScenario.ts'
 import { presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
+import { partOf } from '../../src/scenario/labs.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { labs } from './labs.ts'
 
 const engines = { quorum, partition: replication, consumers: groups, assignments: failover }
 
 /** Tells the lab by a key that only its run input has. */
 export const engineFor = (input: object) => Object.entries(engines).find(([key]) => key in input)?.[1] ?? client
 
-export const modelOf = ({ lab }: { readonly lab: string }) => headlessLabs[lab].model
+export const modelOf = ({ lab }: { readonly lab: string }) => partOf(lab, 'model')
 
 export const runInputOf = (scenario: Scenario, variant: number, rowLimit?: number) =>
   modelOf(scenario).compile(scenario, variant, rowLimit)

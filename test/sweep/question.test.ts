@@ -80,7 +80,7 @@ test('any text is read or gets a sentence', () =>
   ))
 
 test('the usual range of every input of every preset reads back', () => {
-  for (const { scenario } of allPresets.filter((_, n) => n % 4 === 0))
+  for (const { scenario } of allPresets().filter((_, n) => n % 4 === 0))
     for (const input of likelyInputsOf(scenario)) {
       const axis = usualAxisOf(input, scenario)
       for (const text of [formatAxis(axis), `${input.id}=${formatValues(axis)}`])
@@ -89,7 +89,7 @@ test('the usual range of every input of every preset reads back', () => {
 })
 
 test('the presets ask valid questions', () => {
-  const sweeps = allPresets.filter(({ scenario }) => scenario.vary)
+  const sweeps = allPresets().filter(({ scenario }) => scenario.vary)
   expect(sweeps).toHaveLength(7)
   for (const { scenario } of sweeps) expect(readQuestion(modelOf(scenario), scenario)).not.toHaveProperty('problems')
 })

@@ -2,9 +2,9 @@
 
 import { afterEach, expect, test, vi } from 'vitest'
 import type { LaneGroup } from '../../src/core/lanes/lane.ts'
-import { labOf } from '../../src/labs/index.ts'
 import { faultLaneOf } from '../../src/results/faultLane.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
+import { labOf } from '../../src/scenario/labs.ts'
 import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
 import { axisLabelsOf } from '../../src/timeline/axis/ticks.ts'
@@ -58,7 +58,7 @@ function problemsOf(texts: readonly DrawnText[], left: number, right: number): s
   ])
 }
 
-test.each(allPresets.map(({ id, scenario }) => [id, scenario] as const))(
+test.each(allPresets().map(({ id, scenario }) => [id, scenario] as const))(
   'no label of %s overlaps or is cut',
   (_, scenario) => {
     const log = stubCanvas()

@@ -3,8 +3,8 @@
 import { afterAll, expect, test, vi } from 'vitest'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { labs } from '../../src/labs/index.ts'
 import { endOf } from '../../src/scenario/scenario.ts'
+import { labs } from '../support/labs.ts'
 import { engineFor, runInputsOf } from '../support/run.ts'
 
 const ROW_LIMIT = 2000
@@ -13,7 +13,8 @@ afterAll(() => void vi.resetModules())
 
 test.each(labs)('the engine of $name alone gives the same digests, and builds lanes', async ({ name, presets }) => {
   vi.resetModules()
-  const engine = await (await import('../../src/labs/loadEngine.ts')).loadEngine(name)
+  await import('../../src/labs/forWorker.ts')
+  const engine = await (await import('../../src/scenario/labs.ts')).loadPart(name, 'engine')
   for (const { id, scenario } of presets)
     for (const input of runInputsOf(scenario, ROW_LIMIT)) {
       const [alone, usual] = [engine, engineFor(input)].map(

@@ -1,4 +1,5 @@
 import { lazy } from 'react'
+import { loadAll } from '../../scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'
@@ -11,9 +12,9 @@ import { UndoButtons } from './UndoButtons.tsx'
 
 const Help = lazy(() => import('./Help.tsx'))
 
-const PresetMenu = lazy(() => import('../presets/PresetMenu.tsx'))
-const Doctor = lazy(() => import('../doctor/Doctor.tsx'))
-const ModeledDialog = lazy(() => import('../modeled/ModeledDialog.tsx'))
+const PresetMenu = lazy(() => loadAll('lab').then(() => import('../presets/PresetMenu.tsx')))
+const Doctor = lazy(() => loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../doctor/Doctor.tsx')))
+const ModeledDialog = lazy(() => loadAll('lab', 'modeled').then(() => import('../modeled/ModeledDialog.tsx')))
 
 /** Renders the dialogs that are open. */
 export function Dialogs() {

@@ -1,4 +1,4 @@
-import { labs } from '../../labs/index.ts'
+import { labSummaries } from '../../scenario/labs.ts'
 import { navigateToCourse } from '../state/addressBar.ts'
 import { usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
@@ -16,7 +16,7 @@ export function LabTabs() {
         <button type="button" aria-current={isLearning ? 'page' : undefined} onClick={() => navigateToCourse('learn')}>
           Learn
         </button>
-        {(hasTabs ? labs : []).map(({ name, title }) => (
+        {(hasTabs ? labSummaries() : []).map(({ name, title }) => (
           <button
             key={name}
             type="button"
@@ -35,7 +35,7 @@ export function LabTabs() {
           onChange={({ target }) => void goToLab(target.value)}
         >
           {isLearning && <option value="">Labs</option>}
-          {labs.map(({ name, title }) => (
+          {labSummaries().map(({ name, title }) => (
             <option key={name} value={name}>
               {title}
             </option>

@@ -1,13 +1,14 @@
+import { allOf } from '../../scenario/labs.ts'
 import './overview.css'
 import { useEffect, useState } from 'react'
 import { formatDuration } from '../../core/text/duration.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
-import { componentOf, labs } from '../../labs/index.ts'
 import { addressOf, lessons } from '../../learn/course.ts'
 import type { Lesson } from '../../learn/lesson.ts'
 import type { Timeout } from '../../learn/overview.ts'
 import { areas } from '../../learn/overview.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
+import { componentOf } from '../../scenario/labs.ts'
 import { Menu } from '../controls/Menu.tsx'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { stopPresenting } from '../present/presenting.ts'
@@ -15,7 +16,9 @@ import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
 import { progressIn } from '../state/course.ts'
 import { reportDrawn } from '../state/run.ts'
 
-const releases = labs[0].releases.filter(({ draft }) => !draft).toReversed()
+const releases = allOf('lab')[0]
+  .releases.filter(({ draft }) => !draft)
+  .toReversed()
 const MAX_PRESETS = 5
 
 /** Each timeout where it applies, and the lessons. */
@@ -79,7 +82,7 @@ function TimeoutMenu({
       ? 'not simulated'
       : 'does not exist'
   const lesson = lessons.find(({ settings }) => settings.includes(key))
-  const ofComponent = allPresets.filter(({ scenario }) => componentOf(scenario.world.workload) === component)
+  const ofComponent = allPresets().filter(({ scenario }) => componentOf(scenario.world.workload) === component)
   const about = ofComponent.filter(({ inputs }) => inputs.includes(key))
   const button = (
     <>

@@ -2,13 +2,13 @@ import { type ReactNode, useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
-import { labs } from '../../labs/index.ts'
 import type { Lab } from '../../scenario/lab.ts'
+import { allOf } from '../../scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { closeModeledDialog } from '../state/modeledDialog.ts'
 import { Evidence } from './Evidence.tsx'
 import { anchorId, Fact } from './Facts.tsx'
-import { allSwitchTexts, modeledByLabs } from './labTexts.ts'
+import { allSwitchTexts } from './labTexts.ts'
 import { settingCases, severalAddresses, validationCases } from './recordingCounts.ts'
 import './modeled.css'
 
@@ -54,7 +54,7 @@ type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 function allChapters(): readonly Chapter[] {
   return [
     { title: 'Verification', Contents: Evidence },
-    ...modeledByLabs.flatMap(({ chapters }) => chapters),
+    ...allOf('modeled').flatMap(({ chapters }) => chapters),
     { title: 'Settings', Contents: SettingFacts },
     { title: 'Behavior switches', Contents: SwitchFacts },
     { title: 'Known limitations', Contents: KnownLimitations },
@@ -97,7 +97,7 @@ function SettingFacts() {
 }
 
 function SwitchFacts() {
-  const switches = Object.entries(Object.assign({}, ...labs.map(({ switches }) => switches)) as Lab['switches'])
+  const switches = Object.entries(Object.assign({}, ...allOf('lab').map(({ switches }) => switches)) as Lab['switches'])
   return (
     <>
       <p>
@@ -106,7 +106,7 @@ function SwitchFacts() {
       </p>
       <dl>
         {switches.map(([name, { label }]) => (
-          <Fact key={name} what={label} models={allSwitchTexts[name].help} source={allSwitchTexts[name].source} />
+          <Fact key={name} what={label} models={allSwitchTexts()[name].help} source={allSwitchTexts()[name].source} />
         ))}
       </dl>
     </>
@@ -114,7 +114,7 @@ function SwitchFacts() {
 }
 
 function KnownLimitations() {
-  const gaps = modeledByLabs.flatMap((lab) => lab.gaps)
+  const gaps = allOf('modeled').flatMap((lab) => lab.gaps)
   return (
     <ul>
       {gaps.map((gap) => (

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { labNames } from '../../labs/index.ts'
+import { labNames } from '../../scenario/labs.ts'
 import { loadPage } from '../state/loadPage.ts'
 import type { Pages } from './search.ts'
 import { errorEntries, openCheck, searchGroups } from './search.ts'
@@ -109,7 +109,7 @@ function useAllPages(): Pages {
   const [pages, setPages] = useState<Pages>({ [scenario.lab]: page })
   useEffect(() => {
     void Promise.allSettled(
-      labNames.map((name) => loadPage(name).then((loaded) => setPages((known) => ({ ...known, [name]: loaded })))),
+      labNames().map((name) => loadPage(name).then((loaded) => setPages((known) => ({ ...known, [name]: loaded })))),
     )
   }, [])
   return pages

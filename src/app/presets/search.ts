@@ -3,9 +3,9 @@
 import { readLog } from '../../diagnose/readLog.ts'
 import { examples } from '../../doctor/examples.ts'
 import { settingKeysIn } from '../../kafka/settings/form.ts'
-import { labs } from '../../labs/index.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import type { Lab } from '../../scenario/lab.ts'
+import { allOf, loadAll } from '../../scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 import { clusterDestination, destinationsOf } from '../sections/list.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
@@ -30,7 +30,7 @@ export type SearchGroup = Pick<Entry, 'heading' | 'lab'> & { readonly entries: E
  * all presets. `pages` has the labs whose own sections can be found.
  */
 export function searchGroups(query: string, currentLab: string, pages: Pages): readonly SearchGroup[] {
-  const ordered = [...labs].sort((a, b) => Number(b.name === currentLab) - Number(a.name === currentLab))
+  const ordered = [...allOf('lab')].sort((a, b) => Number(b.name === currentLab) - Number(a.name === currentLab))
   const presets = ordered.flatMap(presetEntries)
   const groups = new Map<string, SearchGroup>()
   for (const entry of query.trim() === ''
@@ -49,7 +49,7 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
 }
 
 function presetEntries({ name, title: lab, blank }: Lab): Entry[] {
-  const presets = allPresets.filter(({ scenario }) => scenario.lab === name)
+  const presets = allPresets().filter(({ scenario }) => scenario.lab === name)
   return [
     ...presets.map(({ problem, title, question, background, id, link, keywords, inputs, scenario }) => ({
       heading: problem,
@@ -97,7 +97,9 @@ const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): E
 /** Opens the configuration check with a text. */
 export function openCheck(text: string): void {
   openDialog('doctor')
-  void import('../state/doctor.ts').then(({ checkText }) => checkText(text), reportLoadError)
+  void loadAll('lab', 'doctor', 'releaseNotes')
+    .then(() => import('../state/doctor.ts'))
+    .then(({ checkText }) => checkText(text), reportLoadError)
 }
 
 const checkEntry = (heading: string, title: string, description: string, text: string): Entry => ({

@@ -1,8 +1,8 @@
-import { useEffect, useMemo, useState } from 'react'
-import { labOf } from '../../labs/index.ts'
+import { useMemo } from 'react'
 import { referralOf } from '../../results/caveats.ts'
+import { labOf } from '../../scenario/labs.ts'
+import { useLabPart } from '../controls/useLabPart.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
-import { reportLoadError } from '../state/loadError.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 
@@ -10,11 +10,8 @@ import { type Run, useAppState } from '../state/state.ts'
 export function Referral({ run }: { readonly run: Run }) {
   const compared = useAppState((state) => state.compared)
   const lab = useMemo(() => referralOf(run, comparedIn(run, compared)), [run, compared])
-  const [conversions, setConversions] = useState<typeof import('../../labs/conversions.ts')>()
-  useEffect(() => {
-    if (lab) import('../../labs/conversions.ts').then(setConversions, reportLoadError)
-  }, [lab])
-  const scenario = useMemo(() => lab && conversions?.convertedTo(lab, run.scenario), [lab, conversions, run])
+  const convert = useLabPart(lab, 'convert')
+  const scenario = useMemo(() => convert?.(run.scenario), [convert, run])
   if (!scenario) return null
   return (
     <>

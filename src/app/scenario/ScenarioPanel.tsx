@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
-import { labOf } from '../../labs/index.ts'
 import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../scenario/findPreset.ts'
+import { labOf } from '../../scenario/labs.ts'
 import { focusField } from '../controls/focus.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'

@@ -1,9 +1,9 @@
 // The fields of a variant that its menu and the complete form share.
 
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/index.ts'
 import { describeReleaseBasis } from '../../results/releaseBasis.ts'
 import { setKafkaRelease, setVariantName } from '../../scenario/edit/edit.ts'
+import { labOf } from '../../scenario/labs.ts'
 import { limits } from '../../scenario/limits.ts'
 import { sanitizeText } from '../../scenario/parse/reader.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'

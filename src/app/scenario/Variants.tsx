@@ -1,10 +1,10 @@
 import { lazy, useRef, useState } from 'react'
 import { formatList } from '../../core/text/grammar.ts'
 import { listedRelease, releaseName } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/index.ts'
 import { variantName } from '../../results/variantNames.ts'
 import { addComparedRelease } from '../../scenario/edit/compareRelease.ts'
 import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
+import { labOf, loadAll } from '../../scenario/labs.ts'
 import { limits } from '../../scenario/limits.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { changedSwitches } from '../../scenario/switches.ts'
@@ -20,7 +20,7 @@ import { useReleaseNotes } from './useReleaseNotes.ts'
 import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
 import { VersionField } from './VersionField.tsx'
 
-const Behavior = lazy(() => import('./form/Behavior.tsx'))
+const Behavior = lazy(() => loadAll('modeled').then(() => import('./form/Behavior.tsx')))
 const VariantWorldDialog = lazy(() => import('./form/VariantWorld.tsx'))
 
 /** The variants in the scenario panel, each with a menu. */

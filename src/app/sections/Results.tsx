@@ -1,7 +1,7 @@
-import { labOf } from '../../labs/index.ts'
 import { describeDifference, detailsOf } from '../../results/details.ts'
 import { formatMeasured } from '../../results/measures.ts'
 import { variantName } from '../../results/variantNames.ts'
+import { labOf } from '../../scenario/labs.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { showTab } from '../state/panels.ts'
 import { bandResultsOf, comparedIn } from '../state/results.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { thingsToTry } from '../../labs/thingsToTry.ts'
 import { runsAlike, scenarioToTry, type ThingToTry } from '../../learn/thingToTry.ts'
 import { eventOf, withValues } from '../../learn/values.ts'
+import { partOf } from '../../scenario/labs.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { edit } from '../state/edits.ts'
@@ -14,7 +14,7 @@ export function ThingsToTry({ preset }: { readonly preset: Preset }) {
   return (
     <div className="things-to-try">
       <h3>Things to try</h3>
-      {thingsToTry[preset.id].map((thing) => (
+      {partOf(preset.scenario.lab, 'thingsToTry')?.[preset.id].map((thing) => (
         <Thing key={thing.action} preset={preset} thing={thing} />
       ))}
     </div>

@@ -1,6 +1,7 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
+import { loadAll } from '../../scenario/labs.ts'
 import type { Section } from '../labPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'
@@ -11,7 +12,7 @@ const general: readonly Section[] = [
     id: 'explanation',
     title: 'Explanation and things to try',
     keywords: 'lesson summary',
-    Contents: lazy(() => import('./Explanation.tsx')),
+    Contents: lazy(() => loadAll('thingsToTry').then(() => import('./Explanation.tsx'))),
   },
   {
     id: 'results',

@@ -1,7 +1,7 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
 import type { CheckSource } from '../../export/compareCheck.ts'
-import { allPresets } from '../../scenario/findPreset.ts'
+import { labNames, labOf } from '../../scenario/labs.ts'
 import { checkIn, parseCheck } from '../../scenario/link/check.ts'
 import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
@@ -9,7 +9,7 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { reportLoadError } from './loadError.ts'
-import { loadPage } from './loadPage.ts'
+import { loadPage, readWithLab } from './loadPage.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'
@@ -36,12 +36,6 @@ const reportLinkError = (problem: string): void => setAppState({ notice: { kind:
 /** An empty link gives the scenario of the HTML file, or the first preset. */
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decode(link))
 
-/** The lab whose scripts the page needs first. */
-export function labInUrl(): string {
-  const decoded = decode(fragment())
-  return ('scenario' in decoded ? decoded.scenario : (decoded.kept ?? startScenario())).lab
-}
-
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
 export async function withLab(lab: string, open: (page: LabPage) => void): Promise<void> {
   const { draft } = appState()
@@ -49,20 +43,22 @@ export async function withLab(lab: string, open: (page: LabPage) => void): Promi
   if (page) open(page)
 }
 
-const startScenario = (): Scenario => savedScenario() ?? allPresets[0].scenario
+const startScenario = (): Scenario => savedScenario() ?? labOf({ lab: labNames()[0] }).presets[0].scenario
 
 /** Moves a link whose # arrived as %23 from the path or the query to the fragment. */
 export function restoreEscapedHash(): void {
   if (fragment() === '' && hasLink(location.href)) history.replaceState(null, '', location.href.replace('%23', '#'))
 }
 
-/** Opens the scenario in the URL. This adds no undo step. */
-export async function openInitialUrl(): Promise<void> {
+/** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab before the lab's scripts are loaded. */
+export async function openInitialUrl(onLab?: (lab: string) => void): Promise<void> {
   lastFragment = fragment()
   if (lastFragment === CHECK) openDialog('doctor')
   if (LEARN.test(lastFragment)) usePanels.setState({ learn: lastFragment })
-  const decoded = resolveLink(lastFragment === CHECK || LEARN.test(lastFragment) ? '' : lastFragment)
-  const scenario = 'scenario' in decoded ? decoded.scenario : (decoded.kept ?? startScenario())
+  const link = lastFragment === CHECK || LEARN.test(lastFragment) ? '' : lastFragment
+  const decoded = await readWithLab(() => resolveLink(link), onLab)
+  const scenario =
+    'scenario' in decoded ? decoded.scenario : (decoded.kept ?? (await readWithLab(startScenario, onLab)))
   const page = await loadPage(scenario.lab)
   setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
   if ('problem' in decoded) reportLinkError(decoded.problem)
@@ -86,7 +82,7 @@ async function handleUrlChange(): Promise<void> {
   if (link === CHECK) return openDialog('doctor')
   closeDialog('doctor')
   if (LEARN.test(link)) return usePanels.setState({ learn: link })
-  await openDecoded(resolveLink(link), link, (scenario, check) =>
+  await openLink(link, (scenario, check) =>
     withLab(scenario.lab, (page) => {
       if (link === lastFragment) openScenario(scenario, page, check, 'link')
     }),
@@ -98,14 +94,12 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
   const text = clipboardData?.getData('text/plain') ?? ''
   const isField = target instanceof Element && target.matches('textarea, input:not([type=checkbox], [type=range])')
   if (isField || !hasLink(text)) return
-  await openDecoded(decode(text), text, (scenario, check) => navigateToScenario(scenario, check, 'link'))
+  await openLink(text, (scenario, check) => navigateToScenario(scenario, check, 'link'))
 }
 
-async function openDecoded(
-  decoded: Decoded,
-  text: string,
-  open: (scenario: Scenario, check?: string) => Promise<void>,
-): Promise<void> {
+async function openLink(text: string, open: (scenario: Scenario, check?: string) => Promise<void>): Promise<void> {
+  const decoded = await readWithLab(() => resolveLink(text)).catch(reportLoadError)
+  if (!decoded) return
   if ('scenario' in decoded) return open(decoded.scenario, checkIn(text))
   if (decoded.kept) await open(decoded.kept)
   reportLinkError(decoded.problem)

@@ -1,6 +1,7 @@
 // Scenario files, for scenarios that are too long for a link.
 
 import { toFile } from '../../scenario/file/write.ts'
+import { loadAll } from '../../scenario/labs.ts'
 import { limits } from '../../scenario/limits.ts'
 import { navigateToScenario } from './addressBar.ts'
 import { reportLoadError } from './loadError.ts'
@@ -15,7 +16,9 @@ const refuse = (what: string, hint: string): void =>
 
 /** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
-  const loaded = await import('../../export/reopen.ts').catch(reportLoadError)
+  const loaded = await loadAll('lab')
+    .then(() => import('../../export/reopen.ts'))
+    .catch(reportLoadError)
   if (!loaded) return
   const start = file.slice(0, limits.fileBytes)
   const bytes = await start.arrayBuffer().catch(() => refuse('It cannot be read.', 'Check that it is not a folder.'))

@@ -1,14 +1,28 @@
-// Loads the model and the panels of a lab as one value, for the page.
+// Loads what the page needs to show a scenario of a lab.
 
+import { loadPart, NotLoadedError, relatedLabNames } from '../../scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 
-const files = import.meta.glob<LabPage>('../../labs/**/panels/page.tsx', { import: 'page' })
-
-/** By the name of the lab, which is that of its folder. */
-const pages = Object.fromEntries(Object.entries(files).map(([path, load]) => [path.split('/').at(-3), load]))
-
-/** Rejects if its script cannot be fetched. */
+/** Rejects if a script cannot be fetched. */
 export async function loadPage(lab: string): Promise<LabPage> {
-  const page: LabPage = await pages[lab]()
+  const [page] = await Promise.all([
+    loadPart(lab, 'page'),
+    ...relatedLabNames(lab).map((name) => loadPart(name, 'lab')),
+  ])
   return page.model.realRuns ? { ...page, evidence: await import('../../results/realRun.ts') } : page
+}
+
+/**
+ * Reads input whose lab is known only once a part of it was read. `read` must have no side effects, because it is
+ * repeated after each lab that it lacks. `onLab` learns of such a lab before it is loaded.
+ */
+export async function readWithLab<Result>(read: () => Result, onLab?: (lab: string) => void): Promise<Result> {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof NotLoadedError) || error.part !== 'lab') throw error
+    onLab?.(error.lab)
+    await loadPage(error.lab)
+    return readWithLab(read)
+  }
 }

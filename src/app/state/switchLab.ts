@@ -1,10 +1,12 @@
 // Switches between labs. Each lab keeps its last scenario.
 
-import { labOf } from '../../labs/index.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
+import { labOf } from '../../scenario/labs.ts'
 import { type Scenario, withWorld } from '../../scenario/scenario.ts'
 import { navigateToScenario, withLab } from './addressBar.ts'
 import type { Change } from './edits.ts'
+import { reportLoadError } from './loadError.ts'
+import { loadPage } from './loadPage.ts'
 import { usePanels } from './panels.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
@@ -17,7 +19,8 @@ export async function goToLab(name: string): Promise<void> {
   const { scenario } = appState().draft
   if (scenario.lab === name && usePanels.getState().learn === undefined) return
   lastScenarioByLab.set(scenario.lab, scenarioWithView(appState()))
-  await navigateToScenario(lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0].scenario)
+  if (await loadPage(name).catch(reportLoadError))
+    await navigateToScenario(lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0].scenario)
 }
 
 /** Opens a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */

@@ -2,9 +2,9 @@
 
 import { settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { componentOf } from '../../labs/index.ts'
 import type { Input } from '../../scenario/inputs/input.ts'
 import { parseInput } from '../../scenario/inputs/input.ts'
+import { componentOf } from '../../scenario/labs.ts'
 import type { Parsed } from '../../scenario/parse/bounds.ts'
 import { parseSetting } from '../../scenario/parse/settingValues.ts'
 import type { Scenario } from '../../scenario/scenario.ts'

@@ -2,6 +2,7 @@ import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from
 import type { Lane } from '../../core/lanes/lane.ts'
 import { faultLaneOf } from '../../results/faultLane.ts'
 import { variantName } from '../../results/variantNames.ts'
+import { loadAll } from '../../scenario/labs.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
@@ -28,7 +29,7 @@ import { VariantBand } from './VariantBand.tsx'
 import { registerTimeline } from './zoom.ts'
 import './timelines.css'
 
-const ClusterView = lazy(() => import('../cluster/ClusterView.tsx'))
+const ClusterView = lazy(() => loadAll('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
 
 /** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {

@@ -29,7 +29,7 @@ export const open: Command = {
     const named = positionals.length > 0 ? await readOnlyScenario(positionals, terminal) : undefined
     const hasScenario = named || Object.keys(scenarioOptions).some((name) => name in values)
     const fragment = hasScenario
-      ? `#${fragmentOf(applyOptions(named ?? allPresets[0], values, terminal), terminal)}`
+      ? `#${fragmentOf(applyOptions(named ?? allPresets()[0], values, terminal), terminal)}`
       : ''
     const host = values.host?.replace(/^\[(.*)\]$/, '$1')
     if (host?.trim() === '') throw new UsageError('--host needs an address of this computer, or 0.0.0.0 for all.')

@@ -25,11 +25,11 @@ export const presets: Command = {
 }
 
 function listAsText(): string {
-  return formatColumns(allPresets.map(({ id, scenario, title }) => [id, scenario.lab, title]))
+  return formatColumns(allPresets().map(({ id, scenario, title }) => [id, scenario.lab, title]))
 }
 
 function listAsJson(): string {
-  const rows = allPresets.map(({ id, scenario, title, question }) => ({
+  const rows = allPresets().map(({ id, scenario, title, question }) => ({
     name: id,
     lab: scenario.lab,
     title,

@@ -1,5 +1,7 @@
 // Runs every preset in the app's worker, in the browser that opens this page, and posts the digests back to the server.
 
+import { loadAll } from '../../scenario/labs.ts'
+import '../../labs/forPage.ts'
 import { loadPage } from '../../app/state/loadPage.ts'
 import { planOf } from '../../runs/plan.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
@@ -21,8 +23,9 @@ async function runInWorker(scenario: Scenario, id: number): Promise<number> {
 }
 
 async function allDigests(): Promise<readonly (readonly [id: string, digest: number])[]> {
+  await loadAll('lab')
   const digests: [string, number][] = []
-  for (const [n, { id, scenario }] of allPresets.entries()) digests.push([id, await runInWorker(scenario, n + 1)])
+  for (const [n, { id, scenario }] of allPresets().entries()) digests.push([id, await runInWorker(scenario, n + 1)])
   return digests
 }
 

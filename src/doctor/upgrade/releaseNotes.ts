@@ -1,8 +1,7 @@
 // The release notes of a lab that concern a configuration.
 
 import { listedRelease } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/index.ts'
-import { releaseNotesByLab } from '../../labs/releaseNotes.ts'
+import { labOf, partOf } from '../../scenario/labs.ts'
 import type { Configuration, Setup } from '../check.ts'
 import { isNewer } from './releases.ts'
 
@@ -31,7 +30,7 @@ export function releaseNotesOf(setup: Setup, config: Configuration, to: string):
   const [first, last] = [config.kafka, to].map((kafka) => listedRelease(releases, kafka)?.id ?? kafka)
   return releases.flatMap(({ id, name }) => {
     if (!isNewer(id, first) || isNewer(id, last)) return []
-    const sentences = releaseNotesByLab[setup.lab][id].split(/(?<=\.) /)
+    const sentences = partOf(setup.lab, 'releaseNotes')?.[id].split(/(?<=\.) /) ?? []
     const changes = sentences.filter((sentence) => !NOT_A_CHANGE.test(sentence) && concerns(sentence, config))
     return changes.length > 0 ? `${name}: ${changes.join(' ')}` : []
   })

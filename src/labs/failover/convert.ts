@@ -13,7 +13,7 @@ import { defaultFailover, type Failover, failoverFields } from './scenario/types
 const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 
 /** Undefined if this lab cannot have the scenario's brokers, releases or enabled faults. */
-export function toFailover(from: Scenario): Scenario | undefined {
+export function convert(from: Scenario): Scenario | undefined {
   const { workload: produce, nodes, faults } = from.world
   if (produce.kind !== 'produce') return undefined
   const lacking = [...faults.keys()].filter((index) => !isExpressible(faults[index], from.world))

@@ -2,8 +2,8 @@
 
 import type { Present, Remedy } from '../../results/remedy.ts'
 import { atLeast } from '../../results/remedy.ts'
+import { labOf } from '../../scenario/labs.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { labOf } from '../index.ts'
 
 const MIN_ISR = 'min.insync.replicas'
 

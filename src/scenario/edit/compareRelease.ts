@@ -1,6 +1,6 @@
 import { keyUnderProtocol, PROTOCOL_KEY } from '../../kafka/settings/groupProtocol.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
-import { componentOf } from '../../labs/index.ts'
+import { componentOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { type Scenario, type Variant } from '../scenario.ts'
 import { addVariant, setSetting } from './edit.ts'

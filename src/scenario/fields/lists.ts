@@ -62,7 +62,7 @@ export const pair = <First, Second>(
       fromText(text) {
         const at = text.lastIndexOf(separator)
         return at < 0
-          ? [first.fromText(text)]
+          ? [first.fromText(text), undefined]
           : [first.fromText(text.slice(0, at)), second.fromText(text.slice(at + 1))]
       },
       schema: () => listSchema([schemaOf(first), schemaOf(second)], 2, 2),

@@ -6,10 +6,10 @@ import { matchWord } from '../../core/text/spelling.ts'
 import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import { labs } from '../../labs/index.ts'
 import { faultLabel } from '../faultFields.ts'
 import { messageLabel } from '../faults.ts'
 import type { Lab } from '../lab.ts'
+import { labSummaries } from '../labs.ts'
 import type { Bounds } from '../parse/bounds.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
@@ -28,7 +28,7 @@ const isScalar = (input: unknown): boolean => ['string', 'number', 'boolean'].in
 
 /** What the page calls a lab, a fault or a message. People write what they see. */
 const labelOf = (word: string): string =>
-  labs.find(({ name }) => name === word)?.title ?? messageLabel(faultLabel(word))
+  labSummaries().find(({ name }) => name === word)?.title ?? messageLabel(faultLabel(word))
 
 /** The allowed value that the input spells, or else the input. */
 export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
@@ -150,7 +150,7 @@ export class ForgivingReader extends Reader {
   /** A workload has only one component, so its settings may also be written without it. */
   override settings(input: unknown, path: string, component: Component): Entry[] {
     const given = this.givenSettings(input, path, component)
-    const components = new Set(labs.flatMap(({ workloads }) => Object.values(workloads)))
+    const components = new Set(labSummaries().flatMap(({ workloads }) => Object.values(workloads)))
     return [...given].flatMap(([key, written]): Entry[] => {
       const value = asSimulatedChoice(key, written)
       if (typeof value !== 'string') return [[key, value]]

@@ -4,7 +4,7 @@ import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
 import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
-import { labs } from '../../labs/index.ts'
+import { labSummaries } from '../labs.ts'
 import { childPath, excerpt, formatChoices, sanitizeText } from '../parse/reader.ts'
 
 const MAX_WARNINGS = 100
@@ -39,7 +39,7 @@ function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysR
 }
 
 function describeLabsWith(key: string): string {
-  const titles = labs.flatMap(({ name, title }) => (name in declaredSetting(key).labs ? title : []))
+  const titles = labSummaries().flatMap(({ name, title }) => (name in declaredSetting(key).labs ? title : []))
   return `The ${formatList(titles)} ${titles.length > 1 ? 'labs simulate' : 'lab simulates'} it.`
 }
 

@@ -6,9 +6,9 @@ import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
 import { formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { componentOf, labOf } from '../../labs/index.ts'
 import { setSetting } from '../edit/edit.ts'
 import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
+import { componentOf, labOf } from '../labs.ts'
 import type { Bounds, Parsed } from '../parse/bounds.ts'
 import {
   notInRelease,

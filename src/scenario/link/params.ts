@@ -28,7 +28,6 @@
 
 import { releaseName } from '../../kafka/releases.ts'
 import type { Value } from '../../kafka/settings/types.ts'
-import { labOf } from '../../labs/index.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { firstBrokerField, latencyField, networkFields, overrideFields } from '../declared/world.ts'
 import { faultFieldsOf } from '../faultFields.ts'
@@ -38,6 +37,7 @@ import { putField } from '../fields/field.ts'
 import { putFields, withoutFields } from '../fields/fieldSet.ts'
 import { withDashes } from '../fields/scalars.ts'
 import type { Lab } from '../lab.ts'
+import { labOf } from '../labs.ts'
 import { noClientDefaults, type Scenario, type Variant, type World } from '../scenario.ts'
 import { type PutParam } from './text.ts'
 

@@ -1,7 +1,7 @@
 // Finds links in pasted text, and undoes what mail, chat and address bars do to them. A repair counts only if the
 // checksum matches afterward, or if it gives the name of a preset.
 
-import { allPresets } from '../findPreset.ts'
+import { labWithLink } from '../findPreset.ts'
 import { checksum, percentDecode } from './checksum.ts'
 
 /** Longer text is not searched. */
@@ -100,8 +100,6 @@ function presetLinks(text: string): readonly Found[] {
   const spaced = unescapeOnce(unescapeOnce(others)).replace(GAP, ' ').replace(AMPERSAND, '&')
   return [...spaced.matchAll(PRESET_LINK)].flatMap(({ index, 0: whole, 1: letters, 2: revision }) => {
     const name = letters.replaceAll(' ', '')
-    return allPresets.some(({ link }) => link === name)
-      ? [{ link: `c1.${name}.${revision}`, after: spaced.slice(index + whole.length) }]
-      : []
+    return labWithLink(name) ? [{ link: `c1.${name}.${revision}`, after: spaced.slice(index + whole.length) }] : []
   })
 }

@@ -1,6 +1,5 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
-import { labs } from '../../labs/index.ts'
 import { faultOverrideField } from '../declared/world.ts'
 import { faultFieldsOf, faultKindsWith } from '../faultFields.ts'
 import { type Fault, faultLengthField } from '../faults.ts'
@@ -8,6 +7,7 @@ import type { FieldSet, Place } from '../fields/field.ts'
 import { placeIn, refuse } from '../fields/field.ts'
 import { readFields, storedValues, withoutFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
+import { loadedLabs } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { childPath, formatChoices, type Reader, readIfValid } from './reader.ts'
 
@@ -32,7 +32,7 @@ export function readFaults(
 function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Fault | undefined {
   const place = { reader, path }
   // A file must not lose another lab's field with only a warning.
-  const names = [...new Set([lab, ...labs].flatMap((each) => Object.keys(faultFieldsOf(each)))), 'length']
+  const names = [...new Set([lab, ...loadedLabs()].flatMap((each) => Object.keys(faultFieldsOf(each)))), 'length']
   const given = reader.fields(input, path, names)
   if (!given) return undefined
   const kind = readKind(given.get('kind'), placeIn(place, 'kind'), lab)
@@ -60,7 +60,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
 /** If only other labs have the kind, the problem names them. */
 function readKind(input: unknown, place: Place, lab: Lab): string | undefined {
   const kinds = Object.keys(lab.faults)
-  const owners = labs.filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
+  const owners = loadedLabs().filter(({ faults }) => typeof input === 'string' && Object.hasOwn(faults, input))
   if (owners.length === 0 || kinds.length === 0 || owners.includes(lab))
     return place.reader.oneOf(input, place.path, kinds)
   const others = formatChoices(owners.map(({ name }) => name))

@@ -6,11 +6,11 @@ import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../../labs/index.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { seedField, untilField } from '../declared/world.ts'
 import { readFields } from '../fields/fieldSet.ts'
 import { choice } from '../fields/scalars.ts'
+import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { switchesOf, switchNamed } from '../switches.ts'
@@ -49,7 +49,7 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
   const seed = reader.integer(get('seed'), 'seed', seedField.bounds, 1)
   const kind = workloadKindIn(get('world'), reader)
-  const lab = labOfInput(reader.peek(input, '', 'lab', labNames), kind).name
+  const lab = labOfInput(reader.peek(input, '', 'lab', labNames()), kind).name
   const { world, places } = readWorld(get('world'), 'world', labOf({ lab }), reader)
   const { workload } = world
   const { steps, measures } = labOf({ lab })
@@ -70,13 +70,13 @@ function readUntil(scenario: unknown, until: unknown, reader: Reader): Scenario[
 
 /** The workload kind of an unvalidated world, if it has one. */
 function workloadKindIn(world: unknown, reader: Reader): string | undefined {
-  const kind = reader.peek(reader.peek(world, 'world', 'workload'), 'world.workload', 'kind', workloadKinds)
+  const kind = reader.peek(reader.peek(world, 'world', 'workload'), 'world.workload', 'kind', workloadKinds())
   return typeof kind === 'string' ? kind : undefined
 }
 
 /** Reports a lab that does not exist or does not support the workload. */
 function checkLab(input: unknown, lab: string, kind: string | undefined, reader: Reader): void {
-  const named = reader.oneOf(input, 'lab', labNames)
+  const named = reader.oneOf(input, 'lab', labNames())
   if (named === undefined || named === lab) return
   const workloads = Object.keys(labOf({ lab: named }).workloads)
   reader.add(

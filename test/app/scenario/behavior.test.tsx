@@ -7,8 +7,8 @@ import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
-import { labOf } from '../../../src/labs/index.ts'
 import { addVariant } from '../../../src/scenario/edit/edit.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import type { SwitchName } from '../../../src/scenario/scenario.ts'
 import { setSwitch, switchNamed } from '../../../src/scenario/switches.ts'
 import { muteAt50, producerScenario, send } from '../../support/client/producer.ts'
@@ -29,7 +29,7 @@ const rows = () => screen.getAllByRole('rowheader', { hidden: true })
 const texts = () => rows().map(({ textContent }) => textContent)
 const wordsOf = (name: SwitchName) => {
   const { label } = switchNamed(name)
-  const { help, source } = allSwitchTexts[name]
+  const { help, source } = allSwitchTexts()[name]
   return label + help + source
 }
 

@@ -3,9 +3,9 @@ import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
-import { labOf } from '../../../src/labs/index.ts'
 import { removeVariant, setSetting } from '../../../src/scenario/edit/edit.ts'
 import { allPresets, presetOfLink } from '../../../src/scenario/findPreset.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { worldOf } from '../../../src/scenario/variantWorld.ts'
 import { currentScenario, openLab } from '../../support/page.ts'
@@ -25,7 +25,7 @@ function open(scenario: Scenario): void {
 
 const labels = () => screen.getAllByRole('textbox').map((each) => each.getAttribute('aria-label'))
 
-test.each(allPresets)(
+test.each(allPresets())(
   'the panel of $link shows its inputs, and each field edits only its variants',
   ({ scenario, inputs = [] }) => {
     const { rows } = layOutInputs(scenario)

@@ -13,7 +13,6 @@ import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import { labs } from '../../../src/labs/index.ts'
 import {
   removeFault,
   setKafkaRelease,
@@ -24,12 +23,13 @@ import {
 } from '../../../src/scenario/edit/edit.ts'
 import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/scenario/findPreset.ts'
 import { loadForms } from '../../support/form.tsx'
+import { labs } from '../../support/labs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { presetScenario } from '../../support/run.ts'
 
 beforeAll(loadForms, 60_000)
 
-const presets = allPresets
+const presets = allPresets()
 
 const title = () => screen.getByRole('textbox', { name: 'Title' })
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { tooltipOf } from '../../../src/app/timeline/tooltip.ts'
 import { FAULT } from '../../../src/core/trace/eventKinds.ts'
 import { rowsOfKind } from '../../../src/core/trace/trace.ts'
-import { labOf } from '../../../src/labs/index.ts'
 import { setUntil, setWorld } from '../../../src/scenario/edit/edit.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import { openLab, shown } from '../../support/page.ts'
 
 test('a tooltip counts from the last fault, also late in a long run', () => {

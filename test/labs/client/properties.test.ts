@@ -15,7 +15,6 @@ import {
 } from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
-import { labOf } from '../../../src/labs/index.ts'
 import type { ClientWorld } from '../../../src/models/client/compile/world.ts'
 import { ATTEMPTED } from '../../../src/models/client/trace/callEvents.ts'
 import {
@@ -39,6 +38,7 @@ import {
 import { SLEEP } from '../../../src/models/client/trace/producerEvents.ts'
 import { normalizeFault } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { beginRun, run, runInputsOf } from '../../support/run.ts'

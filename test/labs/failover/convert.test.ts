@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest'
 import { reasonOf } from '../../../src/export/reason.ts'
-import { convertedTo } from '../../../src/labs/conversions.ts'
-import { labs } from '../../../src/labs/index.ts'
 import { referralOf } from '../../../src/results/caveats.ts'
 import { comparedOf } from '../../../src/results/measures.ts'
 import { fromValue } from '../../../src/scenario/file.ts'
+import { partOf } from '../../../src/scenario/labs.ts'
 import { decode } from '../../../src/scenario/link/link.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { command } from '../../support/command.ts'
+import { labs } from '../../support/labs.ts'
 import { runOf } from '../../support/run.ts'
 
 const stop = { kind: 'stop', node: 0, at: 5000 }
@@ -53,7 +53,7 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
 ])('%s', ([, file, expected]) => {
   const run = runOf(read(file))
   const lab = referralOf(run, comparedOf(run))
-  expect(lab ? (convertedTo(lab, run.scenario) ? 'offered' : 'said') : 'nothing').toBe(expected)
+  expect(lab ? (partOf(lab, 'convert')?.(run.scenario) ? 'offered' : 'said') : 'nothing').toBe(expected)
   expect(reasonOf(run, comparedOf(run)).includes('No other broker takes over')).toBe(lab !== undefined)
 })
 
@@ -68,7 +68,7 @@ test('the conversion keeps the brokers, faults, variants and the rate of records
     { name: 'old', kafka: '2.5', config: { acks: 'all' } },
     { kafka: '4.4', config: { 'linger.ms': 20 }, world: { faults: [[2, true]] } },
   ]
-  expect(convertedTo('failover', read(fileWith(world, variants)))).toMatchObject({
+  expect(partOf('failover', 'convert')?.(read(fileWith(world, variants)))).toMatchObject({
     lab: 'failover',
     until: 40_000,
     world: {

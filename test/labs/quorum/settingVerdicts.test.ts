@@ -4,10 +4,10 @@ import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
 import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
-import { labOf } from '../../../src/labs/index.ts'
-import { releaseNotesByLab } from '../../../src/labs/releaseNotes.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import { settingProblem } from '../../../src/scenario/parse/settingValues.ts'
 import { readGolden } from '../../support/golden.ts'
+import { releaseNotesByLab } from '../../support/labParts.ts'
 
 type Recorded = {
   from: string

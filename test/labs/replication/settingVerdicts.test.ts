@@ -3,11 +3,11 @@ import { partitionReleases } from '../../../src/kafka/releases.ts'
 import { topicSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
-import { labOf } from '../../../src/labs/index.ts'
-import { releaseNotesByLab } from '../../../src/labs/releaseNotes.ts'
 import { replicationBehaviorOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
+import { labOf } from '../../../src/scenario/labs.ts'
 import { releaseSwitchValue } from '../../../src/scenario/switches.ts'
 import { readGolden } from '../../support/golden.ts'
+import { releaseNotesByLab } from '../../support/labParts.ts'
 
 type Range = { from: string; to: string; type: string; default: number; min?: number; in?: string[] }
 type Recorded = { from: string; to: string; verdict: string; keys: string[]; shape?: string; unknown?: string[] }

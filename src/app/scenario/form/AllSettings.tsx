@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { labOf } from '../../../labs/index.ts'
 import { setTitle } from '../../../scenario/edit/edit.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import { limits } from '../../../scenario/limits.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
 import { focusRequestedField } from '../../controls/focus.ts'

@@ -1,4 +1,4 @@
-import { labOf } from '../../../labs/index.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import { switchesOf } from '../../../scenario/switches.ts'
 import type { VariantProps } from '../VariantFields.tsx'
 import './behavior.css'
@@ -119,7 +119,7 @@ type LineProps = {
 
 function Line({ name, columns }: LineProps) {
   const { label } = switchNamed(name)
-  const { help, source } = allSwitchTexts[name]
+  const { help, source } = allSwitchTexts()[name]
   return (
     <tr>
       <th scope="row">

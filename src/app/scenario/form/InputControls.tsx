@@ -1,9 +1,9 @@
 // The rows of "All settings" for named inputs.
 
-import { labOf } from '../../../labs/index.ts'
 import { workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
 import { inputsOf } from '../../../scenario/inputs/inputs.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { useAppState } from '../../state/state.ts'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { settingKeysIn } from '../../../kafka/settings/form.ts'
-import { componentOf, labOf } from '../../../labs/index.ts'
+import { componentOf, labOf } from '../../../scenario/labs.ts'
 import './settings.css'
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../../core/problem.ts'

@@ -1,6 +1,6 @@
 import { lazy, type RefObject, useRef, useState } from 'react'
-import { labOf } from '../../../labs/index.ts'
 import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
+import { labOf, loadAll } from '../../../scenario/labs.ts'
 import { limits } from '../../../scenario/limits.ts'
 import { overridableFieldsOf } from '../../../scenario/variantWorld.ts'
 import { FieldError } from '../../controls/Field.tsx'
@@ -15,7 +15,7 @@ import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantPr
 import { overrideChipsOf, suggestedName } from './overrideChips.ts'
 import { VariantWorld } from './VariantWorld.tsx'
 
-const Behavior = lazy(() => import('./Behavior.tsx'))
+const Behavior = lazy(() => loadAll('modeled').then(() => import('./Behavior.tsx')))
 
 /** The variants in the complete form, with their names, releases and overrides. */
 export function VariantForms() {

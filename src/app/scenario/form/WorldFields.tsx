@@ -1,7 +1,7 @@
 // The parts of the "Cluster and network" form that several labs use.
 
-import { labOf } from '../../../labs/index.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import { limits } from '../../../scenario/limits.ts'
 import { type World as WorldData } from '../../../scenario/scenario.ts'
 import { focusField } from '../../controls/focus.ts'

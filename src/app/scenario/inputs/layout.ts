@@ -2,11 +2,11 @@
 
 import { settingKeys, settingKeysIn } from '../../../kafka/settings/form.ts'
 import { DRAFT_KEY, formerNames } from '../../../kafka/settings/settings.ts'
-import { componentOf, labOf } from '../../../labs/index.ts'
 import { basePresetOf } from '../../../scenario/findPreset.ts'
 import type { Input } from '../../../scenario/inputs/input.ts'
 import { changedInputsOf, inputOf, inputsOf } from '../../../scenario/inputs/inputs.ts'
 import { settingInput } from '../../../scenario/inputs/settings.ts'
+import { componentOf, labOf } from '../../../scenario/labs.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 
 /** Changed values get a row of their own until the panel has this many. */

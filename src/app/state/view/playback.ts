@@ -2,6 +2,7 @@
 
 import { STILL } from '../../../cluster/stillCursor.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
+import { loadAll } from '../../../scenario/labs.ts'
 import { reportLoadError } from '../loadError.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
@@ -42,15 +43,17 @@ let advanceAutomatically: Advance | undefined
 /** The cursor waits until the automatic speed is loaded. */
 const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
   if (advanceAutomatically) return advanceAutomatically(state, range, at, elapsed)
-  import('./automaticPace.ts').then(
-    (loaded) => {
-      advanceAutomatically = loaded.advanceAutomatically
-    },
-    (error) => {
-      setAppState({ playing: false })
-      reportLoadError(error)
-    },
-  )
+  loadAll('clusterOf')
+    .then(() => import('./automaticPace.ts'))
+    .then(
+      (loaded) => {
+        advanceAutomatically = loaded.advanceAutomatically
+      },
+      (error) => {
+        setAppState({ playing: false })
+        reportLoadError(error)
+      },
+    )
   return at
 }
 

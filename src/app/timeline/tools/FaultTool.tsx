@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { labOf } from '../../../labs/index.ts'
 import { faultKindsIn } from '../../../scenario/faultFields.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { appState, setAppState, useAppState } from '../../state/state.ts'
 import { visibleLaneGroups } from '../../state/view/visibleLanes.ts'

@@ -1,13 +1,13 @@
 // Connects the timeline's fault layer to the scenario. Faults are drawn as bands, and gestures on them become edits.
 
 import { subjectOf } from '../../../core/trace/trace.ts'
-import { labOf } from '../../../labs/index.ts'
 import { addFault, copyFault, removeFault, updateFault } from '../../../scenario/edit/edit.ts'
 import { firstHealthyNode, placementOfCopy } from '../../../scenario/edit/faultPlacement.ts'
 import { setFaultInAllVariants } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn, faultLabel, faultWordingOf } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { accessibleFaultLabel } from '../../../scenario/faultTexts.ts'
+import { labOf } from '../../../scenario/labs.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../../scenario/variantWorld.ts'
 import { panToCenter } from '../../../timeline/axis/view.ts'

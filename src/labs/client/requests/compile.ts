@@ -8,10 +8,10 @@ import { compileClient } from '../../../models/client/compile/client.ts'
 import { withRandomness } from '../../../models/client/compile/compile.ts'
 import { compileProducer } from '../../../models/client/compile/producer.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
+import { componentOf } from '../../../scenario/labs.ts'
 import { limits } from '../../../scenario/limits.ts'
 import { endOf, type Scenario } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import { componentOf } from '../../index.ts'
 
 /** The run input of a variant. */
 export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientInput =>

@@ -3,9 +3,9 @@
 import type { Component } from '../../../kafka/settings/types.ts'
 import { isClientWorkload, isRequestWorkload } from '../../../models/client/scenario/types.ts'
 import { setView, setWorld } from '../../../scenario/edit/edit.ts'
+import { componentOf } from '../../../scenario/labs.ts'
 import { limits } from '../../../scenario/limits.ts'
 import { type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
-import { componentOf } from '../../index.ts'
 
 const clientLabNames: readonly string[] = ['client', 'requests']
 

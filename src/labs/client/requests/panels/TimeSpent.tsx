@@ -1,4 +1,4 @@
-import { componentOf } from '../../../index.ts'
+import { componentOf } from '../../../../scenario/labs.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
 import { focusField } from '../../../../app/controls/focus.ts'

@@ -153,7 +153,7 @@ async function search(promised: PromiseQuery): Promise<void> {
     requirement: history.requirement,
     statesMax,
   }
-  const task = pool.start('promise', input, { signal, onProgress: (progress) => Object.assign(job, { progress }) })
+  const task = pool.start('replication', input, { signal, onProgress: (progress) => Object.assign(job, { progress }) })
   const job: Job = { promised, task, progress: noProgress }
   jobs.push(job)
   try {

@@ -1,0 +1,7 @@
+import type { LabParts } from '../scenario/labs.ts'
+
+/** The parts of the labs that no first screen needs. */
+export const laterFiles = import.meta.glob<LabParts>([
+  './**/{doctor.ts,releaseNotes.ts,thingsToTry.ts,Modeled.tsx}',
+  './*/{cluster,convert}.ts',
+])

@@ -1,0 +1,13 @@
+// The search for a broken guarantee, as a job of the pool.
+
+import type { PromiseInput, PromiseResult } from './promises/promise.ts'
+import { checkPromise } from './promises/promise.ts'
+import type { CheckProgress } from './promises/search.ts'
+
+declare module '../../worker/jobs.ts' {
+  interface LabJobs {
+    readonly replication: { input: PromiseInput; progress: CheckProgress; result: PromiseResult }
+  }
+}
+
+export const job = checkPromise

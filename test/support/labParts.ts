@@ -1,0 +1,10 @@
+// Unit tests have the parts of all labs from the start, except their panels.
+
+import { allOf, loadAll, partOf } from '../../src/scenario/labs.ts'
+import { labs } from './labs.ts'
+
+await loadAll('model', 'engine', 'clusterOf', 'doctor', 'releaseNotes', 'convert', 'thingsToTry')
+
+export const doctors = allOf('doctor')
+export const thingsToTry = Object.assign({}, ...allOf('thingsToTry'))
+export const releaseNotesByLab = Object.fromEntries(labs.map(({ name }) => [name, partOf(name, 'releaseNotes')]))
