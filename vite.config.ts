@@ -2,8 +2,10 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import react from '@vitejs/plugin-react'
-import { normalizePath, type Plugin, type Rolldown } from 'vite'
+import { normalizePath, type Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { firstScreenScripts } from './scripts/chunks/firstScreen.ts'
+import { workerInPageBuild } from './scripts/chunks/worker.ts'
 import { htmlFileManifest } from './scripts/htmlFile/plugin.ts'
 import { offline } from './scripts/offline/plugin.ts'
 
@@ -52,14 +54,6 @@ const engine = (): Plugin => ({
   config: () => ({ define: { 'import.meta.env.ENGINE': JSON.stringify(engineName()) } }),
 })
 
-const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
-
-/** `page-quorum` for a lab, so that a failed download names what is missing. */
-function chunkName({ facadeModuleId }: Rolldown.PreRenderedChunk): string {
-  const lab = /(\w+)\/panels\/page\.tsx$/.exec(inSource(facadeModuleId ?? ''))?.[1]
-  return `assets/[name]${lab ? `-${lab}` : ''}-[hash].js`
-}
-
 /** Makes V8 compile a script in the background during its download, instead of on the main thread at each first call. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad'
 
@@ -99,38 +93,24 @@ const UNLOADING_TEST = 'test/worker/loadEngine.test.ts'
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine(), compileHintFirst(), htmlFileManifest(), offline(), bindImportsOnce()],
+  plugins: [
+    react(),
+    workerInPageBuild(),
+    policy(),
+    engine(),
+    compileHintFirst(),
+    htmlFileManifest(),
+    offline(),
+    bindImportsOnce(),
+  ],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
-  worker: {
-    format: 'es',
-    rolldownOptions: {
-      output: {
-        entryFileNames: 'assets/worker-[hash].js',
-        // V8 folds a `const` into the code that uses it, but reads a `var` each time.
-        topLevelVar: false,
-        // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
-        codeSplitting: {
-          groups: [
-            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'entry/worker.ts' },
-            // Each of these would be a script of a few hundred bytes.
-            {
-              name: 'shared',
-              test: (id) =>
-                /^core\/.*(arrays|columns|engine|javaHashMap|groupBy|fnv|memoize|grammar|randomSource|laneBuilder|measure)\.ts$/.test(
-                  inSource(id),
-                ),
-            },
-          ],
-        },
-      },
-    },
-  },
+  worker: { format: 'es' },
   build: {
     target: 'es2022',
     license: { fileName: 'licenses.txt' },
-    // Only a lab's scripts are preloaded. The lists for all dialogs would add to the first screen.
-    modulePreload: { polyfill: false, resolveDependencies: (file, all) => (file.includes('page-') ? all : []) },
+    // Only the scripts of first screens are preloaded. The lists for all dialogs would add to the first screen.
+    modulePreload: { polyfill: false, resolveDependencies: (file, all) => (/(index|page)-/.test(file) ? all : []) },
     // The size has its own check: test/browser/loading.spec.ts.
     chunkSizeWarningLimit: 800,
     rolldownOptions: {
@@ -139,20 +119,10 @@ export default defineConfig({
       treeshake: { manualPureFunctions: ['bisector', 'shuffler', 'Blur2'] },
       checks: { pluginTimings: false },
       output: {
-        entryFileNames: 'assets/index-[hash].js',
-        chunkFileNames: chunkName,
         postBanner: COMPILE_HINT,
-        // One script for all that the first screen needs of shared code: it compresses better.
-        codeSplitting: {
-          groups: [
-            { name: 'page', tags: ['$initial'] },
-            // Each of these would be a script of a few hundred bytes.
-            {
-              name: 'shared',
-              test: /\/(settings\/effective|src\/results\/result|src\/scenario\/faultRemarks|keepalive)\.ts$/,
-            },
-          ],
-        },
+        // V8 folds a `const` into the code that uses it, but reads a `var` each time.
+        topLevelVar: false,
+        codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: firstScreenScripts() }] },
       },
     },
   },

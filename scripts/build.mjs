@@ -17,8 +17,7 @@ async function build(config) {
 
 /** Builds the page into dist/. */
 export async function buildPage() {
-  if (isCurrent('dist/index.html', 'public', 'index.html', 'vite.config.ts', 'scripts/offline', 'scripts/htmlFile'))
-    return
+  if (isCurrent('dist/index.html', 'public', 'index.html', 'vite.config.ts', 'scripts')) return
   console.error('Building the page ...')
   await build({})
 }

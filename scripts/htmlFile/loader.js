@@ -7,31 +7,36 @@
 const blobUrl = (text) => URL.createObjectURL(new Blob([text], { type: 'text/javascript' }))
 
 /**
- * For workers, where WebKit imports no blob. It contains the URLs of the module's imports, so it is too long for the page.
+ * For workers, where WebKit imports no blob.
  * @type {(text: string) => string}
  */
 const dataUrl = (text) => `data:text/javascript;charset=utf-8,${text.replace(/[%#?"\\\s]/g, encodeURIComponent)}`
 
+const STATIC_IMPORT = /\bimport ?(?:(\{[^}]*\}) ?from ?)?["'`]\.\/([\w.-]+\.js)["'`]/g
+
 /**
- * Returns a function that imports a module of the build. Modules must not import each other in a cycle.
+ * Returns a function that imports a module of the build. Its imports are loaded first and become constants, because a
+ * data URL cannot hold the URLs of all of them. So modules must not import each other in a cycle, or change an export.
  * @param {Assets} assets
  * @param {(text: string) => string} scriptUrl
  * @returns {(name: string) => Promise<unknown>}
  */
 function importerOf(assets, scriptUrl) {
-  const urls = new Map()
-  const urlOf = (name) => {
-    if (!urls.has(name)) urls.set(name, scriptUrl(link(assets[name])))
-    return urls.get(name)
+  const started = new Map()
+  globalThis.loadedAssets = {}
+  const load = async (name) => {
+    for (const [, , other] of assets[name].matchAll(STATIC_IMPORT)) await globalThis.importAsset(other)
+    globalThis.loadedAssets[name] = await import(scriptUrl(link(assets[name])))
+    return globalThis.loadedAssets[name]
   }
   const link = (code) =>
     code
-      .replace(/\b(from|import) ?["'`]\.\/([\w.-]+\.js)["'`]/g, (_, keyword, name) => `${keyword}"${urlOf(name)}"`)
+      .replace(STATIC_IMPORT, (_, names = '{}', name) => `const${names.replaceAll(' as ', ':')}=loadedAssets["${name}"]`)
       .replace(/\bimport\(["'`]\.\/([\w.-]+\.js)["'`]\)/g, 'importAsset("$1")')
       // Vite passes these files to its preloader, which would request them.
       .replace(/__vite__mapDeps\(\[[\d,]*\]\)/g, '(addStyles($&),[])')
       .replaceAll('import.meta.url', '"file:///"')
-  globalThis.importAsset = async (name) => import(urlOf(name))
+  globalThis.importAsset = (name) => started.get(name) ?? started.set(name, load(name)).get(name)
   return globalThis.importAsset
 }
 

@@ -10,13 +10,13 @@ export const htmlFileManifest = (): Plugin => ({
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
+      const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+      const [entry] = chunks.filter(({ isEntry, name }) => isEntry && name === 'index')
+      const first = chunks.filter((chunk) => chunk === entry || entry.imports.includes(chunk.fileName))
+      const styles = first.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
       const manifest: Manifest = {
         loader: readFileSync(join(import.meta.dirname, 'loader.js'), 'utf8'),
-        start: Object.values(bundle)
-          .flatMap((file) =>
-            file.type === 'chunk' && file.isEntry ? [file.fileName, ...(file.viteMetadata?.importedCss ?? [])] : [],
-          )
-          .map((path) => basename(path)),
+        start: [entry.fileName, ...styles].map((path) => basename(path)),
         assets: Object.keys(bundle)
           .filter((path) => path.startsWith('assets/'))
           .map((path) => basename(path)),

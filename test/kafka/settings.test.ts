@@ -7,10 +7,10 @@ import {
   settingKeys,
   settingKeysIn,
   settingsOf,
-  settingText,
 } from '../../src/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/kafka/settings/recorded.ts'
 import { defaultOf, settingOf } from '../../src/kafka/settings/settings.ts'
+import { settingText } from '../../src/kafka/settings/texts.ts'
 import { components } from '../../src/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
 

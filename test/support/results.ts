@@ -2,17 +2,17 @@
 
 import { expect } from 'vitest'
 import { analysisOf } from '../../src/analysis/analyze.ts'
+import { testTable } from '../../src/analysis/testTable.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/core/text/richText.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
 import { reasonOf } from '../../src/export/reason.ts'
-import type { Analysis } from '../../src/results/analysis.ts'
 import { detailsOf } from '../../src/results/details.ts'
 import { headlineOf, headlineText } from '../../src/results/headline.ts'
 import { chooseCompared, comparedOf, measuresBySeverity, shortResultsOf } from '../../src/results/measures.ts'
 import type { Compared } from '../../src/results/result.ts'
 import type { Run } from '../../src/results/run.ts'
-import { perform, runScenario, runTrialsHere } from '../../src/results/runScenario.ts'
+import { perform, runScenario } from '../../src/results/runScenario.ts'
 import { initialEvent } from '../../src/results/view.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { variantAlone } from '../../src/trials/tester.ts'
@@ -34,13 +34,7 @@ export const testedReason = (run: Run, compared = chooseCompared(run)) => reason
 
 /** The run with its analysis, but without the advice. */
 export function withTable(run: Run, compared: Compared = chooseCompared(run)): Run {
-  let analysis: Analysis | undefined
-  const experiment = analysisOf(run, compared, (found) => {
-    if (found.tested) analysis = found
-  })
-  let step = experiment.next([])
-  while (!step.done && !analysis) step = experiment.next(runTrialsHere(step.value))
-  return { ...run, analysis }
+  return { ...run, analysis: perform(testTable(run, compared)).table }
 }
 
 /** The headline of a scenario and its reason, as plain text. */

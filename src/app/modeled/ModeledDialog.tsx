@@ -1,7 +1,8 @@
 import { type ReactNode, useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
-import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
+import { settingKeys } from '../../kafka/settings/form.ts'
+import { settingTexts } from '../../kafka/settings/texts.ts'
 import type { Lab } from '../../scenario/lab.ts'
 import { allOf } from '../../scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
@@ -79,7 +80,7 @@ function SettingFacts() {
   return (
     <dl>
       {settingKeys.map((key) => {
-        const text = declaredSetting(key)
+        const text = settingTexts[key]
         return (
           <Fact
             key={key}

@@ -1,12 +1,11 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it.
 
 import { create } from 'zustand'
-
-import { analysisOf } from '../../analysis/analyze.ts'
+import { testTable } from '../../analysis/testTable.ts'
 import { errorMessage } from '../../core/errorMessage.ts'
 import type { Analysis } from '../../results/analysis.ts'
 import type { Compared } from '../../results/result.ts'
-import type { Experiment } from '../../runs/trial.ts'
+import type { Experiment, Trial, TrialResult } from '../../runs/trial.ts'
 import { performWith } from '../../runs/trial.ts'
 import { pool } from '../../worker/pagePool.ts'
 import { comparedIn } from './results.ts'
@@ -59,15 +58,18 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promi
   if (signal.aborted) return
   const start = performance.now()
   let runs = 0
+  const runTrials = (trials: readonly Trial[]): Promise<readonly TrialResult[]> => {
+    if (performance.now() - start > QUICK_MS) useRunCount.setState(runs)
+    runs += trials.length
+    return pool.runTrials(trials, signal)
+  }
+  const show = (analysis: Analysis): void => useAnalysis.setState({ analysis })
   try {
-    const analysis = await performWith(
-      analysisOf(run, compared, (first) => useAnalysis.setState({ analysis: first })),
-      (trials) => {
-        if (performance.now() - start > QUICK_MS) useRunCount.setState(runs)
-        runs += trials.length
-        return pool.runTrials(trials, signal)
-      },
-    )
+    const tested = await performWith(testTable(run, compared, show), runTrials)
+    show(tested.table)
+    const { withAdvice } = await import('../../analysis/analyze.ts')
+    signal.throwIfAborted()
+    const analysis = await performWith(withAdvice(run, tested), runTrials)
     useAnalysis.setState({ analysis, isTesting: false })
   } catch (error) {
     if (!signal.aborted) useAnalysis.setState({ isTesting: false, error: errorMessage(error) })

@@ -6,7 +6,7 @@ import { callSettings } from './declared/call.ts'
 import { clientSettings } from './declared/client.ts'
 import { controllerSettings } from './declared/controller.ts'
 import { groupSettings } from './declared/group.ts'
-import type { Setting, Settings, SettingText } from './declared/setting.ts'
+import type { Setting, Settings } from './declared/setting.ts'
 import { topicSettings } from './declared/topic.ts'
 import { DRAFT_KEY, releasesWith, type SettingRow, settingOf } from './settings.ts'
 import type { Component } from './types.ts'
@@ -32,10 +32,6 @@ export function declaredSetting(key: string): Setting {
 /** The keys of the settings that a lab simulates. */
 export const settingKeysIn = ({ lab }: { readonly lab: string }): readonly string[] =>
   settingKeys.filter((key) => lab in declared[key].labs)
-
-/** The texts of a declared setting. A component's own texts take precedence. */
-export const settingText = (key: string, component: Component): SettingText =>
-  declaredSetting(key).textsIn?.[component] ?? declaredSetting(key)
 
 /**
  * Setting these explicitly has an effect, even with the default value. Other settings follow them (X1), or Kafka

@@ -25,7 +25,7 @@ export type InputOptions = {
   /** A word or two after the label, such as `one way`. */
   readonly note?: string
   /** One or two sentences. */
-  readonly help: string
+  readonly help?: string
   /** A list of changed values leaves it out, because another input or the scenario's description states it. */
   readonly isImplied?: true
   /** It is a property of the network or the workload that can cause a result, so an analysis varies it. */
@@ -106,7 +106,7 @@ export const declareField = <Value, Default = never>(
   type: Pick<Field<Value>, 'read' | 'schema'> & FieldOptions<Value>,
   options: FieldOptions<Value, Default> = {},
 ): Declared<Value, Default> =>
-  ({ help: '', toText: String, fromText: String, isRequired: 'default' in options, ...type, ...options }) as never
+  ({ toText: String, fromText: String, isRequired: 'default' in options, ...type, ...options }) as never
 
 /** A field without a default. If it is invalid, so is its object. */
 export const required = <Of extends Field>(field: Of): Of & { readonly isRequired: true } => ({

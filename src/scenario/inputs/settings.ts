@@ -1,7 +1,7 @@
 // The inputs for Kafka settings.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
-import { declaredSetting, settingText } from '../../kafka/settings/form.ts'
+import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
 import { formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
@@ -50,7 +50,6 @@ export function settingInput(
   return {
     id: key,
     label,
-    help: settingText(key, component).help,
     ...(note && { note }),
     ...(slider && { range: slider }),
     ...(rows.some(hasWords)

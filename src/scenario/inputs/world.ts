@@ -67,7 +67,7 @@ export const networkInput = (id: 'service' | 'selectOvershootMs'): Input =>
   })
 
 function sysctlInput(sysctl: Sysctl): Input {
-  const { label = '', help, bounds } = sysctlFields[sysctl]
+  const { label = '', bounds } = sysctlFields[sysctl]
   const { path, ...access } = overridable(
     'kernel',
     (kernel) => ('release' in kernel && hasSysctl(kernel.release, sysctl) ? sysctlsOf(kernel)[sysctl] : undefined),
@@ -78,7 +78,6 @@ function sysctlInput(sysctl: Sysctl): Input {
     label,
     note: 'Linux',
     isFactor: true,
-    help,
     bounds,
     ...access,
     keyIn: () => sysctlNames[sysctl],

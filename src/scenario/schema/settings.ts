@@ -1,7 +1,8 @@
 // The schema of Kafka settings. It allows what any supported release allows.
 
-import { settingKeys, settingText } from '../../kafka/settings/form.ts'
+import { settingKeys } from '../../kafka/settings/form.ts'
 import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
+import { settingText } from '../../kafka/settings/texts.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import type { Schema } from '../fields/field.ts'
 import { definition, described, objectSchema } from '../fields/jsonSchema.ts'

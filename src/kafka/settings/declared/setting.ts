@@ -1,17 +1,7 @@
-// The declaration of a simulated setting. Its defaults and ranges per release are recorded from Kafka (recorded.ts).
+// The declaration of a simulated setting. Its defaults and ranges per release are recorded from Kafka (recorded.ts),
+// and texts.ts describes it.
 
-import type { Component } from '../types.ts'
-
-export type SettingText = {
-  /** What it does, in one or two sentences. */
-  readonly help: string
-  /** Where Kafka defines it. */
-  readonly source: string
-  /** What the simulation leaves out. */
-  readonly leavesOut?: string
-}
-
-export type Setting = SettingText & {
+export type Setting = {
   /** Its name in the scenario panel and in the names of variants. */
   readonly label: string
   /** The labs that simulate it. In the settings table, an advanced setting is collapsed until it is set. */
@@ -23,10 +13,6 @@ export type Setting = SettingText & {
   readonly slider?: readonly [from: number, to: number]
   /** Whether going from one value to another gives up a delivery guarantee, which advice never does. */
   weakens?(from: string, to: string): boolean
-  /** How it is simulated. */
-  readonly modeled: string
-  /** The texts for components in which it means something else. */
-  readonly textsIn?: { readonly [component in Component]?: SettingText }
 }
 
 /** By key. Links and files list settings in this order, so add a new one at the end. */

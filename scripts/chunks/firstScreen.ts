@@ -1,0 +1,62 @@
+// Puts the modules of the first screens into few scripts, which compress better than many. Modules share a script if
+// the same labs need them in the same threads. A module's imports have at least its users, so there are no cycles.
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { normalizePath } from 'vite'
+import { labFolders, partFiles } from '../../src/labs/index.ts'
+import { WORKER_ENTRY } from './worker.ts'
+
+type Modules = { getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null }
+
+const PAGE_ENTRY = join(import.meta.dirname, '../../src/main.tsx')
+
+const fileOf = (lab: string, file: string): string =>
+  join(import.meta.dirname, '../../src/labs', `${labFolders.get(lab)}/${file}`)
+
+/** The index of D3 imports all its packages. A first screen uses only d3-array. */
+const UNUSED_D3 = /node_modules\/d3-(?!array)/
+
+/** A module that this many labs need counts as needed by all. */
+const MOST_LABS = 4
+
+/** The files, and all that they import statically. */
+function importsOf(modules: Modules, ...files: string[]): Set<string> {
+  const found = new Set(files.map(normalizePath))
+  for (const id of found)
+    for (const imported of modules.getModuleInfo(id)?.importedIds ?? [])
+      if (!UNUSED_D3.test(imported)) found.add(imported)
+  return found
+}
+
+function scriptNames(modules: Modules): Map<string, string> {
+  const start = importsOf(modules, PAGE_ENTRY)
+  const screens = [...labFolders.keys()].map((lab) => {
+    const { sibling = lab } = JSON.parse(readFileSync(fileOf(lab, 'summary.json'), 'utf8'))
+    const own = [fileOf(lab, partFiles.page), fileOf(lab, partFiles.lab), fileOf(sibling, partFiles.lab)]
+    return {
+      lab,
+      page: importsOf(modules, PAGE_ENTRY, ...own),
+      worker: importsOf(modules, WORKER_ENTRY, fileOf(lab, partFiles.engine)),
+    }
+  })
+  const all = new Set(screens.flatMap(({ page, worker }) => [...page, ...worker]))
+  // WebKit runs a worker's entry a second time if a later script imports from it. So the entries stay alone.
+  for (const entry of [PAGE_ENTRY, WORKER_ENTRY]) all.delete(normalizePath(entry))
+  const nameOf = (id: string): string => {
+    const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
+    const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), users.some(({ worker }) => worker.has(id))]
+    const labs = start.has(id) ? 'start' : users.length >= MOST_LABS ? 'all' : users.map(({ lab }) => lab).join('-')
+    return `${inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'}-${labs}`
+  }
+  return new Map([...all].map((id) => [id, nameOf(id)]))
+}
+
+/** Returns the function that names the script of a module, such as `page-quorum`. Other modules get no name. */
+export function firstScreenScripts(): (id: string, modules: Modules) => string | undefined {
+  let names: Map<string, string> | undefined
+  return (id, modules) => {
+    names ??= scriptNames(modules)
+    return names.get(id)
+  }
+}
