@@ -57,7 +57,7 @@ function entry(recording) {
       `note: ${notes.indexOf(notesOf(recording))}`,
       ...ledBy(recording),
     )
-  return `  {\n${lines.map((line) => `    ${line},\n`).join('')}  },\n`
+  return `  { ${lines.join(', ')} },\n`
 }
 
 /** Matches the formatter's output: one line if it fits. */
@@ -74,6 +74,7 @@ export const realNotes: readonly string[] = [
 ${notes.map(sentence).join('')}]
 
 /** Schedules that were run on real brokers. */
+// biome-ignore format: a run is one line.
 export const realRuns: readonly RealRun[] = [
 ${played.map(entry).join('')}]
 `,

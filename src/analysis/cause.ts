@@ -18,7 +18,7 @@ import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, Search, SMALL_GAIN } from './search.ts'
 import type { Subject } from './subject.ts'
 
-export type Finding = {
+export type CauseFinding = {
   readonly cause: Cause
   /** The effect that the cause is named after. Absent if the cause is a fault that does not end. */
   readonly main: Effect | undefined
@@ -96,7 +96,7 @@ export class CauseFinder {
   }
 
   /** Tests the other inputs too. `samples` are those of `Search`. */
-  *finish(samples: readonly Sample[]): Experiment<Finding> {
+  *finish(samples: readonly Sample[]): Experiment<CauseFinding> {
     if (this.isFine()) return this.conclude()
     const { search, enough, reading } = this
     const { described, proposed, settings, inputs, scaled, reset, shortened } = this.candidates
@@ -201,7 +201,7 @@ export class CauseFinder {
     )
   }
 
-  private conclude(): Finding {
+  private conclude(): CauseFinding {
     const { subject, search, faults } = this
     const effects = [...search.effects]
     const common = { faults, effects, keys: this.candidates.keys, isComplete: this.tester.skipped === 0 }
@@ -245,7 +245,7 @@ export function delaysFailure({ base, measure }: Subject, { changes, gain, after
  * Makes one of the settings `ids` the cause, if it explains the result about as well. With `isProven`, other runs have
  * shown that it avoids the result, so it also replaces a setting that only helps if it is changed a lot.
  */
-export function preferring(finding: Finding, ids: readonly string[], isProven: boolean): Finding {
+export function preferring(finding: CauseFinding, ids: readonly string[], isProven: boolean): CauseFinding {
   const { cause, main, effects } = finding
   const toMatch = cause.kind === 'input' ? 0 : (main?.gain ?? 0) / 2
   const least = isProven && main?.isFar && main.gain < FULL_GAIN ? 0 : Math.max(LARGE_GAIN, toMatch)

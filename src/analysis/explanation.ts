@@ -14,7 +14,7 @@ import type { Scenario, SwitchName } from '../scenario/scenario.ts'
 import { switchNamed } from '../scenario/switches.ts'
 import { faultsOf } from '../trials/faults.ts'
 import { formatScope } from '../trials/requirement.ts'
-import type { Finding } from './cause.ts'
+import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
 import { idInForce, isLimit } from './changes.ts'
@@ -24,7 +24,7 @@ import type { Subject } from './subject.ts'
 
 const MAX_WORDS = 25
 
-export function explanationOf(model: LabModel, subject: Subject, finding: Finding): Explanation {
+export function explanationOf(model: LabModel, subject: Subject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
   const { cause, main, limit, faults, behavior } = finding
   const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
@@ -78,7 +78,7 @@ export function explanationOf(model: LabModel, subject: Subject, finding: Findin
 }
 
 /** Undefined if there is nothing to explain. */
-function nameNoCause({ scenario, base, measure, isLonger }: Subject, { isComplete }: Finding): string | undefined {
+function nameNoCause({ scenario, base, measure, isLonger }: Subject, { isComplete }: CauseFinding): string | undefined {
   if (!isBad(base.readings[measure])) return isLonger ? 'the end of the run' : undefined
   if (labOf(scenario).steps) return 'the schedule, not a setting'
   return isComplete ? 'no tested input' : 'no input that the budget allowed to test'
@@ -119,7 +119,10 @@ const formatSetTime = (scenario: Scenario, ms: number): string =>
   ms < 1000 || (isExactIn(scenario) && ms < 10_000) ? formatMillis(ms) : `${ms / 1000} s`
 
 /** What the runs show not to help. */
-function conclusionOf(subject: Subject, { cause, main, effects, faults, isComplete }: Finding): string | undefined {
+function conclusionOf(
+  subject: Subject,
+  { cause, main, effects, faults, isComplete }: CauseFinding,
+): string | undefined {
   const { scenario, isTime, isCutOff } = subject
   if (cause.kind === 'none') return undefined
   if (faults.length === 0) return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined

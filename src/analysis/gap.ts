@@ -16,11 +16,11 @@ import { faultsOf } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import { defaultValues, factorsOf } from './changes.ts'
 import { median, readingGain } from './gain.ts'
-import type { Sample, Tally } from './samples.ts'
+import type { Sample, WinCount } from './samples.ts'
 import { isWide, pairsOf, spreadOf, tallyOf, variationIn } from './samples.ts'
 
 /** A setting, a switch or a part of the world in which 2 variants differ. */
-export type Difference = {
+export type GapDifference = {
   readonly id: string
   readonly kind: 'setting' | 'switch' | 'world'
   readonly label: string
@@ -37,11 +37,11 @@ export type Gap = {
   readonly measure: string
   /** 0 or 1: the variant with the worse result in the shown runs. */
   readonly worse: number
-  readonly tally: Tally
+  readonly tally: WinCount
   /** `chance`: other seeds reverse it. `sometimes`: with many seeds there is no difference. */
   readonly holds: 'always' | 'sometimes' | 'chance'
   /** The difference that explains it, or those that only explain it together. Empty if none was found. */
-  readonly differences: readonly Difference[]
+  readonly differences: readonly GapDifference[]
 }
 
 export type Side = { readonly scenario: Scenario; readonly samples: readonly Sample[] }
@@ -72,7 +72,7 @@ export function* explainGap(
   id: string,
   tester: Tester,
   proposed: readonly string[],
-): Experiment<readonly Difference[]> {
+): Experiment<readonly GapDifference[]> {
   const all = differencesOf(sides[0].scenario, sides[1].scenario)
   if (all.length === 1 && sides[0].scenario.variants[0].kafka === sides[1].scenario.variants[0].kafka) return all
   const pairs = pairsOf(sides[0].samples, sides[1].samples).filter(
@@ -84,7 +84,7 @@ export function* explainGap(
     sides.some(({ samples }) => isWide(samples, id)) && ofA && ofB && ofA.min <= ofB.max && ofB.min <= ofA.max
 
   /** How much of the gap each set closes in the variant `to`, on average over the first `count` seeds. */
-  function* closedBy(sets: readonly (readonly Difference[])[], to: number, count = 1): Experiment<number[]> {
+  function* closedBy(sets: readonly (readonly GapDifference[])[], to: number, count = 1): Experiment<number[]> {
     const used = pairs.slice(0, count)
     const cases = sets.flatMap((set) => {
       const scenario = set.reduce((before, { carry }) => carry(before, 1 - to), sides[to].scenario)
@@ -147,14 +147,14 @@ function distanceOf(a: Reading | undefined, b: Reading | undefined, scale: numbe
 }
 
 /** Both scenarios have 1 variant. Settings come first, including those whose default differs. */
-function differencesOf(a: Scenario, b: Scenario): Difference[] {
+function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
   const both = [a, b]
   const inputs = [
     ...factorsOf(b),
     ...factorsOf(a).filter((input) => input.get(b, 0) === undefined),
     ...inputsOf(b).filter(({ id }) => ['kernel', 'jitter', 'seed'].includes(id)),
   ]
-  const ofInputs = inputs.flatMap((input): Difference[] => {
+  const ofInputs = inputs.flatMap((input): GapDifference[] => {
     // A release that lacks a setting behaves about as its default does.
     const usual = both.flatMap((each) => (input.get(each, 0) === undefined ? [] : defaultValues(each, input))).at(0)
     const values = both.map((each) => input.get(each, 0) ?? usual)
@@ -172,7 +172,7 @@ function differencesOf(a: Scenario, b: Scenario): Difference[] {
       },
     ]
   })
-  const ofSwitches = switchesOf(a, a.variants[0].kafka).flatMap((name): Difference[] => {
+  const ofSwitches = switchesOf(a, a.variants[0].kafka).flatMap((name): GapDifference[] => {
     const values = both.map(({ variants }) => switchValue(variants[0], name))
     if (values[0] === values[1] || values.includes(undefined)) return []
     return [
@@ -186,7 +186,7 @@ function differencesOf(a: Scenario, b: Scenario): Difference[] {
       },
     ]
   })
-  const ofFaults: Difference = {
+  const ofFaults: GapDifference = {
     id: 'faults',
     kind: 'world',
     label: 'faults',

@@ -14,7 +14,7 @@ import type { Scenario, SwitchName } from '../scenario/scenario.ts'
 import { releaseSwitchValue, setSwitch, switchesOf, switchValue } from '../scenario/switches.ts'
 import type { Tester } from '../trials/tester.ts'
 import { gainOf } from './gain.ts'
-import type { Difference } from './gap.ts'
+import type { GapDifference } from './gap.ts'
 import { FULL_GAIN } from './search.ts'
 import type { Subject } from './subject.ts'
 
@@ -29,7 +29,7 @@ export function releaseNoteOf(
   { scenario, model }: Run,
   { index: variant, ...subject }: Subject,
   other: number,
-  differences: readonly Difference[],
+  differences: readonly GapDifference[],
   keys: readonly string[],
 ): RichTextParts[] {
   const [older, newer] = [other, variant].map((each) => scenario.variants[each].kafka)

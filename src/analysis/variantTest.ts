@@ -6,7 +6,7 @@ import type { Run } from '../results/run.ts'
 import type { Experiment } from '../runs/trial.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
 import { Tester } from '../trials/tester.ts'
-import type { Finding } from './cause.ts'
+import type { CauseFinding } from './cause.ts'
 import { CauseFinder, preferring } from './cause.ts'
 import { explanationOf } from './explanation.ts'
 import type { Gap } from './gap.ts'
@@ -26,7 +26,7 @@ export class VariantTest {
   samples: readonly Sample[]
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
   /** By the id of the measure that was searched. */
-  private readonly findings = new Map<string, Finding>()
+  private readonly findings = new Map<string, CauseFinding>()
   private readonly cases: Cases
 
   /** `subjects` are by the id of the measure in the table. */
@@ -81,7 +81,7 @@ export class VariantTest {
     const ofGap = gap?.differences.map(({ id }) => id) ?? []
     const ofMain = this.findings.get(this.subject.measure)?.cause.inputs.slice(0, 1) ?? []
     const all = [...this.subjects].map(([id, subject]) => {
-      const found = this.findings.get(subject.measure) as Finding
+      const found = this.findings.get(subject.measure) as CauseFinding
       // The workload is not named for a problem that follows from the main one.
       const ids = found.cause.kind === 'input' ? [...ofGap, ...ofMain] : ofGap
       return [id, explanationOf(this.run.model, subject, preferring(found, ids, isWorse && gap?.measure === id))]

@@ -7,7 +7,7 @@ import type { Palette } from '../svg/palette.ts'
 import type { Rect, Shape } from '../svg/shapes.ts'
 import { path, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
-import type { Axis } from '../sweep/axis.ts'
+import type { SweepAxis } from '../sweep/axis.ts'
 import { formatPosition } from '../sweep/axis.ts'
 import type { Span } from '../sweep/findRanges.ts'
 
@@ -40,7 +40,7 @@ export const plotOf = ({ width }: Look, top: number, height: number): Rect => ({
 })
 
 /** Whether each value has a place of its own, with no line between them. */
-export const isShort = ({ list, from, to }: Axis): boolean => list !== undefined || to - from < 12
+export const isShort = ({ list, from, to }: SweepAxis): boolean => list !== undefined || to - from < 12
 
 /** Leaves half of `step` at both ends, so that the first and the last value have room too. */
 export const scaleOf = ({ from, to }: Span, step: number, start: number, end: number): Scale =>
@@ -63,7 +63,7 @@ export function numberTicks({ from, to }: Span, count: number, isTime: boolean):
   ])
 }
 
-export function ticksOf(axis: Axis, count: number): [at: number, label: string][] {
+export function ticksOf(axis: SweepAxis, count: number): [at: number, label: string][] {
   return axis.list?.map((label, at) => [at, label]) ?? numberTicks(axis, count, axis.input.bounds?.unit === 'ms')
 }
 
@@ -126,7 +126,7 @@ export function labelRow(
 }
 
 /** The ticks and the name of the first axis, and a dashed line with its value at each end of a safe range. */
-export function horizontalAxis(axis: Axis, safe: readonly Span[], x: Scale, plot: Rect, look: Look): Shape[] {
+export function horizontalAxis(axis: SweepAxis, safe: readonly Span[], x: Scale, plot: Rect, look: Look): Shape[] {
   const { ink, ink2, edge } = look.palette
   const bottom = plot.y + plot.height
   const ticks = ticksOf(axis, plot.width / 90)

@@ -4,7 +4,7 @@ import type { Palette } from '../svg/palette.ts'
 import type { Rect, Shape } from '../svg/shapes.ts'
 import { path } from '../svg/shapes.ts'
 import { ownPositionOf } from '../sweep/axis.ts'
-import type { Finding, Verdict } from '../sweep/points.ts'
+import type { PointFinding, PointVerdict } from '../sweep/points.ts'
 import { verdictOf } from '../sweep/points.ts'
 import type { Question } from '../sweep/question.ts'
 import { describePositions, scenarioOfRun, worstRequirementOf } from '../sweep/runs.ts'
@@ -34,15 +34,15 @@ type CellStyle = {
   sign(x: number, y: number, size: number): string
 }
 
-const styles: { readonly [verdict in Verdict]: CellStyle } = {
+const styles: { readonly [verdict in PointVerdict]: CellStyle } = {
   holds: { color: 'ready', opacity: 0.4, sign: () => '' },
   sometimes: { color: 'kernel', opacity: 0.7, sign: (x, y, size) => linePath(x - size, y + size, x + size, y - size) },
   fails: { color: 'fail', opacity: 0.42, sign: crossPath },
   rejected: { color: 'backoff', opacity: 0.8, sign: (x, y, size) => linePath(x - size, y, x + size, y) },
 }
-const verdicts = Object.keys(styles) as Verdict[]
+const verdicts = Object.keys(styles) as PointVerdict[]
 
-function drawCells(verdict: Verdict, boxes: readonly Rect[], palette: Palette): Shape[] {
+function drawCells(verdict: PointVerdict, boxes: readonly Rect[], palette: Palette): Shape[] {
   const { color, opacity, sign } = styles[verdict]
   const signs = boxes.map(({ x, y, width, height }) =>
     sign(x + width / 2, y + height / 2, Math.min(width / 5, height / 5, 6)),
@@ -139,7 +139,7 @@ export function drawMap(question: Question, variant: VariantSweep, map: SweptMap
   }
 }
 
-function pointOf(question: Question, finding: Finding, positions: readonly number[], box: Rect): ChartPoint {
+function pointOf(question: Question, finding: PointFinding, positions: readonly number[], box: Rect): ChartPoint {
   const { requirements } = question
   const { tallies, rejection } = finding
   const worst = worstRequirementOf(finding)

@@ -25,7 +25,7 @@ import { baseOption, shareableUrlOf, teamAddress } from './pageAddress.ts'
 
 const WIDTH = { least: 600, usual: 1000, most: 4000 }
 
-export type Settings = {
+export type OutputOptions = {
   readonly events: boolean
   readonly theme: 'light' | 'dark'
   readonly width: number
@@ -34,23 +34,26 @@ export type Settings = {
 
 type Format = {
   /** The options that affect it. */
-  readonly options: readonly (keyof Settings)[]
+  readonly options: readonly (keyof OutputOptions)[]
   /** The most events that a variant may have. */
   readonly rowLimit: number
   /** Returns the text in parts, because the events of a long run do not fit in one string. */
-  write(run: Run, settings: Settings): Iterable<string> | Promise<Iterable<string>>
+  write(run: Run, settings: OutputOptions): Iterable<string> | Promise<Iterable<string>>
 }
 
 const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
 
 /** A format that shows a run as the page does. */
-const ofSnapshot = (write: (snapshot: Snapshot, settings: Settings) => string, options: Format['options']): Format => ({
+const ofSnapshot = (
+  write: (snapshot: Snapshot, settings: OutputOptions) => string,
+  options: Format['options'],
+): Format => ({
   options,
   rowLimit: limits.rows,
   write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
 
-const toText = (run: Run, { events, base }: Settings): Iterable<string> =>
+const toText = (run: Run, { events, base }: OutputOptions): Iterable<string> =>
   transcriptLines(run, { events, referral: describeReferral(run, base) })
 
 /** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
@@ -62,7 +65,7 @@ function describeReferral(run: Run, base: string | undefined): string | undefine
   return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
 }
 
-async function toHtml(run: Run, { base }: Settings): Promise<Iterable<string>> {
+async function toHtml(run: Run, { base }: OutputOptions): Promise<Iterable<string>> {
   const snapshot = takeSnapshot(run, base)
   return [await htmlFileOf(run.scenario, toSvg({ ...snapshot, url: teamAddress(base) && snapshot.url }), base)]
 }
@@ -92,7 +95,7 @@ export function outputOf<Chosen extends Pick<Format, 'options'>>(
   values: OptionValues<typeof outputOptions>,
   formats: ReadonlyMap<string, Chosen>,
   warn: (message: string) => void,
-): { readonly format: Chosen; readonly settings: Settings } {
+): { readonly format: Chosen; readonly settings: OutputOptions } {
   const { format: name = 'text', events = false, theme = 'light', width, base } = values
   if (name.toLowerCase() === 'png')
     throw new InputError("PNG needs a browser. Use --format svg, or the Share menu after 'timeout-lab open SCENARIO'.")

@@ -2,7 +2,7 @@
 
 import { analysisOf } from '../analysis/analyze.ts'
 import { formatCount } from '../core/text/grammar.ts'
-import type { Runner } from '../doctor/check.ts'
+import type { CheckRunner } from '../doctor/check.ts'
 import type { Analysis } from '../results/analysis.ts'
 import { formatStop } from '../results/instants.ts'
 import { comparedOf } from '../results/measures.ts'
@@ -58,7 +58,7 @@ export async function performWithProgress<Result>(
 }
 
 /** Runs the scenarios of a check or a diagnosis in this thread. */
-export function runnerOf(terminal: Terminal): Runner {
+export function runnerOf(terminal: Terminal): CheckRunner {
   const run = async (scenario: Scenario): Promise<Run> => {
     terminal.progress(`Simulating: ${scenario.title}`)
     return runScenario(scenario, { extend: false })

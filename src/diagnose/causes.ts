@@ -1,6 +1,6 @@
 // The usual causes of Kafka's timeouts: how to confirm each on a real cluster, and the faults that simulate it.
 
-import { DEFAULT_IDLE_LIMIT } from '../models/client/faults.ts'
+import { DEFAULT_IDLE_LIMIT } from '../scenario/faults.ts'
 
 /** The times of a run, in ms. */
 export type Times = {
@@ -13,7 +13,7 @@ export type Times = {
 }
 
 /** A part of a scenario file. */
-export type Setup = {
+export type CauseSetup = {
   readonly faults?: readonly {
     readonly kind: string
     readonly at?: number
@@ -32,7 +32,7 @@ export type Setup = {
   readonly burst?: number
 }
 
-export type Cause = {
+export type UsualCause = {
   readonly text: string
   /** A sentence with a command or a metric in backticks. */
   readonly confirm: string
@@ -41,7 +41,7 @@ export type Cause = {
   /** Whether a longer timeout helps, as a sentence. If absent, it does not. */
   readonly longer?: string
   /** The ways to simulate it, by lab, in the order in which they are tried. Absent if no lab does. */
-  setups?(times: Times): { readonly [lab: string]: readonly Setup[] | undefined }
+  setups?(times: Times): { readonly [lab: string]: readonly CauseSetup[] | undefined }
 }
 
 const API_VERSIONS = '`kafka-broker-api-versions.sh --bootstrap-server HOST:PORT`'
@@ -51,10 +51,10 @@ const QUORUM = '`kafka-metadata-quorum.sh describe'
 const IF_LONGER = 'A longer timeout helps if it outlasts'
 
 /** A fault of the first node. */
-const fault = (kind: string, fields: object = {}): Setup => ({ faults: [{ kind, node: 0, ...fields }] })
-const ofAll = (kind: string, fields: object = {}): Setup => ({ faults: [{ kind, ...fields }] })
+const fault = (kind: string, fields: object = {}): CauseSetup => ({ faults: [{ kind, node: 0, ...fields }] })
+const ofAll = (kind: string, fields: object = {}): CauseSetup => ({ faults: [{ kind, ...fields }] })
 
-const twoOfTwo: Setup = { needsAcksAll: true, workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
+const twoOfTwo: CauseSetup = { needsAcksAll: true, workload: { replicas: 2 }, config: { 'min.insync.replicas': 2 } }
 
 const healthy = [{ world: { latency: 25 } }]
 
@@ -325,6 +325,6 @@ export const causes = {
     confirm: 'Its `commit-latency-max` in `raft-metrics` is high.',
     longer: `${IF_LONGER} the slowest write. A real failure then takes longer to detect.`,
   },
-} satisfies { readonly [id: string]: Cause }
+} satisfies { readonly [id: string]: UsualCause }
 
 export type CauseId = keyof typeof causes

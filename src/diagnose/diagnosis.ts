@@ -4,10 +4,10 @@ import { formatPreciseDuration } from '../core/text/duration.ts'
 import { formatCount } from '../core/text/grammar.ts'
 import { formatNumber } from '../core/text/number.ts'
 import { code, joinRichText, type RichTextParts } from '../core/text/richText.ts'
-import { type Cause, type CauseId, causes } from './causes.ts'
+import { type CauseId, causes, type UsualCause } from './causes.ts'
 import { weigh } from './evidence.ts'
 import type { Log, Occurrence } from './readLog.ts'
-import { type Attempt, type Runner, reproduce } from './reproduce.ts'
+import { type Attempt, type CauseRunner, reproduce } from './reproduce.ts'
 import type { Values } from './types.ts'
 import { exactly } from './values.ts'
 
@@ -79,7 +79,7 @@ function describeUnknown({ count, lines }: Log['unknown']): string {
 }
 
 /** Tries to reproduce each cause of each message. */
-export async function withRuns(diagnosis: Diagnosis, run: Runner): Promise<Diagnosis> {
+export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<Diagnosis> {
   const matches: Match[] = []
   for (const match of diagnosis.matches) {
     const implied = Object.entries(match.values).map(([key, { likely }]) => [key, likely])
@@ -98,7 +98,7 @@ export async function withRuns(diagnosis: Diagnosis, run: Runner): Promise<Diagn
 }
 
 function listedCause(id: CauseId, hasTimer: boolean): ListedCause {
-  const { text, confirm, isOfSetup, longer = 'A longer timeout does not help.' }: Cause = causes[id]
+  const { text, confirm, isOfSetup, longer = 'A longer timeout does not help.' }: UsualCause = causes[id]
   const parts = confirm.split('`').map((part, n) => (n % 2 === 1 ? code(part) : part))
   const typical = isOfSetup ? [' This is typical if it has never worked, or after a change.'] : []
   return { id, text, confirm: [...parts, ...typical], ...(hasTimer && { longer }) }

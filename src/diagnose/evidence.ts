@@ -1,7 +1,7 @@
 // Weighs the causes by all messages of a log.
 
 import { formatCount } from '../core/text/grammar.ts'
-import { type Cause, type CauseId, causes } from './causes.ts'
+import { type CauseId, causes, type UsualCause } from './causes.ts'
 import type { Occurrence } from './readLog.ts'
 
 /** A client whose first error comes this many seconds after its creation has usually worked. */
@@ -34,7 +34,7 @@ export function weigh(occurrences: readonly Occurrence[]): Weights {
   // The client has used this address to bootstrap, so it can reach it.
   const knowsAddress = major.some((each) => each.namesBootstrapServer && each.message.id === 'connection-broker')
   const isUnlikely = (id: CauseId): boolean =>
-    (hasWorked && (causes[id] as Cause).isOfSetup === true) || (knowsAddress && id === 'advertised')
+    (hasWorked && (causes[id] as UsualCause).isOfSetup === true) || (knowsAddress && id === 'advertised')
   return {
     // A cause counts for each kind of error that it explains, and a little for its place in the usual order.
     scoreOf: (id) => (isUnlikely(id) ? 0 : fitting(id).reduce((sum, list) => sum + 1 + 1 / (2 + list.indexOf(id)), 0)),

@@ -9,7 +9,7 @@ import { compareVersions } from '../kafka/versions.ts'
 import { messages } from './messages.ts'
 import type { MessageFacts, Process, Values } from './types.ts'
 
-export type Settings = { readonly [key: string]: string }
+export type LoggedSettings = { readonly [key: string]: string }
 
 /** All lines with one message and the same exact values. */
 export type Occurrence = {
@@ -17,7 +17,7 @@ export type Occurrence = {
   readonly process: Process
   readonly values: Values
   /** What the same client logged when it was created. */
-  readonly settings: Settings
+  readonly settings: LoggedSettings
   readonly count: number
   /** The first line, counted from 1. */
   readonly line: number

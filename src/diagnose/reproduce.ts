@@ -12,12 +12,12 @@ import { fromValue } from '../scenario/file.ts'
 import { limits } from '../scenario/limits.ts'
 import { type Scenario } from '../scenario/scenario.ts'
 import { Cases } from '../trials/cases.ts'
-import type { Cause, Setup, Times } from './causes.ts'
+import type { CauseSetup, Times, UsualCause } from './causes.ts'
 import type { Occurrence } from './readLog.ts'
 import { type Stage, situations } from './situations.ts'
 import type { Symptom } from './types.ts'
 
-export type Runner = (scenario: Scenario) => Promise<Run>
+export type CauseRunner = (scenario: Scenario) => Promise<Run>
 
 /** The scenario opens with the event selected. */
 export type Reproduction = { readonly scenario: Scenario; readonly at: number; readonly sentence: string }
@@ -37,7 +37,12 @@ const AFTERWARDS = 10_000
 /** The seeds and fault times that are tried before a setup is said not to give a message. */
 const CASES = 4
 
-export async function reproduce(occurrence: Occurrence, cause: Cause, known: Known, run: Runner): Promise<Attempt> {
+export async function reproduce(
+  occurrence: Occurrence,
+  cause: UsualCause,
+  known: Known,
+  run: CauseRunner,
+): Promise<Attempt> {
   let attempt: Attempt = 'not simulated'
   const { endsIn = [] } = occurrence.message.run ?? {}
   for (const given of scenariosOf(occurrence, cause, known)) {
@@ -64,7 +69,7 @@ function stagesOf({ message: { run, process: own }, process }: Occurrence): read
   return run.situation === 'records' ? situations.poll : situations.partitionsFor
 }
 
-function* scenariosOf(occurrence: Occurrence, cause: Cause, known: Known): Iterable<Scenario> {
+function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): Iterable<Scenario> {
   const { settings, run } = occurrence.message
   for (const stage of stagesOf(occurrence)) {
     const { lab, component, runningAt, inFlightAfter = 0 } = stage
@@ -104,7 +109,7 @@ function releaseFor({ component }: Stage, kafka: string | undefined): string | u
   return component === 'controller' ? releases.find(({ id }) => compareVersions(id, kafka) > 0)?.id : undefined
 }
 
-function fileOf(stage: Stage, setup: Setup, { after }: Times, numberOf: (key: string) => number): object {
+function fileOf(stage: Stage, setup: CauseSetup, { after }: Times, numberOf: (key: string) => number): object {
   const { faults = [], sendAt = stage.runningAt, burst } = setup
   const ends = [after() + sendAt - stage.runningAt, ...faults.map(({ until = 0 }) => until)]
   const until = Math.min(Math.max(...ends) + AFTERWARDS, limits.untilMs)

@@ -1,10 +1,14 @@
 // What the application does when a message is logged, as parts of scenario files. Times are in ms.
 
 import type { Component } from '../kafka/settings/types.ts'
-import type { Setup } from './causes.ts'
+import type { CauseSetup } from './causes.ts'
 
 /** `sendAt` is the time of the record that meets the fault. `numberOf` gives a setting of the variant. */
-type Given = Pick<Setup, 'burst'> & { readonly sendAt: number; readonly until: number; numberOf(key: string): number }
+type Given = Pick<CauseSetup, 'burst'> & {
+  readonly sendAt: number
+  readonly until: number
+  numberOf(key: string): number
+}
 
 /** A situation in one lab. */
 export type Stage = {

@@ -8,14 +8,14 @@ import { allOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { barsOf } from './bars.ts'
 import { unreadNotes, withCertainty } from './certainty.ts'
-import { type Configuration, defaultAssumptions, type Finding, NO_FIX_FOUND, type Runner } from './check.ts'
+import { type CheckRunner, type Configuration, defaultAssumptions, type Finding, NO_FIX_FOUND } from './check.ts'
 import type { Recheck } from './combinedFix.ts'
 import { withCombinedFix } from './combinedFix.ts'
 import { bySeverity, type RunContext, rankFindings, runChecks } from './findings.ts'
 import { componentNames, headlineOf } from './headline.ts'
 import { ignoredFindings } from './ignoredSettings.ts'
 import { diffOf } from './input/diff.ts'
-import type { Input, Section } from './input/types.ts'
+import type { ConfigInput, Section } from './input/types.ts'
 import { withIntendedRun } from './intendedRun.ts'
 import { librdkafkaReport, librdkafkaVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
@@ -43,7 +43,10 @@ function describeMissing({ component, kafka }: GivenConfig): string {
 }
 
 /** The sections that the release can have, and the rest of the report. */
-function prepare(input: Input, options: Options): { readonly subjects: readonly Subject[]; readonly frame: Frame } {
+function prepare(
+  input: ConfigInput,
+  options: Options,
+): { readonly subjects: readonly Subject[]; readonly frame: Frame } {
   const { kafka = input.context.kafka.value, to } = options
   const assumed = { ...defaultAssumptions, ...options.assumed }
   const configs = input.sections.map(({ component, entries, defaults, context }) => ({
@@ -133,7 +136,7 @@ function sectionReport(draft: Draft, config: Configuration, frame: Frame, { igno
 }
 
 /** All that needs no run. The releases of `options` must exist. */
-export function quickReport(input: Input, options: Options): Report {
+export function quickReport(input: ConfigInput, options: Options): Report {
   const { subjects, frame } = prepare(input, options)
   const sections = subjects.map((subject) => {
     if (frame.librdkafka)
@@ -178,7 +181,7 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
 }
 
 /** A run that stops early could look harmless, so it counts as failed. */
-function completeRuns(run: Runner): Runner {
+function completeRuns(run: CheckRunner): CheckRunner {
   const complete = async (scenario: Scenario): Promise<Run> => {
     const result = await run(scenario)
     const { traces } = result
@@ -194,19 +197,19 @@ function completeRuns(run: Runner): Runner {
  * With `rewrite`, the fixes are applied to the file and checked. Rejects if a script cannot be fetched.
  */
 export async function fullReport(
-  input: Input,
+  input: ConfigInput,
   options: Options,
-  run: Runner,
+  run: CheckRunner,
   rewrite?: Recheck['rewrite'],
 ): Promise<Report> {
-  const check = (each: Input): Promise<Report> =>
+  const check = (each: ConfigInput): Promise<Report> =>
     reportWithRuns(each, { ...options, kafka: options.kafka ?? input.context.kafka.value, to: undefined }, run)
   const report = await reportWithRuns(input, options, run)
   // What a fix does to the part that was not read is unknown.
   return rewrite && unreadNotes(input).length === 0 ? withCombinedFix(report, { rewrite, check }) : report
 }
 
-async function reportWithRuns(input: Input, options: Options, run: Runner): Promise<Report> {
+async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {
   const { subjects, frame } = prepare(input, options)
   if (frame.librdkafka) return { ...quickReport(input, options), complete: true }
   const failures = [...frame.failures]

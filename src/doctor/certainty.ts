@@ -8,17 +8,17 @@ import { componentWithArticle } from './headline.ts'
 import type { Fact } from './input/context.ts'
 import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import { hasKey } from './input/keys.ts'
-import type { Input, InputNote, Section } from './input/types.ts'
+import type { ConfigInput, InputNote, Section } from './input/types.ts'
 import type { ReportedFinding } from './report.ts'
 import { hasComponent } from './upgrade/releases.ts'
 
-export const unreadNotes = ({ notes }: Pick<Input, 'notes'>): InputNote[] => notes.filter(({ unread }) => unread)
+export const unreadNotes = ({ notes }: Pick<ConfigInput, 'notes'>): InputNote[] => notes.filter(({ unread }) => unread)
 
 /** Something that is not known. `mattersFor` is false for a finding that holds in any case. */
 type Doubt = { readonly says: string; mattersFor(finding: ReportedFinding): boolean }
 
 function doubtsOf(
-  input: Pick<Input, 'context' | 'notes'>,
+  input: Pick<ConfigInput, 'context' | 'notes'>,
   { context, component, entries, unresolved = [] }: Section,
   config: GivenConfig,
 ): Doubt[] {
@@ -80,7 +80,7 @@ function withoutBlindFix(finding: ReportedFinding, { unresolved }: Section): Rep
 /** A finding that rests on a guess says so, and is at most risky. A check does not pass on a value that it has not seen. */
 export function withCertainty(
   findings: readonly ReportedFinding[],
-  input: Pick<Input, 'context' | 'notes'>,
+  input: Pick<ConfigInput, 'context' | 'notes'>,
   section: Section,
   config: GivenConfig,
 ): ReportedFinding[] {

@@ -40,7 +40,7 @@ export type Configuration = GivenConfig & {
 }
 
 /** Both functions reject if a simulation fails. */
-export type Runner = {
+export type CheckRunner = {
   (scenario: Scenario): Promise<Run>
   trials(trials: readonly Trial[]): Promise<readonly TrialResult[]>
 }
@@ -52,10 +52,10 @@ export const isAtLeast = (severity: Severity, least: Severity): boolean =>
   severities.indexOf(severity) <= severities.indexOf(least)
 
 /** Without a value, the key is removed. */
-export type Change = { readonly key: string; readonly value?: string }
+export type SettingChange = { readonly key: string; readonly value?: string }
 
 export type Fix = {
-  readonly changes: readonly Change[]
+  readonly changes: readonly SettingChange[]
   /** A step outside the file, as a sentence: `Upgrade to Kafka 4.0.` */
   readonly action?: string
   /** `verdict`: Kafka accepts it, and no run shows its effect. */
@@ -64,7 +64,7 @@ export type Fix = {
   readonly tradeOffs?: readonly string[]
 }
 
-export type Outcome = {
+export type CheckResult = {
   readonly severity: Severity
   /** The settings concerned. The first that the file sets gives the line. */
   readonly keys: readonly string[]
@@ -90,14 +90,14 @@ export type CheckTexts = {
   readonly source: string
 }
 
-export type Finding = CheckTexts & Outcome
+export type Finding = CheckTexts & CheckResult
 
 export type Check = CheckTexts & {
   readonly components: readonly ConfigComponent[]
   /** A risky finding stays risky if it comes from defaults alone, because they do not fit the cluster. */
   readonly judgesDefaults?: true
   /** Kafka accepts `config`. Resolves to undefined if the check does not apply. */
-  examine(config: Configuration, run: Runner): Promise<Outcome | undefined>
+  examine(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined>
 }
 
 /** A world with its faults, in which configurations are compared. */
@@ -113,13 +113,13 @@ export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'>
 }
 
 /** The readings of a run. A check uses only those that apply to its scenario. */
-export type Measured = { readonly [id: string]: Reading }
+export type AllReadings = { readonly [id: string]: Reading }
 
-/** `says` is a sentence about the run. */
-export type SmokeResult = { readonly works: boolean; readonly says: string }
+/** `statement` is a sentence about the run. */
+export type SmokeResult = { readonly works: boolean; readonly statement: string }
 
 /** A run that every usable configuration passes. */
-export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario, measured: Measured): SmokeResult }
+export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario, measured: AllReadings): SmokeResult }
 
 /** The name of the only variant in a smoke test of a fix. */
 export const CORRECTED = 'your corrected configuration'

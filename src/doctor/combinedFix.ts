@@ -3,24 +3,28 @@
 import { formatCount } from '../core/text/grammar.ts'
 import type { Verdict } from '../kafka/verdicts/types.ts'
 import { unreadNotes } from './certainty.ts'
-import type { Change } from './check.ts'
+import type { SettingChange } from './check.ts'
 import { isAtLeast } from './check.ts'
 import { bySeverity } from './findings.ts'
 import { countFindings } from './headline.ts'
 import type { Edit } from './input/diff.ts'
 import { describeChanges, editsOf } from './input/diff.ts'
 import type { Rewritten } from './input/rewrite.ts'
-import type { Input, Section } from './input/types.ts'
+import type { ConfigInput, Section } from './input/types.ts'
 import { rejectionTexts } from './rejectionTexts.ts'
 import type { Report, ReportedFinding } from './report.ts'
 
 export type Recheck = {
   /** Applies edits to the text of the file. */
   rewrite(edits: readonly Edit[]): Promise<Rewritten>
-  check(input: Input): Promise<Report>
+  check(input: ConfigInput): Promise<Report>
 }
 
-type Offer = { readonly section: Section; readonly finding: ReportedFinding; readonly changes: readonly Change[] }
+type Offer = {
+  readonly section: Section
+  readonly finding: ReportedFinding
+  readonly changes: readonly SettingChange[]
+}
 
 /** Why fixes cannot be applied together. `title` is that of the finding that gets worse. */
 type Objection = { readonly kind: 'syntax' } | { readonly kind: 'worse'; readonly title: string }
@@ -43,7 +47,7 @@ function worseFinding(before: Report, after: Report): ReportedFinding | undefine
 }
 
 /** Whether the changed file has a section with the settings of `section`, its changes, and nothing else that is new. */
-function isWritten({ sections }: Input, section: Section, offers: readonly Offer[]): boolean {
+function isWritten({ sections }: ConfigInput, section: Section, offers: readonly Offer[]): boolean {
   const changes = offers.flatMap((offer) => (offer.section === section ? offer.changes : []))
   // A shared line also changes the other sections that use it.
   const isTouched = (key: string): boolean => offers.some((offer) => offer.changes.some((change) => change.key === key))

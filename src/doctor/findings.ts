@@ -1,12 +1,12 @@
 // Runs the checks on a configuration, and ranks their findings.
 
 import { valueIn } from '../kafka/verdicts/verdict.ts'
-import type { Check, Outcome, SmokeTest } from './check.ts'
+import type { Check, CheckResult, SmokeTest } from './check.ts'
 import {
+  type CheckRunner,
   type Configuration,
   type Finding,
   type LabDoctor,
-  type Runner,
   type Setup,
   type Severity,
   severities,
@@ -19,7 +19,7 @@ import { unitCheck } from './units.ts'
 /** What the runs of one report share. */
 export type RunContext = {
   readonly doctors: readonly LabDoctor[]
-  readonly run: Runner
+  readonly run: CheckRunner
   /** Records a step that has thrown. The rest of the report is still useful. */
   fail(title: string, error: unknown): undefined
 }
@@ -35,7 +35,7 @@ export const smokeTestsOf = (config: Configuration, { doctors }: RunContext): re
   doctors.flatMap((doctor) => doctor.smokeTests(config))
 
 /** A risk that comes with the defaults of Kafka or of a framework is not a mistake of the file. */
-function severityOf({ severity, keys }: Outcome, config: Configuration): Severity {
+function severityOf({ severity, keys }: CheckResult, config: Configuration): Severity {
   const defaults = withChanges(
     config,
     Object.keys(config.given).map((key) => ({ key })),
@@ -45,7 +45,7 @@ function severityOf({ severity, keys }: Outcome, config: Configuration): Severit
   return severity === 'risky' && keys.every(isDefault) ? 'notable' : severity
 }
 
-function findingOf(check: Check, outcome: Outcome, config: Configuration): Finding {
+function findingOf(check: Check, outcome: CheckResult, config: Configuration): Finding {
   const { id, title, rule, source, judgesDefaults } = check
   const sources = outcome.severity === 'fine' ? [] : describeSources(config, outcome.keys)
   return {

@@ -1,7 +1,7 @@
 // Decides whether a fix can do harm. Every fix for Kafka's own clients and brokers passes this test.
 
 import { numberIn, valueIn, verdictOf } from '../kafka/verdicts/verdict.ts'
-import type { Change, Configuration } from './check.ts'
+import type { Configuration, SettingChange } from './check.ts'
 import { certainBrokers, factorKeys, givenFactor, MIN_ISR, minIsrOf, OFFSETS_FACTOR, shownBrokers } from './cluster.ts'
 import { sourceOf } from './frameworkDefaults.ts'
 import { frameworkNames } from './input/context.ts'
@@ -20,7 +20,7 @@ const STRIMZI_DROPS =
 /** StreamsConfig.checkIfUnexpectedUserSpecifiedConsumerConfig and getMainConsumerConfigs. */
 const STREAMS_CONTROLS = /^(enable\.auto\.commit|partition\.assignment\.strategy|allow\.auto\.create\.topics)$/
 
-function frameworkHarm(config: Configuration, { key, value }: Change): string | undefined {
+function frameworkHarm(config: Configuration, { key, value }: SettingChange): string | undefined {
   const { framework = 'none', component } = config
   const source = sourceOf(config, key)
   if (source && value === undefined) return `${source} sets ${key}, so it cannot be removed.`
@@ -46,7 +46,11 @@ const durability = {
   'unclean.leader.election.enable': ['true', 'false'],
 }
 
-function durabilityHarm(config: Configuration, changes: readonly Change[], fixed: Configuration): string | undefined {
+function durabilityHarm(
+  config: Configuration,
+  changes: readonly SettingChange[],
+  fixed: Configuration,
+): string | undefined {
   // The author has chosen acks=1 with acks="1", although Kafka cannot read it.
   const invalid = verdictOf(config).rejections.flatMap((each) => (isAboutOneValue(each) ? each.involved : []))
   if (changes.every(({ key, value }) => value !== undefined && invalid.includes(key))) return undefined
@@ -76,7 +80,11 @@ function clusterHarm(config: Configuration, fixed: Configuration): string | unde
 }
 
 /** Why the changes that turn `config` into `fixed` must not be offered, as a sentence. Undefined if they may. */
-export function harmOf(config: Configuration, changes: readonly Change[], fixed: Configuration): string | undefined {
+export function harmOf(
+  config: Configuration,
+  changes: readonly SettingChange[],
+  fixed: Configuration,
+): string | undefined {
   if (changes.some(({ key }) => isProtected(key))) return 'A fix never changes a security setting, an ID or an address.'
   return (
     changes.map((change) => frameworkHarm(config, change)).find(Boolean) ??

@@ -3,12 +3,12 @@
 import { shortResultsOf } from '../results/measures.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { endOf } from '../scenario/scenario.ts'
-import type { Configuration, Finding, Runner, Setup } from './check.ts'
+import type { CheckRunner, Configuration, Finding, Setup } from './check.ts'
 import { baselinesOf, type RunContext, smokeTestsOf } from './findings.ts'
 import { FIXED, GIVEN, runSmokeTest, scenarioOf, simulates, withChanges } from './trial.ts'
 
 /** The result of each variant in a few words. */
-async function describeRuns(scenario: Scenario, run: Runner): Promise<readonly string[]> {
+async function describeRuns(scenario: Scenario, run: CheckRunner): Promise<readonly string[]> {
   const results = shortResultsOf(await run(scenario))
   return results.map(({ outcome, figure }) => (outcome ? `${figure} (${outcome})` : figure))
 }
@@ -30,7 +30,12 @@ export async function withIntendedRun(finding: Finding, config: Configuration, c
     const result = await runSmokeTest(test, fixed, run)
     if (result?.works === false && (await runSmokeTest(test, config, run))?.works) {
       const scenario = scenarioOf(test, { [GIVEN]: config, 'the intended value': fixed })
-      return { ...finding, scenario, fix: undefined, noFix: `The value does harm once it takes effect. ${result.says}` }
+      return {
+        ...finding,
+        scenario,
+        fix: undefined,
+        noFix: `The value does harm once it takes effect. ${result.statement}`,
+      }
     }
   }
   const baselines = [config, fixed].flatMap((each) => baselinesOf(each, context)).sort((a, b) => endOf(b) - endOf(a))

@@ -6,7 +6,7 @@ import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { Rejection } from '../kafka/verdicts/types.ts'
 import { rejectionsOf, verdictOf } from '../kafka/verdicts/verdict.ts'
 import { compareVersions } from '../kafka/versions.ts'
-import type { Change, Configuration, Finding } from './check.ts'
+import type { Configuration, Finding, SettingChange } from './check.ts'
 import { brokerFor } from './cluster.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
 import { isProtected } from './harm.ts'
@@ -16,7 +16,11 @@ import { settingIn } from './sentences.ts'
 import { objectionTo, withChanges } from './trial.ts'
 
 /** `config` has the changes of the earlier steps. */
-type Step = { readonly config: Configuration; readonly rejection: Rejection; readonly changes: readonly Change[] }
+type Step = {
+  readonly config: Configuration
+  readonly rejection: Rejection
+  readonly changes: readonly SettingChange[]
+}
 
 const identityOf = ({ shape, involved }: Rejection): string => `${shape} ${involved.join()}`
 
@@ -42,13 +46,14 @@ function objectionToStep({ config, rejection, changes }: Step): string | undefin
 function changesFor(
   config: Configuration,
   rejection: Rejection,
-  excluded: readonly (readonly Change[])[],
-): readonly Change[] {
+  excluded: readonly (readonly SettingChange[])[],
+): readonly SettingChange[] {
   const known = new Set(rejectionsOf(config).map(identityOf))
   const isHarmless = (other: Rejection): boolean =>
     identityOf(other) !== identityOf(rejection) &&
     (known.has(identityOf(other)) || !(isAboutOneValue(other) || rejection.shape === 'ordering'))
-  const helps = (changes: readonly Change[]): boolean => rejectionsOf(withChanges(config, changes)).every(isHarmless)
+  const helps = (changes: readonly SettingChange[]): boolean =>
+    rejectionsOf(withChanges(config, changes)).every(isHarmless)
   const candidates = repairCandidates(config, rejection).filter(
     (changes) => !excluded.some((each) => JSON.stringify(each) === JSON.stringify(changes)) && helps(changes),
   )
@@ -114,7 +119,7 @@ function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Findin
 }
 
 /** With the consumer protocol (KIP-848), a session timeout that a fix removes is replaced by that of the broker. */
-function describeBrokerSession(config: Configuration, changes: readonly Change[]): RichTextParts {
+function describeBrokerSession(config: Configuration, changes: readonly SettingChange[]): RichTextParts {
   const isRemoved = changes.some(({ key, value }) => key === 'session.timeout.ms' && value === undefined)
   if (!isRemoved || config.given[PROTOCOL_KEY]?.trim().toLowerCase() !== 'consumer') return []
   const broker = { ...config, ...brokerFor(config) }
@@ -125,7 +130,7 @@ function describeBrokerSession(config: Configuration, changes: readonly Change[]
 export type Repair = { readonly config: Configuration; readonly findings: readonly Finding[] }
 
 /** `excluded` lists the fixes that must not be used. */
-export function repair(given: Configuration, excluded: readonly (readonly Change[])[] = []): Repair {
+export function repair(given: Configuration, excluded: readonly (readonly SettingChange[])[] = []): Repair {
   const steps = new Map<string, Step>()
   let config = given
   const next = (): Rejection | undefined => rejectionsOf(config).find((each) => !steps.has(identityOf(each)))

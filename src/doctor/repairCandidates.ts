@@ -4,7 +4,7 @@ import { matchWord, similarWord } from '../core/text/spelling.ts'
 import { releasesOf } from '../kafka/verdicts/definitions.ts'
 import type { Rejection } from '../kafka/verdicts/types.ts'
 import { numberIn } from '../kafka/verdicts/verdict.ts'
-import type { Change, Configuration } from './check.ts'
+import type { Configuration, SettingChange } from './check.ts'
 import { definitionIn } from './definition.ts'
 import { isSetByFile } from './frameworkDefaults.ts'
 import { suggestedKey, valueFor } from './suggestedKey.ts'
@@ -48,7 +48,7 @@ function intendedWord(text: string, words: readonly string[]): string | undefine
 }
 
 /** The value that was probably meant, such as no limit. A minimum is valid but rarely works, so it is not offered. */
-function valueChanges(config: Configuration, key: string): Change[] {
+function valueChanges(config: Configuration, key: string): SettingChange[] {
   const text = config.given[key] ?? ''
   const { type = '', max, words } = definitionIn(config, key) ?? {}
   const allowed = key === 'auto.offset.reset' ? offsetResets : key === 'compression.type' ? codecs : ['true', 'false']
@@ -65,7 +65,7 @@ function valueChanges(config: Configuration, key: string): Change[] {
 }
 
 /** A file that only sets a much shorter delivery timeout wants to fail fast, so its request timeout is lowered. */
-function deliveryChanges(config: Configuration): Change[] {
+function deliveryChanges(config: Configuration): SettingChange[] {
   const newest = { ...config, kafka: releasesOf('producer').at(-1) ?? config.kafka }
   const delivery = numberIn(config, DELIVERY)
   const sum = numberIn(newest, LINGER) + numberIn(config, REQUEST)
@@ -73,7 +73,7 @@ function deliveryChanges(config: Configuration): Change[] {
   return [...(failsFast ? [changeTo(REQUEST, Math.floor(delivery / 2))] : []), changeTo(DELIVERY, sum)]
 }
 
-const idempotenceChanges: readonly Change[] = [
+const idempotenceChanges: readonly SettingChange[] = [
   changeTo('acks', 'all'),
   { key: 'retries' },
   changeTo(IN_FLIGHT, 5),
@@ -81,7 +81,7 @@ const idempotenceChanges: readonly Change[] = [
   changeTo('enable.idempotence', 'true'),
 ]
 
-function singleChanges(config: Configuration, { shape, involved }: Rejection): readonly Change[] {
+function singleChanges(config: Configuration, { shape, involved }: Rejection): readonly SettingChange[] {
   const number = (key: string): number => numberIn(config, key)
   switch (shape) {
     case 'X2':
@@ -104,14 +104,14 @@ function singleChanges(config: Configuration, { shape, involved }: Rejection): r
   }
 }
 
-function renamesOf(config: Configuration, key: string): Change[][] {
+function renamesOf(config: Configuration, key: string): SettingChange[][] {
   const meant = suggestedKey(config, key)
   const value = meant && !(meant in config.given) && valueFor(config, key, meant)
   return meant && value ? [[{ key }, changeTo(meant, value)]] : []
 }
 
 /** The last candidates remove the settings, so that their defaults apply. */
-export function repairCandidates(config: Configuration, rejection: Rejection): (readonly Change[])[] {
+export function repairCandidates(config: Configuration, rejection: Rejection): (readonly SettingChange[])[] {
   const keys = rejection.involved.filter((key) => isSetByFile(config, key))
   const removals = keys.map((key) => ({ key }))
   if (rejection.shape === 'name-unknown') return [...keys.flatMap((key) => renamesOf(config, key)), removals]

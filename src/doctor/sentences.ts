@@ -4,7 +4,7 @@ import { lowerFirst } from '../core/text/grammar.ts'
 import { code, type RichTextPart } from '../core/text/richText.ts'
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
 import { valueIn } from '../kafka/verdicts/verdict.ts'
-import type { Outcome } from './check.ts'
+import type { CheckResult } from './check.ts'
 import type { FixResult } from './trial.ts'
 
 /** A setting with the value in force: `session.timeout.ms=45000`. */
@@ -15,7 +15,7 @@ export function evidenceOf<Measure>(
   result: FixResult<Measure> | undefined,
   noRun: string,
   describeFixed: (after: Measure) => string,
-): Pick<Outcome, 'scenario' | 'noRun' | 'fix' | 'noFix' | 'withFix'> {
+): Pick<CheckResult, 'scenario' | 'noRun' | 'fix' | 'noFix' | 'withFix'> {
   if (!result) return { noRun }
   const { scenario, fix, noFix, after } = result
   return after === undefined
@@ -24,7 +24,7 @@ export function evidenceOf<Measure>(
 }
 
 /** Moves the trade-offs of a fix into the text about its run, so that no check can leave them out. */
-export function withTradeOffs(outcome: Outcome): Outcome {
+export function withTradeOffs(outcome: CheckResult): CheckResult {
   if (!outcome.fix?.tradeOffs) return outcome
   const { tradeOffs, ...fix } = outcome.fix
   const { withFix = [] } = outcome

@@ -16,20 +16,29 @@ import { Baseline } from '../trials/compare.ts'
 import { firstFix, type Goal } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
 import { trialOf, variantAlone } from '../trials/tester.ts'
-import type { Change, Configuration, Fix, Outcome, Runner, Setup, SmokeResult, SmokeTest } from './check.ts'
-import { CORRECTED, type Measured } from './check.ts'
+import type {
+  CheckResult,
+  CheckRunner,
+  Configuration,
+  Fix,
+  SettingChange,
+  Setup,
+  SmokeResult,
+  SmokeTest,
+} from './check.ts'
+import { type AllReadings, CORRECTED } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { harmOf } from './harm.ts'
 
-export type Trial<Measure = Measured> = Setup & {
+export type CheckPlan<Measure = AllReadings> = Setup & {
   /** What the check's sentences need, if not the lab's readings. `scenario` has one variant. */
-  measure?(trace: Trace, scenario: Scenario, measured: Measured): Measure
+  measure?(trace: Trace, scenario: Scenario, measured: AllReadings): Measure
   /** The ids of the measures whose problem must not occur. A fix is held to them in other cases too. */
   readonly avoids?: readonly string[]
   /** What no measure expresses. `config` is the one that was measured. */
   isGood?(measure: Measure, config: Configuration): boolean
   /** The smallest first. */
-  readonly candidates: readonly (readonly Change[])[]
+  readonly candidates: readonly (readonly SettingChange[])[]
   /** If no candidate helps, the other settings of the file may return to their defaults. */
   readonly mayReset?: boolean
   /** The releases to try if no setting helps, oldest first. */
@@ -37,7 +46,7 @@ export type Trial<Measure = Measured> = Setup & {
 }
 
 /** `after` and `fix` are absent if `before` is good or no candidate helps. */
-export type FixResult<Measure = Measured> = {
+export type FixResult<Measure = AllReadings> = {
   readonly scenario: Scenario
   readonly before: Measure
   readonly after?: Measure
@@ -63,10 +72,10 @@ export const withSecondFault: Pick<Variant, 'world'> = {
   },
 }
 
-export const changeTo = (key: string, value: string | number): Change => ({ key, value: String(value) })
+export const changeTo = (key: string, value: string | number): SettingChange => ({ key, value: String(value) })
 
 /** A removed key returns to the default of the framework, if that has one. */
-export function withChanges(config: Configuration, changes: readonly Change[]): Configuration {
+export function withChanges(config: Configuration, changes: readonly SettingChange[]): Configuration {
   const given = { ...config.given }
   for (const { key, value = frameworkDefaultOf(config, key)?.value } of changes) {
     if (value === undefined) delete given[key]
@@ -76,11 +85,11 @@ export function withChanges(config: Configuration, changes: readonly Change[]): 
 }
 
 /** Why the changes must not be offered, as a sentence. Undefined if they do no harm. */
-export const objectionTo = (config: Configuration, changes: readonly Change[]): string | undefined =>
+export const objectionTo = (config: Configuration, changes: readonly SettingChange[]): string | undefined =>
   harmOf(config, changes, withChanges(config, changes))
 
 /** Replaces a harmful fix by the reason against it. */
-export function withoutHarm<Found extends Outcome>(found: Found, config: Configuration): Found {
+export function withoutHarm<Found extends CheckResult>(found: Found, config: Configuration): Found {
   const noFix = found.fix && objectionTo(config, found.fix.changes)
   return noFix ? { ...found, fix: undefined, withFix: undefined, noFix } : found
 }
@@ -111,12 +120,12 @@ export function scenarioOf(setup: Setup, configs: { readonly [name: string]: Con
 export async function runSmokeTest(
   test: SmokeTest,
   config: Configuration,
-  run: Runner,
+  run: CheckRunner,
 ): Promise<(SmokeResult & { readonly scenario: Scenario }) | undefined> {
   const scenario = scenarioOf(test, { [CORRECTED]: config })
   if (!scenario) return undefined
   const { traces, readings } = await run(scenario)
-  return { ...test.measure(traces[0], scenario, readings[0] as Measured), scenario }
+  return { ...test.measure(traces[0], scenario, readings[0] as AllReadings), scenario }
 }
 
 /** `scenario` has only the changed configuration, and `comparison` has both. */
@@ -132,7 +141,12 @@ type Judged = Pick<Run, 'traces' | 'scenario' | 'readings'>
 const withOnly = (scenario: Scenario, n: number): Scenario => ({ ...variantAlone(scenario, n), until: scenario.until })
 
 /** Undefined if the changes do harm, or if Kafka or the lab rejects them. */
-function optionOf(setup: Setup, given: Configuration, changes: readonly Change[], kafka?: string): Option | undefined {
+function optionOf(
+  setup: Setup,
+  given: Configuration,
+  changes: readonly SettingChange[],
+  kafka?: string,
+): Option | undefined {
   const config = { ...withChanges(given, changes), ...(kafka && { kafka }) }
   if (objectionTo(given, changes) || verdictOf(config).verdict === 'rejected') return undefined
   const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
@@ -141,10 +155,10 @@ function optionOf(setup: Setup, given: Configuration, changes: readonly Change[]
 }
 
 /** Resolves to undefined if the lab cannot simulate the configuration. */
-export async function runTrial<Measure = Measured>(
+export async function runTrial<Measure = AllReadings>(
   config: Configuration,
-  run: Runner,
-  trial: Trial<Measure>,
+  run: CheckRunner,
+  trial: CheckPlan<Measure>,
 ): Promise<FixResult<Measure> | undefined> {
   const scenario = scenarioOf(trial, { [GIVEN]: config })
   if (!scenario) return undefined
@@ -152,7 +166,7 @@ export async function runTrial<Measure = Measured>(
   const requirements = avoids.map((id) => absenceOf(scenario, id))
   const measureOf = (run: Judged): Measure =>
     trial.measure
-      ? trial.measure(run.traces[0], run.scenario, run.readings[0] as Measured)
+      ? trial.measure(run.traces[0], run.scenario, run.readings[0] as AllReadings)
       : (run.readings[0] as Measure)
   const works = (run: Judged, of: Configuration): boolean =>
     requirements.every((each) => holds(each, run.readings[0][each.id])) && isGood(measureOf(run), of)
@@ -175,7 +189,7 @@ export async function runTrial<Measure = Measured>(
     (key) => mayReset && simulates(trial, key) && !objectionTo(config, [{ key }]),
   )
   for (const kafka of [undefined, ...upgrades.filter((each) => compareVersions(each, config.kafka) > 0)]) {
-    const firstOf = (all: Trial['candidates']) =>
+    const firstOf = (all: CheckPlan['candidates']) =>
       performWith(
         firstFix(
           baseline,
@@ -198,5 +212,5 @@ export async function runTrial<Measure = Measured>(
   return { scenario, before, ...(noFix && { noFix }) }
 }
 
-const withResets = (changes: readonly Change[], keys: readonly string[]): Change[] =>
+const withResets = (changes: readonly SettingChange[], keys: readonly string[]): SettingChange[] =>
   changes.concat(keys.flatMap((key) => (changes.some((each) => each.key === key) ? [] : { key })))

@@ -6,7 +6,7 @@ import { parseTypedNumber, unitOfSetting } from '../core/text/typedNumber.ts'
 import { definitionOf } from '../kafka/verdicts/definitions.ts'
 import { configComponents } from '../kafka/verdicts/types.ts'
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import type { Change, Check, Configuration, LabDoctor, Outcome } from './check.ts'
+import type { Check, CheckResult, Configuration, LabDoctor, SettingChange } from './check.ts'
 import { KRAFT_KEY, usesZooKeeper } from './cluster.ts'
 import { runTrial, simulates, withChanges } from './trial.ts'
 
@@ -50,9 +50,9 @@ const timeoutsBelow = (config: Configuration, ms: number): readonly string[] =>
   timeoutsOf(config).filter((key) => Number(config.given[key]) > 0 && Number(config.given[key]) < ms)
 
 /** The changes that make suspiciously short timeouts longer and that Kafka accepts, the most likely first. */
-export function unitFixesOf(config: Configuration): readonly (readonly Change[])[] {
+export function unitFixesOf(config: Configuration): readonly (readonly SettingChange[])[] {
   const suspects = timeoutsBelow(config, SUSPECT_BELOW_MS)
-  const asSeconds = (key: string): Change => ({ key, value: String(Number(config.given[key]) * SECOND) })
+  const asSeconds = (key: string): SettingChange => ({ key, value: String(Number(config.given[key]) * SECOND) })
   return [
     suspects.map(asSeconds),
     timeoutsBelow(config, SECOND).map(asSeconds),
@@ -72,7 +72,7 @@ function describeSuspects({ given }: Configuration, keys: readonly string[]): Ri
 }
 
 /** The finding without a run. Undefined if the file sets no timeout. */
-export function unitOutcomeOf(config: Configuration): Outcome | undefined {
+export function unitOutcomeOf(config: Configuration): CheckResult | undefined {
   if (timeoutsOf(config).length === 0) return undefined
   const keys = timeoutsBelow(config, SUSPECT_BELOW_MS)
   if (keys.length === 0) return { severity: 'fine', keys, sentence: ['No timeout looks like a number of seconds.'] }
@@ -108,8 +108,8 @@ export const unitCheckWith = (smokeTests: LabDoctor['smokeTests']): Check => ({
       })
       if (!result?.after) continue
       const { scenario, before, after, fix } = result
-      const sentence = [...describeSuspects(config, keys), ` ${before.says}`]
-      return { severity: 'risky', keys, sentence, scenario, fix, withFix: [after.says] }
+      const sentence = [...describeSuspects(config, keys), ` ${before.statement}`]
+      return { severity: 'risky', keys, sentence, scenario, fix, withFix: [after.statement] }
     }
     return undefined
   },

@@ -1,7 +1,7 @@
 // Runs the fixes of rejections. Kafka also accepts values with which nothing works, such as a request timeout of 1 ms.
 
 import { verdictOf } from '../kafka/verdicts/verdict.ts'
-import type { Change, Configuration, Finding } from './check.ts'
+import type { Configuration, Finding, SettingChange } from './check.ts'
 import { type RunContext, smokeTestsOf } from './findings.ts'
 import { type Repair, repair } from './repair.ts'
 import { runSmokeTest, simulates } from './trial.ts'
@@ -31,7 +31,7 @@ async function withSmokeTest(
       ...finding,
       scenario: result.scenario,
       fix: { ...fix, verifiedBy: 'run' },
-      withFix: [...withFix, ` ${result.says}${note}`],
+      withFix: [...withFix, ` ${result.statement}${note}`],
     }
   }
   // A number in another format keeps its value. The checks say what is wrong with that value.
@@ -43,7 +43,7 @@ async function withSmokeTest(
  * Rejects if a run fails.
  */
 export async function verifiedRepair(given: Configuration, context: RunContext): Promise<Repair> {
-  const excluded: (readonly Change[])[] = []
+  const excluded: (readonly SettingChange[])[] = []
   while (excluded.length < MAX_ATTEMPTS) {
     const { config, findings } = repair(given, excluded)
     if (verdictOf(config).verdict === 'rejected') break

@@ -10,7 +10,7 @@ import type { Fault } from '../scenario/faults.ts'
 import { differsFromPreset } from '../scenario/findPreset.ts'
 import { inputOf } from '../scenario/inputs/inputs.ts'
 import type { Preset } from '../scenario/preset.ts'
-import type { Change, Scenario, SwitchName } from '../scenario/scenario.ts'
+import type { Patch, Scenario, SwitchName } from '../scenario/scenario.ts'
 import { setSwitch } from '../scenario/switches.ts'
 import type { Moments } from './values.ts'
 
@@ -68,7 +68,7 @@ export const behavior =
     setSwitch(scenario, variant - 1, name, value)
 
 export const changeFault =
-  (fault: number, change: Change<Fault>): Edit =>
+  (fault: number, change: Patch<Fault>): Edit =>
   (scenario) =>
     updateFault(scenario, fault - 1, change)
 

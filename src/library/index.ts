@@ -71,8 +71,8 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
  */
 export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'requirements'> = {}): SweepReport {
   const { scenario } = questionOf(input, question)
-  const asked = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
-  return sweepReportOf(perform(sweepOf(questionOf(asked, {}))))
+  const complete = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
+  return sweepReportOf(perform(sweepOf(questionOf(complete, {}))))
 }
 
 /** Tests the requirements with the scenario's own values. Throws a `ScenarioError`, also if there are none. */
@@ -84,12 +84,12 @@ export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'r
 
 function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): Question {
   const { vary, requirements, ...scenario } = scenarioOf(input)
-  const asked = scenarioOf({
+  const complete = scenarioOf({
     ...scenario,
     vary: given.vary ?? vary ?? [],
     requirements: given.requirements ?? requirements ?? [],
   })
-  const question = readQuestion(partOf(asked.lab, 'model'), asked)
+  const question = readQuestion(partOf(complete.lab, 'model'), complete)
   if ('problems' in question) throw new ScenarioError(question.problems)
   return question
 }

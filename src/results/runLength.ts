@@ -52,12 +52,12 @@ const worsensLater = ({ readings, longer }: Run): boolean =>
 export function isEndless(run: Run): boolean {
   const { progress, until } = run.longer ?? run
   const isOverdue = progress.map((each) => 'tryUntil' in each && until >= each.tryUntil && each.tryUntil > 0)
-  const isTold = (readings: Readings, variant: number): boolean =>
+  const isStated = (readings: Readings, variant: number): boolean =>
     Object.values(readings).some((each) => each?.isEndless) ||
     (isOverdue[variant]
       ? run.longer !== undefined && !changesResult(run, variant)
       : 'settledAt' in progress[variant] && Object.values(readings).every((each) => !each?.atLeast))
-  return isOverdue.includes(true) && !worsensLater(run) && run.readings.every(isTold)
+  return isOverdue.includes(true) && !worsensLater(run) && run.readings.every(isStated)
 }
 
 /** Whether only the last records of a stream are on their way, after all faults are over. */

@@ -14,6 +14,9 @@ export const linkDirections = ['to broker', 'from broker'] as const
 /** The default extra one-way latency of a slow link, in ms. */
 export const DEFAULT_EXTRA_LATENCY = 100
 
+/** The default idle time after which a load balancer drops a connection, in ms. */
+export const DEFAULT_IDLE_LIMIT = 240_000
+
 /** The fields that the kinds of several labs have, or that shared code reads. */
 export const linkFields = {
   peer: index({

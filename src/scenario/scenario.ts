@@ -77,4 +77,4 @@ export const withWorld = (scenario: Scenario, change: Partial<World>): Scenario 
 })
 
 /** Fields to set. Undefined removes a field. */
-export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }
+export type Patch<T> = { readonly [key in keyof T]?: T[key] | undefined }

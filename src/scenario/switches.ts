@@ -3,7 +3,7 @@
 import { setSwitchOverrides } from './edit/edit.ts'
 import type { BehaviorSwitch, Lab } from './lab.ts'
 import { labOf, loadedLabs } from './labs.ts'
-import type { Change, Scenario, SwitchName, Variant } from './scenario.ts'
+import type { Patch, Scenario, SwitchName, Variant } from './scenario.ts'
 
 /** A lab that has these switches. Labs that share switches agree on their values and their order. */
 const labWith = (...names: SwitchName[]): Lab =>
@@ -45,7 +45,7 @@ export function setSwitch(
   const of = scenario.variants[variant]
   if (of === undefined) return scenario
   const change = { [name]: value === releaseSwitchValue(of.kafka, name) ? undefined : value }
-  return setSwitchOverrides(scenario, variant, change as Change<NonNullable<Variant['knobs']>>)
+  return setSwitchOverrides(scenario, variant, change as Patch<NonNullable<Variant['knobs']>>)
 }
 
 /** Removes all switch overrides of a variant. */

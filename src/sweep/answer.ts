@@ -8,11 +8,11 @@ import { formatVariantNames } from '../results/variantNames.ts'
 import { formatInputValue } from '../scenario/inputs/input.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import type { Axis } from './axis.ts'
+import type { SweepAxis } from './axis.ts'
 import { formatPosition, ownPositionOf } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
-import type { Finding } from './points.ts'
+import type { PointFinding } from './points.ts'
 import { verdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
@@ -28,7 +28,7 @@ export type Remark = { readonly text: string; readonly links?: readonly RunLink[
 const MAX_RANGES = 3
 
 /** `from 1381 ms`, `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
-export function formatSpans(axis: Axis, spans: readonly Span[], { isClosed = false } = {}): string {
+export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
   const at = (position: number): string => formatPosition(axis, position)
   if (spans.length === 0) return 'for no tested value'
   const names = ({ from, to }: Span): string[] =>
@@ -76,7 +76,7 @@ export function sweepHeadlineOf(sweep: Sweep): Headline {
 }
 
 /** The distance from the variant's own value to the nearest value that fails. Undefined if it fails or none does. */
-export function marginOf(axis: Axis, { safe, ownPosition: at }: VariantSweep): number | undefined {
+export function marginOf(axis: SweepAxis, { safe, ownPosition: at }: VariantSweep): number | undefined {
   const span = safe.find(({ from, to }) => at !== undefined && from <= at && at <= to)
   if (!span || at === undefined || axis.list) return undefined
   const distances = [span.from > axis.from ? at - span.from : [], span.to < axis.to ? span.to - at : []].flat()
@@ -141,7 +141,7 @@ export function conflictsOf({ safe, spans, hasInput }: VariantSweep): number[][]
 }
 
 /** What fails at a point, with a link to each worst run. `at` is its position on the first axis. */
-function failuresAt(question: Question, finding: Finding, at: number | undefined, start: string): Remark[] {
+function failuresAt(question: Question, finding: PointFinding, at: number | undefined, start: string): Remark[] {
   if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
   return finding.tallies.flatMap((tally, n) => {
     if (tally.failed === 0) return []

@@ -19,7 +19,7 @@ import { excerpt } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { roundDown, roundUp } from '../trials/round.ts'
 
-export type Axis = {
+export type SweepAxis = {
   readonly input: Input
   /** The first and last position. */
   readonly from: number
@@ -39,7 +39,7 @@ export function splitAxis(text: string): { readonly id: string; readonly values:
 const RANGE = /\s*(?:\.{2,3}|…|–|\sto\s)\s*/i
 
 /** Reads an axis. An id alone stands for values around the scenario's own. A problem has the given `path`. */
-export function parseAxis(text: string, scenario: Scenario, path: string): Parsed<Axis> {
+export function parseAxis(text: string, scenario: Scenario, path: string): Parsed<SweepAxis> {
   const { id, values } = splitAxis(text)
   const inputs = variableInputsOf(scenario)
   const ids = inputs.map((each) => each.id)
@@ -53,7 +53,7 @@ export function parseAxis(text: string, scenario: Scenario, path: string): Parse
   return input.bounds ? parseRange(input, input.bounds, values, path) : parseList(input, scenario, values, path)
 }
 
-function parseRange(input: Input, bounds: Bounds, values: string, path: string): Parsed<Axis> {
+function parseRange(input: Input, bounds: Bounds, values: string, path: string): Parsed<SweepAxis> {
   const refuse = (what: string, hint: string) => ({
     problem: { path, what: `The range of ${input.id} ${what}.`, hint },
   })
@@ -88,7 +88,7 @@ const choicesOf = (input: Input, scenario: Scenario): string[] => [
   ...new Set(scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant).map(([id]) => id) ?? [])),
 ]
 
-function parseList(input: Input, scenario: Scenario, values: string, path: string): Parsed<Axis> {
+function parseList(input: Input, scenario: Scenario, values: string, path: string): Parsed<SweepAxis> {
   const choices = choicesOf(input, scenario)
   const refuse = (what: string) => ({
     problem: { path, what, hint: `Use 2 or more of ${formatList(choices)}, with commas between them.` },
@@ -112,13 +112,13 @@ function parseList(input: Input, scenario: Scenario, values: string, path: strin
     : refuse(`${input.id} has ${axis.to < 0 ? 'no values' : 'only 1 value'}.`)
 }
 
-const listAxisOf = (input: Input, list: readonly string[]): Axis => ({ input, from: 0, to: list.length - 1, list })
+const listAxisOf = (input: Input, list: readonly string[]): SweepAxis => ({ input, from: 0, to: list.length - 1, list })
 
 /** If a number has neither a value nor typical values, its range ends here. */
 const USUAL_END = { ms: 10_000, bytes: 1_000_000, '': 10 }
 
 /** All values of a list, or from a quarter of the scenario's value to 3 times that value. */
-export function usualAxisOf(input: Input, scenario: Scenario): Axis {
+export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
   const { bounds, range } = input
   if (!bounds) return listAxisOf(input, choicesOf(input, scenario))
   const max = Math.min(bounds.max, rangeLimitsOf(input, bounds).max)
@@ -132,21 +132,21 @@ export function usualAxisOf(input: Input, scenario: Scenario): Axis {
   return { input, from: first, to: Math.min(Math.max(to, first + 1), max) }
 }
 
-export const valueAt = ({ list }: Axis, position: number): Value => list?.[position] ?? position
+export const valueAt = ({ list }: SweepAxis, position: number): Value => list?.[position] ?? position
 
 /** `1381 ms`, `all`. */
-export const formatPosition = ({ input, list }: Axis, position: number): string =>
+export const formatPosition = ({ input, list }: SweepAxis, position: number): string =>
   list?.[position] ?? (input.bounds?.unit === 'ms' ? formatMillis(position) : formatNumber(position))
 
 /** The values as `parseAxis` reads them back: `600 ms to 3 s`, `1, all`. */
-export const formatValues = ({ input, list, from, to }: Axis): string =>
+export const formatValues = ({ input, list, from, to }: SweepAxis): string =>
   list?.join(', ') ?? `${formatInputValue(input, from)} to ${formatInputValue(input, to)}`
 
-export const formatAxis = ({ input, list, from, to }: Axis): string =>
+export const formatAxis = ({ input, list, from, to }: SweepAxis): string =>
   `${input.id}=${list?.join(',') ?? `${from}..${to}`}`
 
 /** The position of a variant's own value, which may be outside the range. Undefined if it has none. */
-export function ownPositionOf({ input, list }: Axis, scenario: Scenario, variant: number): number | undefined {
+export function ownPositionOf({ input, list }: SweepAxis, scenario: Scenario, variant: number): number | undefined {
   const value = input.get(scenario, variant)
   if (value === undefined) return undefined
   if (!list) return Number(value)
@@ -154,11 +154,11 @@ export function ownPositionOf({ input, list }: Axis, scenario: Scenario, variant
 }
 
 /** Whether a variant has the input. A release can lack a setting. */
-export const hasInput = ({ input }: Axis, scenario: Scenario, variant = 0): boolean =>
+export const hasInput = ({ input }: SweepAxis, scenario: Scenario, variant = 0): boolean =>
   input.isShared === true || input.get(scenario, variant) !== undefined
 
 /** Sets the axis in a scenario with 1 variant, if that has the input. Returns a problem if the value is not allowed. */
-export function withPosition(scenario: Scenario, axis: Axis, position: number): Parsed<Scenario> {
+export function withPosition(scenario: Scenario, axis: SweepAxis, position: number): Parsed<Scenario> {
   if (!hasInput(axis, scenario)) return { value: scenario }
   const parsed = parseInput(axis.input, scenario, 0, String(valueAt(axis, position)), axis.input.id)
   return 'problem' in parsed ? parsed : { value: axis.input.set(scenario, [0], parsed.value) }

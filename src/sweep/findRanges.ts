@@ -3,9 +3,9 @@
 
 import type { Experiment } from '../runs/trial.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Check, Job } from '../trials/check.ts'
+import type { CaseCheck, Job } from '../trials/check.ts'
 import { runJobs } from '../trials/check.ts'
-import type { Axis } from './axis.ts'
+import type { SweepAxis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
 import { gridOf } from './grid.ts'
 import type { Point, Points } from './points.ts'
@@ -35,7 +35,7 @@ export class Line {
   constructor(
     private readonly points: Points,
     private readonly variant: Scenario,
-    private readonly axis: Axis | undefined,
+    private readonly axis: SweepAxis | undefined,
   ) {
     this.own = points.at(variant, [])
     this.ownPosition = axis && ownPositionOf(axis, variant, 0)
@@ -174,7 +174,7 @@ export class Line {
 
   private *testFully(points: readonly Point[]): Experiment<void> {
     const { entries } = this
-    const hintsOf = (check: Check) => {
+    const hintsOf = (check: CaseCheck) => {
       const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
       const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
       return near.flatMap(([, point]) => this.requirements.flatMap((each) => witnessesOf(point, each)))
@@ -184,5 +184,5 @@ export class Line {
 }
 
 /** The checks that lack a full test. One that has failed in every run needs none. */
-const undecidedChecksOf = ({ checks }: Point): Check[] =>
+const undecidedChecksOf = ({ checks }: Point): CaseCheck[] =>
   checks.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))

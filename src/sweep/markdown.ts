@@ -9,7 +9,7 @@ import type { CardOptions } from './card.ts'
 import { cardOf } from './card.ts'
 import { LINE_VALUES } from './findRanges.ts'
 import { gridOf } from './grid.ts'
-import type { Verdict } from './points.ts'
+import type { PointVerdict } from './points.ts'
 import { verdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
@@ -19,7 +19,12 @@ import { verdictTexts } from './table.ts'
 /** More labels would overlap. */
 const MOST_VALUES = 13
 
-const symbols: { readonly [verdict in Verdict]: string } = { holds: '✓', sometimes: '?', fails: '✗', rejected: '–' }
+const symbols: { readonly [verdict in PointVerdict]: string } = {
+  holds: '✓',
+  sometimes: '?',
+  fails: '✗',
+  rejected: '–',
+}
 
 /** Mermaid reads `<` as the start of a tag. */
 const operatorWords: { readonly [operator: string]: string } = {
@@ -91,7 +96,9 @@ function mapTable({ axes: [x, y] }: Question, { columns, rows, cells }: SweptMap
       ...shownColumns.map((column) => symbols[verdictOf(cells[row][column] ?? { tallies: [], rejection: '' })]),
     ]),
   ]
-  const legend = Object.entries(symbols).map(([verdict, symbol]) => `${symbol} ${verdictTexts[verdict as Verdict]}`)
+  const legend = Object.entries(symbols).map(
+    ([verdict, symbol]) => `${symbol} ${verdictTexts[verdict as PointVerdict]}`,
+  )
   return [
     line([`Columns: ${x.input.label}. ${legend.join(', ')}.`]),
     markdownTable(table.map((row) => row.map((cell) => [cell]))),

@@ -1,14 +1,14 @@
 // Finds the axes of a sweep that change nothing.
 
-import type { Finding } from './points.ts'
+import type { PointFinding } from './points.ts'
 import { verdictOf } from './points.ts'
 import type { Sweep, TestedValue, VariantSweep } from './sweep.ts'
 
 /** Whether the values that were run have the same verdict, and the same results in the cases that they all have. */
-function areAlike(findings: readonly (Finding | undefined)[]): boolean {
+function areAlike(findings: readonly (PointFinding | undefined)[]): boolean {
   const run = findings.flatMap((each) => (each && each.rejection === undefined ? each : []))
   const cases = Math.min(...run.flatMap(({ tallies }) => tallies.map(({ sample }) => sample.length)))
-  const resultOf = (finding: Finding): string =>
+  const resultOf = (finding: PointFinding): string =>
     JSON.stringify([
       verdictOf(finding),
       finding.tallies.map(({ failed, sample }) => [failed > 0, sample.slice(0, cases)]),

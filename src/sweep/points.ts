@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { withWorld } from '../scenario/scenario.ts'
 import type { Case } from '../trials/cases.ts'
 import { Cases } from '../trials/cases.ts'
-import { Check, runJobs } from '../trials/check.ts'
+import { CaseCheck, runJobs } from '../trials/check.ts'
 import { faultsOf } from '../trials/faults.ts'
 import type { Requirement } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
@@ -19,22 +19,22 @@ export type Point = {
   /** Why the values cannot be run. The point then has no checks. */
   readonly rejection?: string
   /** For each requirement, the checks in which it must hold. */
-  readonly checks: readonly (readonly Check[])[]
+  readonly checks: readonly (readonly CaseCheck[])[]
 }
 
 /** What the runs of a point have shown. */
-export type Finding = {
+export type PointFinding = {
   readonly rejection?: string
   /** One per requirement. Empty if the values are rejected. */
   readonly tallies: readonly Tally[]
 }
 
 /** `sometimes`: a requirement fails in some runs. `fails`: one fails in all runs. */
-export type Verdict = 'holds' | 'sometimes' | 'fails' | 'rejected'
+export type PointVerdict = 'holds' | 'sometimes' | 'fails' | 'rejected'
 
 /** Creates points. Those that have the same scenario share its runs. */
 export class Points {
-  private readonly known = new Map<string, Check>()
+  private readonly known = new Map<string, CaseCheck>()
   /** The sets of faults of all cases. Undefined stands for the variant's own. */
   private readonly allCases: readonly Requirement['faults'][]
 
@@ -42,7 +42,7 @@ export class Points {
     this.allCases = [undefined, ...question.requirements.flatMap(({ faults }) => (faults ? [faults] : []))]
   }
 
-  get checks(): Check[] {
+  get checks(): CaseCheck[] {
     return [...this.known.values()]
   }
 
@@ -55,13 +55,13 @@ export class Points {
     const placed = this.placed(variant, positions)
     const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
     if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
-    const checksOf = ({ faults }: Requirement): Check[] => [
+    const checksOf = ({ faults }: Requirement): CaseCheck[] => [
       ...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each))),
     ]
     return { checks: this.question.requirements.map(checksOf) }
   }
 
-  findingOf({ rejection, checks }: Point): Finding {
+  findingOf({ rejection, checks }: Point): PointFinding {
     const tallies = checks.map((each, n) =>
       each.map((check) => check.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
     )
@@ -82,20 +82,20 @@ export class Points {
     )
   }
 
-  private checkOf(scenario: Scenario, only: Requirement['faults']): Check {
+  private checkOf(scenario: Scenario, only: Requirement['faults']): CaseCheck {
     const faults = scenario.world.faults.map((fault, n) => ({ ...fault, on: only?.includes(n) ?? fault.on }))
     const chosen = withWorld(scenario, { faults })
     const { seed, world, variants, until } = withWorld(chosen, { faults: faultsOf(chosen).map((n) => faults[n]) })
     const key = JSON.stringify([seed, until, world, variants])
     const { model, axes, requirements } = this.question
     const pinned = axes.map(({ input }) => input.id)
-    const check = this.known.get(key) ?? new Check(new Cases(model, chosen, pinned), requirements)
+    const check = this.known.get(key) ?? new CaseCheck(new Cases(model, chosen, pinned), requirements)
     this.known.set(key, check)
     return check
   }
 }
 
-export const checksOf = (points: readonly Point[]): Check[] => [
+export const checksOf = (points: readonly Point[]): CaseCheck[] => [
   ...new Set(points.flatMap(({ checks }) => checks.flat())),
 ]
 
@@ -111,7 +111,7 @@ export const witnessesOf = ({ checks }: Point, requirement: number): Case[] =>
     return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
   }) ?? []
 
-export function verdictOf({ rejection, tallies }: Finding): Verdict {
+export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
   if (rejection !== undefined) return 'rejected'
   if (tallies.some(({ failed, runs }) => failed === runs)) return 'fails'
   return tallies.some(({ failed }) => failed > 0) ? 'sometimes' : 'holds'

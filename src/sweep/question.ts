@@ -10,7 +10,7 @@ import { Reader } from '../scenario/parse/reader.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Requirement } from '../trials/requirement.ts'
 import { variantAlone } from '../trials/tester.ts'
-import type { Axis } from './axis.ts'
+import type { SweepAxis } from './axis.ts'
 import { hasInput, parseAxis, valueAt } from './axis.ts'
 import { parseRequirement } from './parseRequirement.ts'
 
@@ -18,7 +18,7 @@ export type Question = {
   readonly model: LabModel
   readonly scenario: Scenario
   /** The safe range is along the first. Without any, only the scenario's own values are tested. */
-  readonly axes: readonly Axis[]
+  readonly axes: readonly SweepAxis[]
   readonly requirements: readonly Requirement[]
 }
 
@@ -52,7 +52,7 @@ export type SweptVariant = {
 }
 
 /** Variants that differ only in the inputs of `axes` count once. Their names do not state a value that is varied. */
-export function sweptVariantsOf(scenario: Scenario, axes: readonly Axis[]): SweptVariant[] {
+export function sweptVariantsOf(scenario: Scenario, axes: readonly SweepAxis[]): SweptVariant[] {
   const alone = scenario.variants.map((_, index) => ({ ...variantAlone(scenario, index), until: scenario.until }))
   const at = (of: Scenario, end: 'from' | 'to'): Scenario =>
     axes.reduce((after, axis) => axis.input.set(after, [...of.variants.keys()], valueAt(axis, axis[end])), of)

@@ -7,7 +7,7 @@ import { encode } from '../scenario/link/link.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'
-import type { Axis } from './axis.ts'
+import type { SweepAxis } from './axis.ts'
 import { formatAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { verdictOf } from './points.ts'
@@ -45,7 +45,7 @@ function pointReportOf(question: Question, row: Row): PointReport {
 const ownReportOf = (question: Question, { own = { tallies: [] }, ownPosition }: VariantSweep): PointReport =>
   pointReportOf(question, { ...own, positions: [ownPosition] })
 
-function rangesOf({ list }: Axis, spans: readonly Span[]): SafeRange[] {
+function rangesOf({ list }: SweepAxis, spans: readonly Span[]): SafeRange[] {
   const single = (value: SweepValue): SafeRange => ({ from: value, to: value })
   return spans.flatMap(({ from, to }) => list?.slice(from, to + 1).map(single) ?? { from, to })
 }

@@ -12,7 +12,7 @@ import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Tally, TestedRun } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
-import type { Finding } from './points.ts'
+import type { PointFinding } from './points.ts'
 import type { Question } from './question.ts'
 
 /** `the quorum has no leader for 3208 ms`. */
@@ -41,7 +41,7 @@ export function describeFailure(question: Question, requirement: number, tally: 
 }
 
 /** The index of the requirement that fails most often, or else of the first. */
-export function worstRequirementOf({ tallies }: Finding): number {
+export function worstRequirementOf({ tallies }: PointFinding): number {
   const shares = tallies.map(({ failed, runs }) => failed / runs)
   return shares.indexOf(Math.max(...shares))
 }

@@ -3,20 +3,20 @@
 import type { Readings } from '../core/measure.ts'
 import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
 import type { Experiment } from '../runs/trial.ts'
-import type { Check } from '../trials/check.ts'
+import type { CaseCheck } from '../trials/check.ts'
 import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
 import { Line } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
-import type { Finding } from './points.ts'
+import type { PointFinding } from './points.ts'
 import { checksOf, Points } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
-export type TestedValue = Finding & {
+export type TestedValue = PointFinding & {
   readonly at: number
   /** The readings of the scenario as it is, for each set of faults. */
   readonly readings: readonly Readings[]
@@ -26,14 +26,14 @@ export type SweptMap = {
   readonly columns: readonly number[]
   readonly rows: readonly number[]
   /** By row and column. Undefined for a cell that was not run. */
-  readonly cells: readonly (readonly (Finding | undefined)[])[]
+  readonly cells: readonly (readonly (PointFinding | undefined)[])[]
 }
 
 export type VariantSweep = SweptVariant & {
   /** Whether it has the input of the first axis. */
   readonly hasInput: boolean
   /** The variant with its own values. Undefined until it has been run. */
-  readonly own: Finding | undefined
+  readonly own: PointFinding | undefined
   readonly ownPosition: number | undefined
   /** In ascending order. */
   readonly values: readonly TestedValue[]
@@ -53,7 +53,7 @@ export type Sweep = {
   /** A round value that has a margin in all variants, and has passed the full test. */
   readonly suggested: number | undefined
   /** All that was run. */
-  readonly checks: readonly Check[]
+  readonly checks: readonly CaseCheck[]
   /** False while runs are missing. */
   readonly isComplete: boolean
 }

@@ -5,11 +5,11 @@ import type { Requirement } from '../trials/requirement.ts'
 import { formatAmount } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
 import { ownPositionOf } from './axis.ts'
-import type { Finding, Verdict } from './points.ts'
+import type { PointFinding, PointVerdict } from './points.ts'
 import type { Question } from './question.ts'
 import type { VariantSweep } from './sweep.ts'
 
-export type Row = Finding & {
+export type Row = PointFinding & {
   /** One per axis. Undefined for a variant's own value that is not on the axis. */
   readonly positions: readonly (number | undefined)[]
 }
@@ -25,7 +25,7 @@ export const mapRowsOf = ({ map }: VariantSweep): Row[] =>
     cells.flatMap((cell, column) => (cell ? { ...cell, positions: [map.columns[column], map.rows[row]] } : [])),
   ) ?? []
 
-export const verdictTexts: { readonly [verdict in Verdict]: string } = {
+export const verdictTexts: { readonly [verdict in PointVerdict]: string } = {
   holds: 'always holds',
   sometimes: 'sometimes fails',
   fails: 'always fails',

@@ -18,7 +18,7 @@ import {
 } from 'react'
 import { assert } from '../core/assert.ts'
 import type { Lane, LaneGroup } from '../core/lanes/lane.ts'
-import type { Axis, View } from './axis/axis.ts'
+import type { Axis, AxisView } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
 import { type GroupBox, type LaneBox, layoutOf } from './layout.ts'
 import type { SelectedRow } from './overlay/highlight.ts'
@@ -58,7 +58,7 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'>
   readonly live: ViewStateSource
   readonly tooltip: (group: number, row: number) => TooltipContent
   readonly spoken: (at: number) => string
-  readonly onView: (view: View) => void
+  readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
   readonly onDrawn: () => void

@@ -1,7 +1,7 @@
 // Pan and zoom gestures: wheel, drag and touch. A vertical wheel without modifier keys and a vertical swipe scroll the
 // page instead.
 
-import type { Axis, View } from './axis/axis.ts'
+import type { Axis, AxisView } from './axis/axis.ts'
 import { pan, zoomAt } from './axis/view.ts'
 
 /** The object that gestures act on. Points are in plot pixels. */
@@ -11,7 +11,7 @@ export type GestureTarget = {
   readonly point: (event: MouseEvent) => Point
   /** Returns a handler if something at the point can be dragged. Undefined means that dragging pans the view. */
   readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
-  readonly onView: (view: View) => void
+  readonly onView: (view: AxisView) => void
   /** Called for a press and release without movement. */
   readonly onClick: (point: Point, event: PointerEvent) => void
   /** Called with the pointer position, or with undefined when the pointer leaves. */

@@ -2,7 +2,7 @@
 // frame, when the view, the run, the theme or the size has changed.
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
-import { type Axis, type AxisLayout, axisLayoutOf, axisOf, type View } from './axis/axis.ts'
+import { type Axis, type AxisLayout, type AxisView, axisLayoutOf, axisOf } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
 import { axisLabelsOf } from './axis/ticks.ts'
 import { AxisTransition } from './axis/transition.ts'
@@ -22,13 +22,13 @@ import { type MessageChoice, withShownMessages } from './shownMessages.ts'
 
 /** The state that changes without a React render. It is read in each frame. */
 export type TimelineViewState = MessageChoice & {
-  readonly view: View
+  readonly view: AxisView
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */
   readonly cursor: number
   readonly selected: SelectedRow | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
-  readonly marked?: View | undefined
+  readonly marked?: AxisView | undefined
 }
 
 /** A subscribable source of the view state, such as a store. */
@@ -42,7 +42,7 @@ export type TimelineContent = SelectableContent & {
   readonly until: number
   /** Describes the playhead position for screen readers, such as `12.4 s, broker 2 stopped`. */
   readonly spoken: (at: number) => string
-  readonly onView: (view: View) => void
+  readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
   /** Called in the first frame that draws new groups. */

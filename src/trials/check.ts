@@ -22,9 +22,9 @@ const DRIFT_EVENTS = 1_500_000
 const MIN_CASES = 3
 const MIN_STARTS = 10
 /** A case to run for a check. */
-export type Job = { readonly check: Check; readonly case: Case; readonly isSample?: boolean }
+export type Job = { readonly check: CaseCheck; readonly case: Case; readonly isSample?: boolean }
 
-export class Check {
+export class CaseCheck {
   /** One per requirement, once there is a run. */
   tallies: readonly Tally[] = []
   /** By requirement, the delays and arrangements at which it fails with the scenario's own seed. */
@@ -195,7 +195,7 @@ export function* passes(
   effort: number | 'full',
 ): Experiment<boolean> {
   if (requirements.length === 0) return true
-  const check = new Check(new Cases(model, scenario), requirements)
+  const check = new CaseCheck(new Cases(model, scenario), requirements)
   yield* runJobs(check.first())
   yield* effort === 'full' ? check.testFully([]) : runJobs(check.sample(effort, SEED_EVENTS / 4))
   return check.tallies.every(({ failed }) => failed === 0)

@@ -4,7 +4,7 @@ import type { Log } from '../diagnose/readLog.ts'
 import type { ReadOptions } from '../doctor/input/context.ts'
 import type { Edit } from '../doctor/input/diff.ts'
 import type { Rewritten } from '../doctor/input/rewrite.ts'
-import type { Input } from '../doctor/input/types.ts'
+import type { ConfigInput } from '../doctor/input/types.ts'
 
 type File = { readonly text: string; readonly options: ReadOptions }
 
@@ -18,7 +18,7 @@ export const doctorJobs = {
     const { readLog } = await import('../diagnose/readLog.ts')
     return inOneStep(() => readLog(text))
   },
-  async readConfiguration({ text, options }: File): Promise<Generator<undefined, Input>> {
+  async readConfiguration({ text, options }: File): Promise<Generator<undefined, ConfigInput>> {
     const { readInput } = await import('../doctor/input/read.ts')
     return inOneStep(() => readInput(text, options))
   },

@@ -88,7 +88,9 @@ test('the checks cover every leader, and their margin accounts for the request t
     description: expect.stringMatching(/^With n2 as the leader: An idle Fetch takes 740 ms/),
   })
   expect(
-    checks.filter(({ rule }) => rule === 'I1').map(({ description }) => /margin of (\d+) ms/.exec(description)[1]),
+    checks
+      .filter(({ rule }) => rule === 'idleFetch')
+      .map(({ description }) => /margin of (\d+) ms/.exec(description)[1]),
   ).toEqual(['120', '40'])
 })
 

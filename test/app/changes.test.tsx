@@ -7,7 +7,7 @@ import { describeEdit } from '../../src/app/frame/describeEdit.ts'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { changesOf } from '../../src/app/results/changes.ts'
 import { Faults } from '../../src/app/scenario/Faults.tsx'
-import { type Change, edit, endGesture } from '../../src/app/state/edits.ts'
+import { edit, endGesture, type ScenarioEdit } from '../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../src/app/state/results.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
 import { appState } from '../../src/app/state/state.ts'
@@ -149,7 +149,7 @@ test('undo and redo are announced until the next edit', async () => {
   expect(textOf()).toBe('')
 })
 
-test.each<readonly [name: string, change: Change, words: string]>([
+test.each<readonly [name: string, change: ScenarioEdit, words: string]>([
   [
     'a fault that was moved',
     (scenario) => updateFault(scenario, 0, { at: 3_000 }),

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
-import type { Change, Configuration, Finding } from '../../src/doctor/check.ts'
+import type { Configuration, Finding, SettingChange } from '../../src/doctor/check.ts'
 import { runChecks } from '../../src/doctor/findings.ts'
 import type { FrameworkId } from '../../src/doctor/input/context.ts'
 import { repair } from '../../src/doctor/repair.ts'
@@ -146,7 +146,7 @@ test.for(Array.from({ length: 60 }, (_, i) => i + 1))(
     const given = Object.fromEntries(keys.map((key) => [key, pick(['1', '2', '3', '3', '5', '"2"'])]))
     const brokers = pick([undefined, 1, 2, 3, 4])
     const config = withBrokers(brokers, configOf(component, pick(['2.8', '3.6', '4.4']), given))
-    const changes: Change[] = (await problemsOf(config)).flatMap(({ fix }) => fix?.changes ?? [])
+    const changes: SettingChange[] = (await problemsOf(config)).flatMap(({ fix }) => fix?.changes ?? [])
     const written = Object.values(given).map((value) => Number(value.replaceAll('"', '')))
     const available = brokers ?? Math.max(1, ...written)
     for (const { key, value } of changes) {

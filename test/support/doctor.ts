@@ -1,6 +1,6 @@
 // Runs a single check of the configuration check.
 
-import { type Assumptions, type Configuration, defaultAssumptions, type Outcome } from '../../src/doctor/check.ts'
+import { type Assumptions, type CheckResult, type Configuration, defaultAssumptions } from '../../src/doctor/check.ts'
 import { withTradeOffs } from '../../src/doctor/sentences.ts'
 import { withChanges } from '../../src/doctor/trial.ts'
 import { unitCheck } from '../../src/doctor/units.ts'
@@ -34,17 +34,17 @@ export const runDirectly = Object.assign(async (scenario: Scenario) => runOf(sce
 })
 
 /** The outcome of a lab's check. Undefined if it does not apply. */
-export async function examine(id: string, config: Configuration): Promise<Outcome | undefined> {
+export async function examine(id: string, config: Configuration): Promise<CheckResult | undefined> {
   const checks = [...doctors.flatMap((doctor) => doctor.checks), unitCheck].filter((check) => check.id === id)
   if (checks.length === 0) throw new Error(`no check ${id}`)
-  let outcome: Outcome | undefined
+  let outcome: CheckResult | undefined
   for (const check of checks.filter(({ components }) => components.includes(config.component)))
     outcome ??= await check.examine(config, runDirectly)
   return outcome && withTradeOffs(outcome)
 }
 
 /** `acks=all -retries`, where `-` removes a key. A step outside the file comes first. Empty without a fix. */
-export const formatChanges = (fix: Outcome['fix']): string =>
+export const formatChanges = (fix: CheckResult['fix']): string =>
   [
     fix?.action ?? [],
     (fix?.changes ?? []).map(({ key, value }) => (value === undefined ? `-${key}` : `${key}=${value}`)),
@@ -53,7 +53,7 @@ export const formatChanges = (fix: Outcome['fix']): string =>
     .join(' ')
 
 /** The configuration with a fix, in the release that the fix asks for. */
-export const applyFix = (config: Configuration, fix: Outcome['fix']): Configuration => ({
+export const applyFix = (config: Configuration, fix: CheckResult['fix']): Configuration => ({
   ...withChanges(config, fix?.changes ?? []),
   kafka: fix?.action?.match(/^Upgrade to Kafka (.*)\.$/)?.[1] ?? config.kafka,
 })

@@ -3,16 +3,16 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, axisLayoutOf, axisOf, FOLD_WIDTH, type Fold, type View } from '../../src/timeline/axis/axis.ts'
+import { type Axis, type AxisView, axisLayoutOf, axisOf, FOLD_WIDTH, type Fold } from '../../src/timeline/axis/axis.ts'
 
 const RUN = 133_000
 const folds: readonly Fold[] = [
   { from: 1200, to: 9900 },
   { from: 20_500, to: 130_950 },
 ]
-const whole: View = { from: 0, to: RUN }
-const elastic = (view: View = whole, width = 600) => axisOf(axisLayoutOf(folds, RUN), view, width)
-const linear = (view: View = whole, width = 600) => axisOf(axisLayoutOf([], RUN), view, width)
+const whole: AxisView = { from: 0, to: RUN }
+const elastic = (view: AxisView = whole, width = 600) => axisOf(axisLayoutOf(folds, RUN), view, width)
+const linear = (view: AxisView = whole, width = 600) => axisOf(axisLayoutOf([], RUN), view, width)
 
 describe('a linear axis', () => {
   test.each<readonly [at: number, x: number]>([

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { View } from '../../src/timeline/axis/axis.ts'
+import type { AxisView } from '../../src/timeline/axis/axis.ts'
 import { MIN_VIEW_SPAN } from '../../src/timeline/axis/view.ts'
 import { bandsOf } from '../../src/timeline/minimap/draw.ts'
 import {
@@ -22,7 +22,7 @@ const strip = { until: 60_000, width: 600 }
 const whole = { from: 0, to: 60_000 }
 
 describe('the box', () => {
-  test.each<readonly [name: string, view: View, box: Box]>([
+  test.each<readonly [name: string, view: AxisView, box: Box]>([
     ['is the strip where all is in view', whole, { left: 0, right: 600 }],
     ['is proportional to the view', { from: 10_000, to: 20_000 }, { left: 100, right: 200 }],
     [
@@ -74,7 +74,7 @@ describe('a press hits', () => {
 
 describe('a drag', () => {
   const view = { from: 10_000, to: 20_000 }
-  test.each<readonly [name: string, hold: ViewBoxPart, from: number, to: number, after: View]>([
+  test.each<readonly [name: string, hold: ViewBoxPart, from: number, to: number, after: AxisView]>([
     ['of the box pans', 'box', 150, 170, { from: 12_000, to: 22_000 }],
     ['of the box stops at the end of the run', 'box', 150, 900, { from: 50_000, to: 60_000 }],
     ['of the start zooms in', 'start', 100, 150, { from: 15_000, to: 20_000 }],
@@ -103,7 +103,7 @@ describe('a drag', () => {
 
 describe('keys and clicks', () => {
   const view = { from: 10_000, to: 20_000 }
-  test.each<readonly [name: string, after: View, expected: View]>([
+  test.each<readonly [name: string, after: AxisView, expected: AxisView]>([
     ['a click centers the view', centerViewOn(view, 40_000, 60_000), { from: 35_000, to: 45_000 }],
     ['centering stops at the ends of the run', centerViewOn(view, 59_000, 60_000), { from: 50_000, to: 60_000 }],
     ['an arrow pans', shiftView(view, 1000, 60_000), { from: 11_000, to: 21_000 }],

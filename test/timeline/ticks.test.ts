@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { axisLayoutOf, axisOf, type Fold, type View } from '../../src/timeline/axis/axis.ts'
+import { type AxisView, axisLayoutOf, axisOf, type Fold } from '../../src/timeline/axis/axis.ts'
 import { type AxisLabels, axisLabelsOf, type CoveredRange, unitOf } from '../../src/timeline/axis/ticks.ts'
 
 const widthOf = (text: string): number => text.length * 6.3
@@ -10,7 +10,7 @@ const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, ' ')
 
 function marking(
   until: number,
-  view: View = { from: 0, to: until },
+  view: AxisView = { from: 0, to: until },
   { folds = [] as readonly Fold[], width = 600, covered = [] as readonly CoveredRange[] } = {},
 ): AxisLabels {
   return axisLabelsOf(axisOf(axisLayoutOf(folds, until), view, width), widthOf, covered)
@@ -19,7 +19,7 @@ function marking(
 const labels = ({ ticks }: AxisLabels): string[] => ticks.map(({ text }) => plain(text))
 
 describe('labels', () => {
-  test.each<readonly [name: string, until: number, view: View, first: readonly string[]]>([
+  test.each<readonly [name: string, until: number, view: AxisView, first: readonly string[]]>([
     ['count in seconds over a usual run', 133_000, { from: 0, to: 133_000 }, ['0', '20 s', '40 s']],
     [
       'have a digit more where the steps need it',
@@ -148,7 +148,7 @@ test('no label lies over another, over an edge or under what covers it, in one u
 })
 
 test('a step has its number', () => {
-  const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
+  const stepped = (until: number, view: AxisView = { from: 0, to: until }): string[] =>
     labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, [], true))
   // A run of 4 steps ends at the end of the fourth step's interval.
   expect(stepped(5000)).toEqual(['0', '1', '2', '3', '4'])

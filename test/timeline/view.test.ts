@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, axisLayoutOf, axisOf, type View } from '../../src/timeline/axis/axis.ts'
+import { type Axis, type AxisView, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import {
   clampView,
   MIN_VIEW_SPAN,
@@ -18,10 +18,10 @@ const folds = [
   { from: 1200, to: 9900 },
   { from: 20_500, to: 130_950 },
 ]
-const axis = (view: View, elastic = false): Axis => axisOf(axisLayoutOf(elastic ? folds : [], RUN), view, 600)
+const axis = (view: AxisView, elastic = false): Axis => axisOf(axisLayoutOf(elastic ? folds : [], RUN), view, 600)
 
 describe('clamped', () => {
-  test.each<readonly [name: string, view: View, to: View]>([
+  test.each<readonly [name: string, view: AxisView, to: AxisView]>([
     ['a view within the run stays', { from: 10, to: 20 }, { from: 10, to: 20 }],
     ['one that begins too early moves', { from: -50, to: 50 }, { from: 0, to: 100 }],
     ['one that ends too late moves', { from: RUN - 50, to: RUN + 50 }, { from: RUN - 100, to: RUN }],
@@ -49,7 +49,7 @@ describe('zoomAt', () => {
   })
 
   test('never shows less than the minimum span', () => {
-    let view: View = { from: 0, to: RUN }
+    let view: AxisView = { from: 0, to: RUN }
     for (let i = 0; i < 200; i++) view = zoomAt(axis(view, true), 0.5, 10_047)
     expect(view.to - view.from).toBeCloseTo(MIN_VIEW_SPAN, 6)
     expect(view.from).toBeLessThanOrEqual(10_047)
@@ -59,7 +59,7 @@ describe('zoomAt', () => {
   test('zooms into a fold, and out of it again', () => {
     const inside = zoomAt(axis({ from: 50_000, to: 90_000 }, true), 0.5, 70_000)
     expect(inside).toEqual({ from: 60_000, to: 80_000 })
-    let view: View = inside
+    let view: AxisView = inside
     for (let i = 0; i < 20; i++) view = zoomAt(axis(view, true), 2, 70_000)
     expect(view).toEqual({ from: 0, to: RUN })
   })
@@ -97,7 +97,7 @@ test('no gesture leaves the run', () => {
   )
   fc.assert(
     fc.property(fc.boolean(), fc.array(gesture, { maxLength: 40 }), (elastic, gestures) => {
-      let view: View = { from: 0, to: RUN }
+      let view: AxisView = { from: 0, to: RUN }
       for (const [kind, amount, at] of gestures) {
         const now = axis(view, elastic)
         const seen = Math.min(Math.max(at, view.from), view.to)

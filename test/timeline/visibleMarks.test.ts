@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Track, tones } from '../../src/core/lanes/lane.ts'
-import { axisLayoutOf, axisOf, type View } from '../../src/timeline/axis/axis.ts'
+import { type AxisView, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import {
   anyLost,
   forEachVisibleMark,
@@ -23,7 +23,7 @@ function trackOf(...lines: readonly MarkSpec[]): Track {
 
 function seen(
   track: Track,
-  view: View,
+  view: AxisView,
   width: number,
 ): { ones: number[]; piles: [first: number, end: number, x: number][] } {
   const ones: number[] = []
@@ -36,7 +36,7 @@ function seen(
 describe('a view', () => {
   const track = trackOf([0, 900], [1000, 2000], [2000, 2001], [2001, 2002], [2002, 6000], [7000, 7001])
 
-  test.each<readonly [name: string, view: View, ones: readonly number[], piles: number]>([
+  test.each<readonly [name: string, view: AxisView, ones: readonly number[], piles: number]>([
     ['shows each mark that has a column to itself', { from: 0, to: RUN }, [0, 1, 4, 5], 1],
     ['shows a mark that begins before it', { from: 500, to: 1500 }, [0, 1], 0],
     ['shows nothing where there is nothing', { from: 6100, to: 6900 }, [], 0],
@@ -61,7 +61,7 @@ const tracks = fc
   .map((marks) => trackOf(...marks.map(([from, length, tone]): MarkSpec => [from, from + length, tone])))
 const views = fc
   .tuple(fc.integer({ min: 0, max: RUN }), fc.integer({ min: 0, max: RUN }))
-  .map(([a, b]): View => ({ from: Math.min(a, b), to: Math.max(a, b) + 4 }))
+  .map(([a, b]): AxisView => ({ from: Math.min(a, b), to: Math.max(a, b) + 4 }))
 
 test('every mark that begins in the view is reported alone or in one pile', () => {
   fc.assert(

@@ -16,8 +16,8 @@ import { currentSnapshot } from './snapshot.ts'
 
 /** Why nothing was copied, and the text to copy by hand or the file to download instead. */
 export type NotCopied = { readonly problem: string; readonly instead: string | Download }
-type Outcome = { readonly confirmation: string } | NotCopied
-export type Copy = Entry & { readonly copy: () => Promise<Outcome> }
+type CopyResult = { readonly confirmation: string } | NotCopied
+export type Copy = Entry & { readonly copy: () => Promise<CopyResult> }
 
 export const copies: readonly Copy[] = [
   {
@@ -47,13 +47,13 @@ export const copies: readonly Copy[] = [
   },
 ]
 
-export async function copyText(text: string, sentences: readonly (string | undefined)[]): Promise<Outcome> {
+export async function copyText(text: string, sentences: readonly (string | undefined)[]): Promise<CopyResult> {
   return (await copyToClipboard(text)) === 'copied'
     ? { confirmation: sentences.filter(Boolean).join(' ') }
     : { problem: 'The browser did not allow copying. Copy the selected text.', instead: text }
 }
 
-async function withLink(copy: (link: string) => Promise<Outcome>): Promise<Outcome> {
+async function withLink(copy: (link: string) => Promise<CopyResult>): Promise<CopyResult> {
   const link = sharedLink(appState())
   if (fitsLink(link)) return copy(link)
   return {
@@ -62,13 +62,13 @@ async function withLink(copy: (link: string) => Promise<Outcome>): Promise<Outco
   }
 }
 
-function copyCard(): Promise<Outcome> {
+function copyCard(): Promise<CopyResult> {
   const snapshot = currentSnapshot()
   const warning = snapshot.url === undefined ? 'The scenario is too long for a link.' : localWarning()
   return copyText(toMarkdownCard(snapshot), ['Markdown copied.', warning])
 }
 
-export async function copyImage(image: SvgImage, instead: Download): Promise<Outcome> {
+export async function copyImage(image: SvgImage, instead: Download): Promise<CopyResult> {
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': toPng(image) })])
     return { confirmation: 'Image copied.' }

@@ -4,10 +4,10 @@ import { create } from 'zustand'
 import { errorMessage } from '../../core/errorMessage.ts'
 import { type Diagnosis, diagnosisOf, withRuns } from '../../diagnose/diagnosis.ts'
 import { fullReport, quickReport } from '../../doctor/buildReport.ts'
-import type { Runner } from '../../doctor/check.ts'
+import type { CheckRunner } from '../../doctor/check.ts'
 import type { Recheck } from '../../doctor/combinedFix.ts'
 import type { ReadOptions } from '../../doctor/input/context.ts'
-import type { Input } from '../../doctor/input/types.ts'
+import type { ConfigInput } from '../../doctor/input/types.ts'
 import type { Options, Report } from '../../doctor/report.ts'
 import { planOf } from '../../runs/plan.ts'
 import type { Trial } from '../../runs/trial.ts'
@@ -24,7 +24,7 @@ const MAX_FILE_MB = 20
 type Question = Options & ReadOptions & { readonly text: string }
 
 type DoctorState = Question & {
-  readonly input?: Input | undefined
+  readonly input?: ConfigInput | undefined
   readonly report?: Report | undefined
   /** Of the text as a log. It has no matches for a configuration. */
   readonly diagnosis?: Diagnosis | undefined
@@ -51,7 +51,7 @@ export const useDoctor = create<DoctorState>()(() => ({ text: '', busy: false })
 
 let timer: ReturnType<typeof setTimeout> | undefined
 /** A long text is not read again when only the upgrade or an assumption changes. */
-let currentInput: Input | undefined
+let currentInput: ConfigInput | undefined
 let runs = new AbortController()
 
 /** Changes the text or an option, and checks again. */
@@ -98,13 +98,13 @@ async function check(signal: AbortSignal): Promise<void> {
     assumed = {},
   } = useDoctor.getState()
   const file = { text, options: { name, syntax, library, framework, component, kafka, brokers } }
-  const finish = (input?: Input, report?: Report, error?: string): void => {
+  const finish = (input?: ConfigInput, report?: Report, error?: string): void => {
     if (signal.aborted) return
     clearTimeout(timer)
     useDoctor.setState({ input, report, error, busy: false })
   }
 
-  const runInPool = async (scenario: Scenario): ReturnType<Runner> => {
+  const runInPool = async (scenario: Scenario): ReturnType<CheckRunner> => {
     const { model } = await loadPage(scenario.lab)
     return {
       ...(await pool.start('run', planOf(model, scenario, { extend: false }), { signal }).result),
@@ -112,7 +112,9 @@ async function check(signal: AbortSignal): Promise<void> {
       scenario,
     }
   }
-  const run: Runner = Object.assign(runInPool, { trials: (trials: readonly Trial[]) => pool.runTrials(trials, signal) })
+  const run: CheckRunner = Object.assign(runInPool, {
+    trials: (trials: readonly Trial[]) => pool.runTrials(trials, signal),
+  })
   const show = (diagnosis: Diagnosis | undefined): void => {
     if (!signal.aborted) useDoctor.setState({ diagnosis })
   }

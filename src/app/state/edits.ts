@@ -12,13 +12,13 @@ import { isTimelineDrag, requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
 
-export type Change = (scenario: Scenario) => Scenario
+export type ScenarioEdit = (scenario: Scenario) => Scenario
 
 /**
  * Applies a change and updates the variant names that it makes wrong. Returns the same object if nothing changed, so
  * that no undo step is added.
  */
-export function applyChange(scenario: Scenario, change: Change): Scenario {
+export function applyChange(scenario: Scenario, change: ScenarioEdit): Scenario {
   const after = change(scenario)
   return after === scenario || JSON.stringify(after) === JSON.stringify(scenario)
     ? scenario
@@ -29,7 +29,7 @@ export function applyChange(scenario: Scenario, change: Change): Scenario {
  * Edits the scenario. `gesture` identifies a drag or a field. Its edits form one undo step until `endGesture` is
  * called.
  */
-export function edit(change: Change, gesture?: string): void {
+export function edit(change: ScenarioEdit, gesture?: string): void {
   const { draft } = appState()
   const scenario = applyChange(draft.scenario, change)
   const invalidInputs = gesture === undefined ? draft.invalidInputs : withoutInvalidInput(draft.invalidInputs, gesture)

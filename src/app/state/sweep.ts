@@ -60,10 +60,10 @@ async function sweepDraft({ scenario, page: { model } }: Draft, signal: AbortSig
   if (isIncomplete(scenario)) {
     const { run } = appState()
     // The sweep starts again when the run of this scenario is there.
-    const asked = run?.scenario === scenario ? withSuggestions(run) : scenario
-    if (isEqual(asked, scenario)) return
+    const complete = run?.scenario === scenario ? withSuggestions(run) : scenario
+    if (isEqual(complete, scenario)) return
     // A suggestion is no edit of the user's, so it is not an undo step.
-    setAppState(({ draft }) => ({ draft: { ...draft, scenario: asked } }))
+    setAppState(({ draft }) => ({ draft: { ...draft, scenario: complete } }))
     return appState().notice?.kind === 'refused' ? undefined : runCurrentScenario()
   }
   if ('problems' in question) return

@@ -4,7 +4,7 @@ import { setUntil } from '../../scenario/edit/edit.ts'
 import { labOf } from '../../scenario/labs.ts'
 import { type Scenario, withWorld } from '../../scenario/scenario.ts'
 import { navigateToScenario, withLab } from './addressBar.ts'
-import type { Change } from './edits.ts'
+import type { ScenarioEdit } from './edits.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage } from './loadPage.ts'
 import { usePanels } from './panels.ts'
@@ -31,7 +31,7 @@ export function openNewScenario(name: string): Promise<void> {
 }
 
 /** Converts the scenario to another lab, as an edit that can be undone. */
-export const editIntoLab = (name: string, convert: Change): Promise<void> =>
+export const editIntoLab = (name: string, convert: ScenarioEdit): Promise<void> =>
   withLab(name, (page) =>
     commitDraft({ scenario: convert(appState().draft.scenario), page, invalidInputs: {} }, undefined),
   )

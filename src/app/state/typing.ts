@@ -8,7 +8,7 @@ import { componentOf } from '../../scenario/labs.ts'
 import type { Parsed } from '../../scenario/parse/bounds.ts'
 import { parseSetting } from '../../scenario/parse/settingValues.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { applyChange, type Change, withoutInvalidInput, withValidInputs } from './edits.ts'
+import { applyChange, type ScenarioEdit, withoutInvalidInput, withValidInputs } from './edits.ts'
 import type { Draft } from './state.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
@@ -22,7 +22,7 @@ export function applyInput<T>(
   path: string,
   text: string,
   read: Parsed<T> | ((scenario: Scenario) => Parsed<T>),
-  change: (value: T) => Change,
+  change: (value: T) => ScenarioEdit,
 ): void {
   const { draft } = appState()
   const before = beforeTyping(path)
@@ -37,7 +37,7 @@ export function applyInput<T>(
     if (!isSame || path in draft.invalidInputs) commitDraft(isSame ? { ...next, scenario: draft.scenario } : next, path)
     return
   }
-  const retry = (scenario: Scenario): Change | undefined => {
+  const retry = (scenario: Scenario): ScenarioEdit | undefined => {
     const again = typeof read === 'function' ? read(scenario) : parsed
     return 'value' in again ? change(again.value) : undefined
   }
@@ -64,7 +64,12 @@ export function applyNamedInput(input: Input, variants: readonly number[], text:
 }
 
 /** Handles text typed into a variant's setting. */
-export function applySettingInput(variant: number, key: string, text: string, change: (value: Value) => Change): void {
+export function applySettingInput(
+  variant: number,
+  key: string,
+  text: string,
+  change: (value: Value) => ScenarioEdit,
+): void {
   const { variants, world } = appState().draft.scenario
   if (variants[variant] === undefined) return
   const component = componentOf(world.workload)

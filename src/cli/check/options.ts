@@ -112,11 +112,11 @@ function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'kno
   const variant = eras.find((era) => era === options.text('variant'))
   if (variant !== undefined) return { variant, config: partitionDefaults[variant] }
   const version = kafkaVersionIn(options.text('variant') ?? '') ?? ''
-  const asked = listedRelease(partitionReleases, version)
+  const requested = listedRelease(partitionReleases, version)
     ? version
     : options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
-  if (asked === undefined) return undefined
-  return partitionSpecOf({ name: asked, kafka: asked, config: {} }, { order: 'ABC' })
+  if (requested === undefined) return undefined
+  return partitionSpecOf({ name: requested, kafka: requested, config: {} }, { order: 'ABC' })
 }
 
 function checkInputOf(options: Options): CheckInput | undefined {
@@ -136,11 +136,11 @@ function checkInputOf(options: Options): CheckInput | undefined {
   const config = configOf(options, release?.config ?? partitionDefaults['kafka-4.0-elr'])
   const bounds = boundsOf(options, history?.bounds ?? unbounded)
   if (release === undefined || history === undefined) return undefined
-  const asked = requirement ?? history.requirement
+  const requested = requirement ?? history.requirement
   return {
     question: { ...release, config, order, bounds },
-    properties: requirements[asked],
-    tracksSeen: asked === 'visible',
+    properties: requirements[requested],
+    tracksSeen: requested === 'visible',
     until: 'first break',
     statesMax,
   }

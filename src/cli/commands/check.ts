@@ -66,9 +66,11 @@ export const command: Command = {
 }
 
 function run(args: readonly string[], terminal: Terminal): number {
-  const asked = parseCheckCommand(args)
-  if (!('order' in asked)) throw new InputError([...asked, 'See --help.'].join('\n'))
-  return asked.schedule === undefined ? checkAll(asked.order, terminal) : playOne(asked.order, asked.schedule, terminal)
+  const requested = parseCheckCommand(args)
+  if (!('order' in requested)) throw new InputError([...requested, 'See --help.'].join('\n'))
+  return requested.schedule === undefined
+    ? checkAll(requested.order, terminal)
+    : playOne(requested.order, requested.schedule, terminal)
 }
 
 function checkAll(input: CheckInput, terminal: Terminal): number {

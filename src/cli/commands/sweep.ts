@@ -11,7 +11,7 @@ import { sweepOf } from '../../sweep/sweep.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { htmlFileOf } from '../builtPage.ts'
 import { type Command, EXIT } from '../command.ts'
-import type { Settings } from '../output.ts'
+import type { OutputOptions } from '../output.ts'
 import { outputOf, outputOptions } from '../output.ts'
 import { teamAddress } from '../pageAddress.ts'
 import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
@@ -20,11 +20,11 @@ import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress } from '../simulate.ts'
 
 type Format = {
-  readonly options: readonly (keyof Settings)[]
-  write(sweep: Sweep, settings: Settings): string | Promise<string>
+  readonly options: readonly (keyof OutputOptions)[]
+  write(sweep: Sweep, settings: OutputOptions): string | Promise<string>
 }
 
-function toHtml(sweep: Sweep, { base }: Settings): Promise<string> {
+function toHtml(sweep: Sweep, { base }: OutputOptions): Promise<string> {
   const options = { ...cardOptionsOf(base), ...(!teamAddress(base) && { urlOf: () => undefined }) }
   return htmlFileOf(scenarioOfSweep(sweep), sweepToSvg(sweep, options), base)
 }
@@ -71,9 +71,9 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}`,
     const { format, settings } = outputOf(values, formats, terminal.warn)
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const { scenario: given } = questionOf(withGiven(scenario, values), values)
-    const asked = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
+    const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
     terminal.write(
-      await format.write(await performWithProgress(sweepOf(questionOf(asked, values)), 'Sweep', terminal), settings),
+      await format.write(await performWithProgress(sweepOf(questionOf(complete, values)), 'Sweep', terminal), settings),
     )
     return EXIT.fine
   },

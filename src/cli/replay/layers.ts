@@ -57,9 +57,9 @@ const anyCase = object({
  */
 const doubts = new Map(Object.entries<string>(doubted))
 
-export type ReplayResult = Verdict & { readonly shares?: readonly Share[] }
+export type ReplayResult = ReplayVerdict & { readonly shares?: readonly Share[] }
 
-type Verdict =
+type ReplayVerdict =
   | { readonly passed: true; readonly line?: string }
   /** `aside` says why the case counts as neither passed nor failed. */
   | {

@@ -2,14 +2,14 @@
 
 import { toPlainText } from '../../core/text/richText.ts'
 import { version } from '../../export/version.ts'
-import type { Outcome } from '../check.ts'
+import type { CheckResult } from '../check.ts'
 import { nameOf } from '../names.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
 
 function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
   const { kafka, librdkafka, to, context, sections, fix, notes, failures } = report
-  const plain = ({ sentence, withFix, scenario, ...rest }: Pick<Outcome, 'sentence' | 'withFix' | 'scenario'>) => ({
+  const plain = ({ sentence, withFix, scenario, ...rest }: Pick<CheckResult, 'sentence' | 'withFix' | 'scenario'>) => ({
     ...rest,
     sentence: toPlainText(sentence),
     withFix: withFix && toPlainText(withFix),

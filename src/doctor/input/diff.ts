@@ -1,7 +1,7 @@
 // Turns the changes of a fix into edits in the spelling of the file.
 
 import { capitalize } from '../../core/text/grammar.ts'
-import type { Change } from '../check.ts'
+import type { SettingChange } from '../check.ts'
 import type { Entry, Section } from './types.ts'
 
 type Spelling = Pick<Entry, 'written' | 'template'>
@@ -93,7 +93,7 @@ function spellValue({ format }: Section, spelling: Spelling, value: string): str
 const inPlaceholder = ({ writtenValue = '' }: Entry, value: string): string =>
   /^\$\{[\w.-]+:[-=]?/.exec(writtenValue)?.[0].concat(value, '}') ?? value
 
-function editOf(section: Section, entries: readonly Entry[], { key, value }: Change): Edit | undefined {
+function editOf(section: Section, entries: readonly Entry[], { key, value }: SettingChange): Edit | undefined {
   const entry = entries.find((each) => each.key === key)
   if (value === undefined) return entry && { kind: 'remove', entry }
   const ignored =
@@ -109,7 +109,7 @@ function editOf(section: Section, entries: readonly Entry[], { key, value }: Cha
 }
 
 /** The edits of the section and of its copies. A change that has no place in the file has no edit. */
-export const editsOf = (section: Section, changes: readonly Change[]): Edit[] =>
+export const editsOf = (section: Section, changes: readonly SettingChange[]): Edit[] =>
   [section.entries, ...section.copies].flatMap((entries) =>
     changes.flatMap((change) => editOf(section, entries, change) ?? []),
   )
@@ -121,11 +121,11 @@ export const lineOf = ({ written, template = '%k=%v' }: Spelling, value: string)
 export const shownValueOf = (entry: Entry): string => (entry.hidden ? '…' : (entry.writtenValue ?? entry.value))
 
 /** The changes as comments, for a fix that cannot be written in the syntax of the file. */
-export const describeChanges = (changes: readonly Change[]): string =>
+export const describeChanges = (changes: readonly SettingChange[]): string =>
   changes.map(({ key, value }) => (value === undefined ? `# Remove ${key}.` : `# Set ${key} to ${value}.`)).join('\n')
 
 /** The lines to remove (`-`) and to add (`+`). */
-export function diffOf(section: Section, changes: readonly Change[]): string {
+export function diffOf(section: Section, changes: readonly SettingChange[]): string {
   const signed = (sign: string, line: string): string => line.replace(/^/gm, sign)
   return changes
     .flatMap((change) => {

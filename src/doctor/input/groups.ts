@@ -12,7 +12,7 @@ import { streams } from './frameworks/streams.ts'
 import { intendedKey, isChecked } from './keys.ts'
 import type { Pair } from './pair.ts'
 import { plainGroups } from './plainGroups.ts'
-import { MAX_GROUPS, type Reading, TOO_MANY } from './settings.ts'
+import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
 
 /** Those with a prefix of their own come first. */
 const FRAMEWORKS: readonly Framework[] = [springBoot, quarkus, mirrorMaker, connect, streams]
@@ -22,7 +22,7 @@ const APPLICATION_KEY = /^(spring|quarkus|micronaut|mp\.messaging)\./
 const MAX_SCOPES = 1000
 
 /** The pairs of each scope, after those that it inherits. */
-function* scopesOf(pairs: readonly Pair[], { note }: Reading): Generator<Pair[]> {
+function* scopesOf(pairs: readonly Pair[], { note }: FileReading): Generator<Pair[]> {
   const scopes: ReadonlyMap<string | undefined, Pair[]> = groupBy(pairs, ({ scope }) => scope)
   const all = [...scopes.values()]
   const read = all.slice(0, MAX_SCOPES)
@@ -40,7 +40,7 @@ function* scopesOf(pairs: readonly Pair[], { note }: Reading): Generator<Pair[]>
   if (all.length > MAX_SCOPES) note(all[MAX_SCOPES][0].line, TOO_MANY, 'unread')
 }
 
-function groupsOfScope(scope: readonly Pair[], reading: Reading): Group[] {
+function groupsOfScope(scope: readonly Pair[], reading: FileReading): Group[] {
   const isPlain = reading.options.framework === 'none' || typeof scope[0].deployment?.runs === 'object'
   const groups: Group[] = []
   let rest = scope
@@ -61,7 +61,7 @@ const hasChecked = ({ pairs, exists }: Group): boolean =>
   )
 
 /** The groups with something to check, up to the limit. Without any, those that show a component at all. */
-function limitedGroups(scopes: Iterable<Pair[]>, reading: Reading): Group[] {
+function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): Group[] {
   const checked: Group[] = []
   const others: Group[] = []
   for (const scope of scopes) {
@@ -76,7 +76,7 @@ function limitedGroups(scopes: Iterable<Pair[]>, reading: Reading): Group[] {
 }
 
 /** The groups of the chosen component. If there are none, the settings whose component the file does not name are read as that. */
-export function groupsIn(pairs: readonly Pair[], reading: Reading): Group[] {
+export function groupsIn(pairs: readonly Pair[], reading: FileReading): Group[] {
   const groups = limitedGroups(scopesOf(pairs, reading), reading)
   const wanted = reading.options.component
   if (!wanted || groups.length === 0) return groups

@@ -12,7 +12,7 @@ import { throughImage } from './frameworks/variables.ts'
 import { componentIn, hasKey, isChecked, isKafkaKey, MAX_KEY_LENGTH } from './keys.ts'
 import type { Pair } from './pair.ts'
 import { lineNumberAt } from './pair.ts'
-import { isCommonName, MAX_GROUPS, type Reading, TOO_MANY } from './settings.ts'
+import { type FileReading, isCommonName, MAX_GROUPS, TOO_MANY } from './settings.ts'
 
 const CLIENT_PREFIX = /^((?:[\w>-]+\.)*?)(producer|consumer|admin)(?:\.override|[.-]?properties|\.configuration)?\./i
 /** As in Micronaut. */
@@ -35,7 +35,7 @@ function withoutPrefix(pair: Pair): { readonly stem: string; readonly pair: Pair
   return { stem, pair: { ...pair, key, component: componentIn(client) ?? pair.component } }
 }
 
-function settingsAmong(pairs: readonly Pair[], { isSetting, note }: Reading, others: 'noted' | 'skipped'): Pair[] {
+function settingsAmong(pairs: readonly Pair[], { isSetting, note }: FileReading, others: 'noted' | 'skipped'): Pair[] {
   return pairs.filter(({ key, line, written }) => {
     // Confluent's servers have many settings of their own.
     if (key.startsWith('confluent.')) return false
@@ -48,7 +48,7 @@ function settingsAmong(pairs: readonly Pair[], { isSetting, note }: Reading, oth
 }
 
 /** What reaches a broker through its image or its operator. */
-function passedOn(group: Group, reading: Reading): Group {
+function passedOn(group: Group, reading: FileReading): Group {
   if (group.component !== 'broker') return group
   const named = group.origin.format === 'environment' && !group.origin.deployment ? imageIn(reading.text) : undefined
   const framework = group.framework ?? named
@@ -61,7 +61,7 @@ function passedOn(group: Group, reading: Reading): Group {
 }
 
 /** Settings without a client's name next to settings with one are common to the clients. */
-function groupFamily(pairs: readonly Pair[], reading: Reading): Group[] {
+function groupFamily(pairs: readonly Pair[], reading: FileReading): Group[] {
   const unnamed = pairs.filter(({ component }) => !component)
   const clients = pairs.filter(({ component }) => CLIENTS.includes(component))
   const others = pairs.filter(({ component }) => component && !CLIENTS.includes(component))
@@ -77,7 +77,7 @@ function groupFamily(pairs: readonly Pair[], reading: Reading): Group[] {
   ]
 }
 
-function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: Reading): Group {
+function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): Group {
   const origin = pairs.find(({ deployment }) => deployment?.runs === runs) ?? pairs[0]
   const framework = origin.deployment?.framework
   const isUnknown = framework?.basis === 'guess'
@@ -90,7 +90,7 @@ function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, read
 }
 
 /** The clients of Kafka Streams, if the settings under a prefix are its own. */
-function streamsBelow(family: readonly Pair[], reading: Reading): readonly Group[] | undefined {
+function streamsBelow(family: readonly Pair[], reading: FileReading): readonly Group[] | undefined {
   if (reading.options.framework === 'none') return undefined
   return streams(
     family.map((pair) => (pair.component ? { ...pair, key: `${pair.component}.${pair.key}` } : pair)),
@@ -99,7 +99,7 @@ function streamsBelow(family: readonly Pair[], reading: Reading): readonly Group
 }
 
 /** An application has variables and properties of its own, which may only look like Kafka's. */
-function ownGroups(family: readonly Pair[], reading: Reading): Group[] {
+function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
   const showsKafka = ({ key, written, scope }: Pair): boolean =>
     /kafka/i.test(written + scope) || (isChecked(key) && !isCommonName(key))
   if (!family.some(showsKafka)) return []
@@ -112,14 +112,14 @@ function ownGroups(family: readonly Pair[], reading: Reading): Group[] {
 }
 
 /** Code that builds Spring's listener containers gets their defaults. */
-function withImports(group: Group, { text }: Reading): Group {
+function withImports(group: Group, { text }: FileReading): Group {
   const found = group.component === 'consumer' && group.origin.format === 'code' && SPRING_CONSUMER.exec(text)
   const line = found ? lineNumberAt(text, found.index) : 0
   return found ? { ...group, framework: shownBy('spring-boot', { line }, 'an import of Spring’s listeners') } : group
 }
 
 /** The groups of one scope. */
-export function plainGroups(pairs: readonly Pair[], reading: Reading): Group[] {
+export function plainGroups(pairs: readonly Pair[], reading: FileReading): Group[] {
   const runs = pairs.find(({ deployment }) => deployment?.runs)?.deployment?.runs
   if (typeof runs === 'object') return [declaredGroup(pairs, runs, reading)]
   const families = [...groupBy(pairs.map(withoutPrefix), ({ stem }) => stem)].filter(

@@ -10,7 +10,7 @@ import type { AddNote } from './pair.ts'
 import { unnamedRelease } from './release.ts'
 import { readPairs } from './syntax/detect.ts'
 import { MALFORMED } from './syntax/properties.ts'
-import type { FileContext, Input, InputNote } from './types.ts'
+import type { ConfigInput, FileContext, InputNote } from './types.ts'
 
 const MAX_LENGTH = 20_000_000
 const MAX_LINES = 2_000_000
@@ -48,14 +48,14 @@ const defaultContext: FileContext = {
   kafka: unnamedRelease,
 }
 
-const unreadable = (says: string): Input => ({
+const unreadable = (says: string): ConfigInput => ({
   sections: [],
   context: defaultContext,
   notes: [{ line: 1, says, unread: true }],
 })
 
 /** Never throws. The result holds no secrets or host names. */
-export function readInput(written: string, options: ReadOptions = {}): Input {
+export function readInput(written: string, options: ReadOptions = {}): ConfigInput {
   if (written.length > MAX_LENGTH)
     return unreadable('The file is larger than 20 MB. Use only the part with the Kafka settings.')
   const text = written.replace(/\r\n?/g, '\n')

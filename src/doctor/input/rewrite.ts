@@ -4,13 +4,13 @@ import type { ReadOptions } from './context.ts'
 import type { Edit } from './diff.ts'
 import { lineOf, shownValueOf } from './diff.ts'
 import { readInput } from './read.ts'
-import type { Entry, Input } from './types.ts'
+import type { ConfigInput, Entry } from './types.ts'
 
 export type Rewritten = {
   /** The hunks of a unified diff without context. Text other than the edited settings is `…`, because it may be secret. */
   readonly diff: string
   /** The changed file, read again. */
-  readonly input: Input
+  readonly input: ConfigInput
 }
 
 /** A line of the file, and what takes its place. `known` is the text that the edits have shown to be harmless. */

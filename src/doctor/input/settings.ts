@@ -18,14 +18,14 @@ export const isCommonName = (key: string): boolean =>
   /^(retries|(request\.)?timeout\.ms|batch\.size|replication\.factor|(group|node)\.id)$/.test(key)
 
 /** What the steps from pairs to groups share. */
-export type Reading = Source & {
+export type FileReading = Source & {
   /** Whether a key is a setting, or was meant to be. Only such a key is safe to show. */
   isSetting(key: string): boolean
   /** The settings are those of a framework's application, so most of them are not meant for Kafka. */
   readonly isApplication: boolean
 }
 
-export function readingOf(source: Source): Reading {
+export function readingOf(source: Source): FileReading {
   const settings = new Map<string, boolean>()
   let unknown = 0
   return {

@@ -86,7 +86,7 @@ export type FileContext = {
   readonly kafka: Fact<string>
 }
 
-export type Input = {
+export type ConfigInput = {
   /** Empty if the text is unreadable. A note then says why. */
   readonly sections: readonly Section[]
   readonly context: FileContext

@@ -1,14 +1,14 @@
 // The timeouts of a client of librdkafka as nested bars. Times are in ms.
 
 import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
-import type { Config, Verdict } from '../../kafka/librdkafka/types.ts'
+import type { Config, NativeVerdict } from '../../kafka/librdkafka/types.ts'
 import { valueIn } from '../../kafka/librdkafka/verdict.ts'
 import { group } from '../bars/parts.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { textIn } from './problems.ts'
 
 /** A value that is not known has no bar. A group whose outer timeout is not known is left out. */
-export function barsOf(config: Config, verdict: Verdict): readonly BarGroup[] {
+export function barsOf(config: Config, verdict: NativeVerdict): readonly BarGroup[] {
   const bar = (label: string, key: string, ...inside: Bar[]): Bar[] => {
     const value = valueIn(config, verdict, key)
     if (value === undefined) return []

@@ -5,20 +5,20 @@ import { mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import type { Config } from '../../kafka/librdkafka/types.ts'
 import { verdictOf } from '../../kafka/librdkafka/verdict.ts'
 import type { LibrdkafkaVersion } from '../../kafka/librdkafka/versions.ts'
-import { type Change, NO_FIX_FOUND } from '../check.ts'
+import { NO_FIX_FOUND, type SettingChange } from '../check.ts'
 import { diffOf } from '../input/diff.ts'
 import { isPrivateKey } from '../input/keys.ts'
 import { isAddress } from '../input/librdkafka/clients.ts'
 import type { Entry, Section } from '../input/types.ts'
 import type { ReportedFinding } from '../report.ts'
 import { fixesOf, isSameProblem } from './fixes.ts'
-import { misreadNumbers, type Problem, rejectionProblem, warningProblem } from './problems.ts'
+import { misreadNumbers, type NativeProblem, rejectionProblem, warningProblem } from './problems.ts'
 import { lateHeartbeat, shortTimeouts, weakAcks } from './risks.ts'
 
 const NO_RUN = 'The simulator models the Java clients, so no run shows what librdkafka does.'
 
 /** A number that is misread comes first, because its fix can also resolve a conflict. */
-function problemsOf(config: Config): Problem[] {
+function problemsOf(config: Config): NativeProblem[] {
   const verdict = verdictOf(config)
   return [
     ...misreadNumbers(config, verdict),
@@ -34,7 +34,7 @@ export const entryFor = ({ entries }: Section, key: string): Entry | undefined =
   entries.find((entry) => mainNameOf(entry.key) === mainNameOf(key))
 
 /** Without an address, a map in code is only a part of the configuration. A default may then not apply. */
-function withDoubt(problem: Problem, section: Section): Problem {
+function withDoubt(problem: NativeProblem, section: Section): NativeProblem {
   const isPart = section.format !== 'properties' && !section.entries.some(isAddress)
   const unset = problem.keys.find((key) => !entryFor(section, key) && key !== 'group.remote.assignor')
   if (!isPart || !unset || problem.severity !== 'broken') return problem
@@ -45,7 +45,11 @@ function withDoubt(problem: Problem, section: Section): Problem {
   }
 }
 
-function findingOf(problem: Problem, found: readonly Change[] | undefined, section: Section): ReportedFinding {
+function findingOf(
+  problem: NativeProblem,
+  found: readonly SettingChange[] | undefined,
+  section: Section,
+): ReportedFinding {
   const { texts, severity, sentence } = withDoubt(problem, section)
   const inFile = (key: string): string => entryFor(section, key)?.key ?? key
   const line = problem.keys.map((key) => entryFor(section, key)?.line).find(Boolean)
@@ -71,9 +75,9 @@ function findingOf(problem: Problem, found: readonly Change[] | undefined, secti
 export function findingsOf(section: Section, config: Config, older: readonly LibrdkafkaVersion[]): ReportedFinding[] {
   const versions = [...older, config.version]
   const byVersion = versions.map((version) => problemsOf({ ...config, version }))
-  const versionsOf = (problem: Problem) =>
+  const versionsOf = (problem: NativeProblem) =>
     versions.filter((_, i) => byVersion[i].some((each) => isSameProblem(each, problem)))
-  const withVersions = (problem: Problem): Problem => {
+  const withVersions = (problem: NativeProblem): NativeProblem => {
     const holds = versionsOf(problem)
     const others = versions.filter((version) => !holds.includes(version))
     const says = ` This holds for librdkafka ${formatList(holds)}, but not for ${formatList(others, 'or')}.`
@@ -85,7 +89,7 @@ export function findingsOf(section: Section, config: Config, older: readonly Lib
     .flat()
     .filter((problem, i, all) => problem.rejection && all.findIndex((each) => isSameProblem(each, problem)) === i)
     .filter((problem) => !versionsOf(problem).includes(config.version))
-    .map((problem): Problem => {
+    .map((problem): NativeProblem => {
       const isRecent = versionsOf(problem).some((version) => version !== versions[0])
       return { ...problem, severity: isRecent ? 'risky' : 'notable', candidates: [] }
     })

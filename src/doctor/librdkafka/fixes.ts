@@ -3,23 +3,24 @@
 import { mainNameOf } from '../../kafka/librdkafka/definitions.ts'
 import type { Config } from '../../kafka/librdkafka/types.ts'
 import { verdictOf } from '../../kafka/librdkafka/verdict.ts'
-import type { Change } from '../check.ts'
+import type { SettingChange } from '../check.ts'
 import { isPrivateKey } from '../input/keys.ts'
-import { type Problem, rejectionProblem } from './problems.ts'
+import { type NativeProblem, rejectionProblem } from './problems.ts'
 
 /** A change can lead to another rejection, which needs its own change. */
 const MAX_FOLLOW_UPS = 3
 
-function withChanges(config: Config, changes: readonly Change[]): Config {
+function withChanges(config: Config, changes: readonly SettingChange[]): Config {
   const changed = new Set(changes.map(({ key }) => mainNameOf(key)))
   const added = changes.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value] as const]))
   return { ...config, given: [...config.given.filter(([name]) => !changed.has(mainNameOf(name))), ...added] }
 }
 
-export const isSameProblem = (a: Problem, b: Problem): boolean => a.texts === b.texts && a.keys.join() === b.keys.join()
+export const isSameProblem = (a: NativeProblem, b: NativeProblem): boolean =>
+  a.texts === b.texts && a.keys.join() === b.keys.join()
 
 /** `changes`, and those that the rejections which they cause need. Undefined if there are none that help. */
-function completed(config: Config, changes: readonly Change[], depth = 0): readonly Change[] | undefined {
+function completed(config: Config, changes: readonly SettingChange[], depth = 0): readonly SettingChange[] | undefined {
   if (changes.some(({ key }) => isPrivateKey(key))) return undefined
   const before = verdictOf(config).rejections.map(({ reason, keys }) => `${reason} ${keys}`)
   const changed = withChanges(config, changes)
@@ -36,16 +37,16 @@ function completed(config: Config, changes: readonly Change[], depth = 0): reado
  */
 export function fixesOf(
   config: Config,
-  problems: readonly Problem[],
-  problemsOf: (config: Config) => readonly Problem[],
-): (readonly Change[] | undefined)[] {
-  const chosen: (readonly Change[])[] = []
-  const touches = (changes: readonly Change[], keys: readonly string[]): boolean =>
+  problems: readonly NativeProblem[],
+  problemsOf: (config: Config) => readonly NativeProblem[],
+): (readonly SettingChange[] | undefined)[] {
+  const chosen: (readonly SettingChange[])[] = []
+  const touches = (changes: readonly SettingChange[], keys: readonly string[]): boolean =>
     changes.some(({ key }) => keys.includes(mainNameOf(key)))
   return problems.map((problem) => {
     if (problem.candidates.length === 0) return undefined
     const current = withChanges(config, chosen.flat())
-    const remaining = (changes: readonly Change[]) =>
+    const remaining = (changes: readonly SettingChange[]) =>
       problemsOf(withChanges(current, changes)).find((each) => isSameProblem(each, problem))
     const open = remaining([])
     if (!open) return chosen.find((changes) => touches(changes, problem.keys))

@@ -3,21 +3,21 @@
 import { code, type RichTextParts } from '../../core/text/richText.ts'
 import { similarWord } from '../../core/text/spelling.ts'
 import { definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
-import type { Config, Rejection, Verdict, Warning } from '../../kafka/librdkafka/types.ts'
+import type { Config, NativeVerdict, Rejection, Warning } from '../../kafka/librdkafka/types.ts'
 import { numberOf } from '../../kafka/librdkafka/values.ts'
-import type { Change, CheckTexts, Severity } from '../check.ts'
+import type { CheckTexts, SettingChange, Severity } from '../check.ts'
 import { intendedLibrdkafkaKey, isJavaClientKey } from '../input/keys.ts'
 import { intendedValue } from '../units.ts'
 import { texts } from './texts.ts'
 
-export type Problem = {
+export type NativeProblem = {
   readonly texts: CheckTexts
   readonly severity: Severity
   /** Main names, the one to change first. */
   readonly keys: readonly string[]
   readonly sentence: RichTextParts
   /** The fixes to try, the best first. */
-  readonly candidates: readonly (readonly Change[])[]
+  readonly candidates: readonly (readonly SettingChange[])[]
   /** The rejection that it reports. */
   readonly rejection?: Rejection
 }
@@ -63,7 +63,7 @@ function hintFor(key: string, meant: string | undefined): RichTextParts {
   return isJavaClientKey(key) && !definitionOf(key) ? [' It is a setting of the Java clients.'] : []
 }
 
-function unknownProblem(rejection: Rejection, config: Config): Problem {
+function unknownProblem(rejection: Rejection, config: Config): NativeProblem {
   const [key] = rejection.keys
   const meant = definitionOf(key) ? undefined : intendedLibrdkafkaKey(key)
   const text = textIn(config, key)
@@ -80,7 +80,7 @@ function unknownProblem(rejection: Rejection, config: Config): Problem {
   }
 }
 
-export function rejectionProblem(rejection: Rejection, config: Config): Problem {
+export function rejectionProblem(rejection: Rejection, config: Config): NativeProblem {
   const { reason, keys, says, remedy } = rejection
   if (reason === 'unknown') return unknownProblem(rejection, config)
   const [key] = keys
@@ -98,7 +98,7 @@ export function rejectionProblem(rejection: Rejection, config: Config): Problem 
 }
 
 /** Values whose number is not the one that a person reads: `90s`, `30_000`, `010`. */
-export function misreadNumbers({ given, version }: Config, { rejections }: Verdict): Problem[] {
+export function misreadNumbers({ given, version }: Config, { rejections }: NativeVerdict): NativeProblem[] {
   return given.flatMap(([name, text]) => {
     const definition = definitionOf(name, version)
     const used = definition && text !== undefined ? numberOf(definition, text) : undefined
@@ -119,7 +119,7 @@ export function misreadNumbers({ given, version }: Config, { rejections }: Verdi
 }
 
 /** An application can share one configuration between its clients, so a warning has no fix. */
-export function warningProblem({ kind, keys, says }: Warning): Problem {
+export function warningProblem({ kind, keys, says }: Warning): NativeProblem {
   const advice = keys[0] === 'auto.commit.enable' ? ' A consumer in a group uses enable.auto.commit instead.' : ''
   const sentence = [`librdkafka logs a warning. ${says}${kind === 'deprecated' ? advice : ''}`]
   return { texts: texts.warning, severity: 'notable', keys, sentence, candidates: [] }

@@ -1,7 +1,7 @@
 // The report on a client of librdkafka. It needs no run.
 
 import { definitionOf, mainNameOf } from '../../kafka/librdkafka/definitions.ts'
-import type { Config, Verdict } from '../../kafka/librdkafka/types.ts'
+import type { Config, NativeVerdict } from '../../kafka/librdkafka/types.ts'
 import { verdictOf } from '../../kafka/librdkafka/verdict.ts'
 import {
   type LibrdkafkaVersion,
@@ -20,7 +20,7 @@ import { entryFor, findingsOf } from './findings.ts'
 export const librdkafkaVersionOf = ({ librdkafka = '' }: Options): LibrdkafkaVersion =>
   recordedLibrdkafka(librdkafka) ?? newestLibrdkafka
 
-function lineOf(entry: Entry, section: Section, config: Config, verdict: Verdict): SettingLine {
+function lineOf(entry: Entry, section: Section, config: Config, verdict: NativeVerdict): SettingLine {
   const { key, line, value, hidden } = entry
   const name = mainNameOf(key)
   const row = { key, line, ...(!hidden && { given: value }) }
@@ -41,11 +41,11 @@ function lineOf(entry: Entry, section: Section, config: Config, verdict: Verdict
 }
 
 /** The settings that the library changes although the file does not set them. */
-const adjustedIn = (section: Section, { effective }: Verdict): (readonly [string, string])[] =>
+const adjustedIn = (section: Section, { effective }: NativeVerdict): (readonly [string, string])[] =>
   [...effective].flatMap(([key, used]) => (used === undefined || entryFor(section, key) ? [] : [[key, used] as const]))
 
 /** In the form that the verdicts of the Java clients have. The library has no exceptions. */
-function reportedVerdict(section: Section, verdict: Verdict): SectionReport['verdict'] {
+function reportedVerdict(section: Section, verdict: NativeVerdict): SectionReport['verdict'] {
   const { rejections, warnings } = verdict
   const adjusted = adjustedIn(section, verdict)
   return {

@@ -2,15 +2,15 @@
 
 import { code } from '../../core/text/richText.ts'
 import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
-import type { Config, Verdict } from '../../kafka/librdkafka/types.ts'
+import type { Config, NativeVerdict } from '../../kafka/librdkafka/types.ts'
 import { valueIn } from '../../kafka/librdkafka/verdict.ts'
 import { SUSPECT_BELOW_MS } from '../units.ts'
-import { type Problem, textIn } from './problems.ts'
+import { type NativeProblem, textIn } from './problems.ts'
 import { texts } from './texts.ts'
 
 const ACKS = 'request.required.acks'
 
-export function shortTimeouts(config: Config): Problem[] {
+export function shortTimeouts(config: Config): NativeProblem[] {
   return config.given.flatMap(([name, text = '']) => {
     const { name: key = '', client = config.client, deprecated } = definitionOf(name, config.version) ?? {}
     const isTimeout = /timeout\.ms$|^max\.poll\.interval\.ms$/.test(key) && client === config.client && !deprecated
@@ -25,7 +25,7 @@ export function shortTimeouts(config: Config): Problem[] {
   })
 }
 
-export function lateHeartbeat(config: Config, verdict: Verdict): Problem[] {
+export function lateHeartbeat(config: Config, verdict: NativeVerdict): NativeProblem[] {
   const keys = ['heartbeat.interval.ms', 'session.timeout.ms']
   const [interval, session] = keys.map((key) => Number(valueIn(config, verdict, key)))
   const isClassic =
@@ -41,7 +41,7 @@ export function lateHeartbeat(config: Config, verdict: Verdict): Problem[] {
   return [{ texts: texts.heartbeat, severity: 'risky', keys, sentence, candidates }]
 }
 
-export function weakAcks(config: Config, verdict: Verdict): Problem[] {
+export function weakAcks(config: Config, verdict: NativeVerdict): NativeProblem[] {
   const acks = Number(valueIn(config, verdict, ACKS))
   const isRejected = verdict.rejections.some(({ keys }) => keys[0] === ACKS)
   if (config.client !== 'producer' || !(acks >= 0) || isRejected) return []

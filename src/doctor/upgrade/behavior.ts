@@ -4,7 +4,7 @@ import { verdictOf } from '../../kafka/verdicts/verdict.ts'
 import { headlineOf, headlineText } from '../../results/headline.ts'
 import { differenceOf, measureOf } from '../../results/measures.ts'
 import { endOf } from '../../scenario/scenario.ts'
-import type { Configuration, Finding, Runner, Setup, Severity } from '../check.ts'
+import type { CheckRunner, Configuration, Finding, Setup, Severity } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'
 import { repair } from '../repair.ts'
 import type { UpgradeChange } from '../report.ts'
@@ -19,7 +19,7 @@ async function compareRuns(
   setup: Setup,
   from: Configuration,
   to: Configuration,
-  run: Runner,
+  run: CheckRunner,
 ): Promise<UpgradeChange[]> {
   const isFixed = JSON.stringify(from.given) !== JSON.stringify(to.given)
   const names = [`Kafka ${from.kafka}`, `Kafka ${to.kafka}${isFixed ? ' with the fix' : ''}`]

@@ -28,7 +28,7 @@ export type Warning = {
   readonly says: string
 }
 
-export type Verdict = {
+export type NativeVerdict = {
   /** The library reports the first. */
   readonly rejections: readonly Rejection[]
   readonly warnings: readonly Warning[]

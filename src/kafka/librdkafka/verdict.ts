@@ -5,7 +5,7 @@
 import { definitionOf, mainNameOf } from './definitions.ts'
 import { checkRules } from './rules.ts'
 import { ClientState } from './state.ts'
-import type { Config, Given, Rejection, Verdict, Warning } from './types.ts'
+import type { Config, Given, NativeVerdict, Rejection, Warning } from './types.ts'
 import { describeAllowed, parseValue } from './values.ts'
 
 /** The library knows these names only to reject them. */
@@ -53,7 +53,7 @@ function warningsOf(state: ClientState): Warning[] {
 }
 
 /** Never throws. The library stops at its first error. This continues, and takes an invalid value as not known. */
-export function verdictOf(config: Config): Verdict {
+export function verdictOf(config: Config): NativeVerdict {
   const parsed = new Map<string, string | undefined>()
   for (const [name, text] of config.given) {
     const definition = definitionOf(name, config.version)
@@ -69,5 +69,5 @@ export function verdictOf(config: Config): Verdict {
 }
 
 /** The value in force: given, adjusted or the default. Undefined if it is not known. `key` is a main name. */
-export const valueIn = ({ version }: Config, { effective }: Verdict, key: string): string | undefined =>
+export const valueIn = ({ version }: Config, { effective }: NativeVerdict, key: string): string | undefined =>
   effective.has(key) ? effective.get(key) : definitionOf(key, version)?.default

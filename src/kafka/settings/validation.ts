@@ -1,5 +1,5 @@
 // Validates properties as Kafka does: it rejects, adjusts or accepts them. Covers the range of each value and the
-// cross-setting rules, which this project numbers X1 to X8. Tested against recordings of real releases. The user-facing
+// cross-setting rules, which recordings name X1 to X8. Tested against recordings of real releases. The user-facing
 // texts are in messages.ts.
 
 import { releaseById } from '../releases.ts'

@@ -1,4 +1,4 @@
-// Every recorded setting of every release, from Kafka's own ConfigDefs. Made by scripts/definitions.mjs. Do not edit.
+// Every recorded setting of every release, from Kafka's own ConfigDefs. Made by scripts/settings.mjs. Do not edit.
 
 import type { ConfigComponent, Definition } from './types.ts'
 

@@ -1,8 +1,8 @@
 // What an operator can set in the Connections and Requests labs.
 
-import { DEFAULT_IDLE_LIMIT } from '../../models/client/faults.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../results/remedy.ts'
+import { DEFAULT_IDLE_LIMIT } from '../../scenario/faults.ts'
 import { inputsOf } from '../../scenario/inputs/inputs.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 

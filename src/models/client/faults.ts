@@ -4,7 +4,7 @@ import { formatDuration } from '../../core/text/duration.ts'
 import type { FaultKindRecord, FaultWording } from '../../scenario/faultKind.ts'
 import { formatExtraLatency } from '../../scenario/faultKind.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
+import { DEFAULT_IDLE_LIMIT, linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
 import type { ValuesOf } from '../../scenario/fields/field.ts'
 import { refuse } from '../../scenario/fields/field.ts'
 import { choice, count, duration, flag, withDashes } from '../../scenario/fields/scalars.ts'
@@ -25,9 +25,6 @@ export const produceErrors = [
 
 /** The requests that a partly unresponsive broker still responds to. Each value includes those before it. */
 export const stillServedRequests = ['API versions', 'API versions and METADATA', 'all but PRODUCE'] as const
-
-/** The default idle time after which a load balancer drops a connection, in ms. */
-export const DEFAULT_IDLE_LIMIT = 240_000
 
 const reports = [
   ['ARP', 'ARP timeout'],

@@ -11,11 +11,11 @@ import { nodeLimitOf, normalizeFault } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
 import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
-import type { Change } from '../scenario.ts'
+import type { Patch } from '../scenario.ts'
 import { endOf, type Scenario, type Variant, type World } from '../scenario.ts'
 
 /** A copy with the change applied and undefined fields removed. */
-function withChange<T extends object>(of: T, change: Change<T>): T {
+function withChange<T extends object>(of: T, change: Patch<T>): T {
   const entries = Object.entries({ ...of, ...change }).filter(([, value]) => value !== undefined)
   return Object.fromEntries(entries) as T
 }
@@ -178,7 +178,7 @@ export const setVariantName = (scenario: Scenario, variant: number, name: string
 export function setVariantWorld(
   scenario: Scenario,
   variant: number,
-  change: Change<NonNullable<Variant['world']>>,
+  change: Patch<NonNullable<Variant['world']>>,
 ): Scenario {
   return editVariant(scenario, variant, (old) => {
     const world = withChange(old.world ?? {}, change)
@@ -190,7 +190,7 @@ export function setVariantWorld(
 export function setSwitchOverrides(
   scenario: Scenario,
   variant: number,
-  change: Change<NonNullable<Variant['knobs']>>,
+  change: Patch<NonNullable<Variant['knobs']>>,
 ): Scenario {
   return editVariant(scenario, variant, (old) => {
     const knobs = withChange(old.knobs ?? {}, change)
@@ -223,7 +223,7 @@ export function removeVariant(scenario: Scenario, index: number): Scenario {
 // Brokers.
 
 /** Sets fields of a broker. `membership: undefined` means that the client knows it and metadata lists it. */
-export function setNode(scenario: Scenario, index: number, change: Change<Node>): Scenario {
+export function setNode(scenario: Scenario, index: number, change: Patch<Node>): Scenario {
   const node = scenario.world.nodes[index]
   const { nodes } = scenario.world
   return node ? setWorld(scenario, { nodes: replaced(nodes, index, withChange(node, change)) }) : scenario
@@ -294,7 +294,7 @@ export function addFault(scenario: Scenario, fault: Fault): Scenario {
  * Appends a copy of a fault, enabled in the same variants, unless the fault limit is reached. `change` sets fields of
  * the copy, such as its broker or start time.
  */
-export function copyFault(scenario: Scenario, index: number, change: Change<Fault> = {}): Scenario {
+export function copyFault(scenario: Scenario, index: number, change: Patch<Fault> = {}): Scenario {
   const { faults } = scenario.world
   const fault = faults[index]
   if (!fault || faults.length >= limits.faults) return scenario
@@ -305,7 +305,7 @@ export function copyFault(scenario: Scenario, index: number, change: Change<Faul
 }
 
 /** Changes fields of a fault. `until: undefined` makes it permanent. */
-export function updateFault(scenario: Scenario, index: number, change: Change<Fault>): Scenario {
+export function updateFault(scenario: Scenario, index: number, change: Patch<Fault>): Scenario {
   const { faults } = scenario.world
   const fault = faults[index]
   return fault

@@ -2,7 +2,7 @@
 
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
-import type { Change, Scenario, Variant } from '../scenario.ts'
+import type { Patch, Scenario, Variant } from '../scenario.ts'
 import { setVariantFault, setVariantWorld, updateFault } from './edit.ts'
 
 type WorldOverrides = NonNullable<Variant['world']>
@@ -17,7 +17,7 @@ export type OverrideField = Exclude<keyof WorldOverrides, 'faults'>
 export function setWorldOverrides(
   scenario: Scenario,
   variant: number,
-  change: Change<Pick<WorldOverrides, OverrideField>>,
+  change: Patch<Pick<WorldOverrides, OverrideField>>,
 ): Scenario {
   const { seed, world } = scenario
   const common = { ...world, seed }

@@ -9,7 +9,7 @@
 import { upperBound } from '../../core/binarySearch.ts'
 
 /** The visible part of the run, in milliseconds of simulated time. */
-export type View = { readonly from: number; readonly to: number }
+export type AxisView = { readonly from: number; readonly to: number }
 
 /** An idle interval that is collapsed on the axis. */
 export type Fold = { readonly from: number; readonly to: number }
@@ -36,7 +36,7 @@ export type AxisSegment = {
 }
 
 export type Axis = {
-  readonly view: View
+  readonly view: AxisView
   readonly width: number
   readonly axisLayout: AxisLayout
   /** Pixels per unit of busy weight. Undefined if the view is entirely within one fold. */
@@ -112,7 +112,7 @@ export function piecewiseLinear(from: readonly number[], to: readonly number[]):
  * The axis for a view. `straight` blends from the elastic axis (0) to the linear axis (1), for the transition between
  * them.
  */
-export function axisOf(axisLayout: AxisLayout, view: View, width: number, straight = 0): Axis {
+export function axisOf(axisLayout: AxisLayout, view: AxisView, width: number, straight = 0): Axis {
   const busy = piecewiseLinear(axisLayout.at, axisLayout.busy)
   const cut = piecewiseLinear(axisLayout.at, axisLayout.cut)
   const { scale, foldWidth } = scaleAndFoldWidth(busy(view.to) - busy(view.from), cut(view.to) - cut(view.from), width)

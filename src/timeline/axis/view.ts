@@ -1,17 +1,17 @@
 // Zooming and panning. Each function returns a new view. They compute through the axis, so the instant under the
 // pointer stays there even if the axis has folds.
 
-import { type Axis, type View, wholeRunScale } from './axis.ts'
+import { type Axis, type AxisView, wholeRunScale } from './axis.ts'
 
 /** The shortest view, in ms. The clock has a resolution of 1 ms, so zooming further would show nothing more. */
 export const MIN_VIEW_SPAN = 4
 
-export const wholeRunView = (until: number): View => ({ from: 0, to: Math.max(until, MIN_VIEW_SPAN) })
+export const wholeRunView = (until: number): AxisView => ({ from: 0, to: Math.max(until, MIN_VIEW_SPAN) })
 
 /**
  * Clamps a view to an allowed length within the run. A view that extends past the run is moved rather than shortened.
  */
-export function clampView(view: View, until: number): View {
+export function clampView(view: AxisView, until: number): AxisView {
   const end = Math.max(until, MIN_VIEW_SPAN)
   const span = Math.min(Math.max(view.to - view.from, MIN_VIEW_SPAN), end)
   const middle = (view.from + view.to) / 2
@@ -22,7 +22,7 @@ export function clampView(view: View, until: number): View {
 /**
  * Zooms around an instant, which stays at the same pixel. A factor below 1 zooms in, and a factor above 1 zooms out.
  */
-export function zoomAt(axis: Axis, factor: number, at: number): View {
+export function zoomAt(axis: Axis, factor: number, at: number): AxisView {
   const { axisLayout, view } = axis
   if (axis.scale === undefined) {
     return clampView({ from: at - (at - view.from) * factor, to: at + (view.to - at) * factor }, axisLayout.until)
@@ -35,13 +35,13 @@ export function zoomAt(axis: Axis, factor: number, at: number): View {
 }
 
 /** The shortest view that keeps an instant at the same pixel. */
-function narrowestView(axis: Axis, at: number): View {
+function narrowestView(axis: Axis, at: number): AxisView {
   const before = (MIN_VIEW_SPAN * axis.x(at)) / axis.width
   return { from: at - before, to: at - before + MIN_VIEW_SPAN }
 }
 
 /** Pans by a number of pixels and stops at the ends of the run. A positive number moves to a later time. */
-export function pan(axis: Axis, pixels: number): View {
+export function pan(axis: Axis, pixels: number): AxisView {
   const { axisLayout, view, width } = axis
   if (axis.scale === undefined)
     return clampView(shifted(view, (pixels / width) * (view.to - view.from)), axisLayout.until)
@@ -51,10 +51,10 @@ export function pan(axis: Axis, pixels: number): View {
   return clampView({ from: run.at(left), to: run.at(left + width) }, axisLayout.until)
 }
 
-const shifted = (view: View, by: number): View => ({ from: view.from + by, to: view.to + by })
+const shifted = (view: AxisView, by: number): AxisView => ({ from: view.from + by, to: view.to + by })
 
 /** Pans so that an instant is at a fraction of the width, such as 0.5 for the center. Stops at the ends of the run. */
-export function panToInstant(axis: Axis, at: number, share: number): View {
+export function panToInstant(axis: Axis, at: number, share: number): AxisView {
   const { axisLayout, view, width } = axis
   // The axis has no folds outside the view, so use the scale of the whole run.
   const run = axis.scale === undefined ? axis : wholeRunScale(axisLayout, axis.scale, axis.foldWidth)
@@ -62,4 +62,4 @@ export function panToInstant(axis: Axis, at: number, share: number): View {
 }
 
 /** Pans so that an instant is in the center. Stops at the ends of the run. */
-export const panToCenter = (axis: Axis, at: number): View => panToInstant(axis, at, 0.5)
+export const panToCenter = (axis: Axis, at: number): AxisView => panToInstant(axis, at, 0.5)

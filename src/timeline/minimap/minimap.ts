@@ -3,7 +3,7 @@
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import { rangeBetween } from '../../core/range.ts'
-import type { View } from '../axis/axis.ts'
+import type { AxisView } from '../axis/axis.ts'
 import { clampView, wholeRunView } from '../axis/view.ts'
 import { CanvasSurface } from '../canvas.ts'
 import { placeElement } from '../overlay/overlay.ts'
@@ -25,9 +25,9 @@ export type MinimapContent = {
   readonly headlines: readonly (number | undefined)[]
   readonly until: number
   /** Describes the view for screen readers, such as `10 s to 14 s of 150 s`. */
-  readonly spoken: (view: View) => string
-  readonly onView: (view: View) => void
-  readonly onMark: (marked: View | undefined) => void
+  readonly spoken: (view: AxisView) => string
+  readonly onView: (view: AxisView) => void
+  readonly onMark: (marked: AxisView | undefined) => void
   readonly onCursor: (at: number) => void
 }
 
@@ -41,8 +41,8 @@ type Drag = {
   readonly hold: ViewBoxPart
   readonly marks: boolean
   readonly startX: number
-  readonly view: View
-  readonly marked: View | undefined
+  readonly view: AxisView
+  readonly marked: AxisView | undefined
   moved: boolean
 }
 
@@ -87,7 +87,7 @@ export class MinimapRenderer {
   }
 
   /** The current view, clamped to an allowed length. */
-  view(): View {
+  view(): AxisView {
     return clampView(this.live.get().view, this.content.until)
   }
 
@@ -221,7 +221,7 @@ export class MinimapRenderer {
     root.setAttribute('aria-valuetext', this.content.spoken(view))
   }
 
-  private placeBox(strip: MinimapScale, view: View): void {
+  private placeBox(strip: MinimapScale, view: AxisView): void {
     const { before, after, box } = this.parts
     const { left, right } = viewBoxOf(strip, view)
     placeElement(box, { x: left, width: right - left })

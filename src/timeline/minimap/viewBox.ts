@@ -2,7 +2,7 @@
 // unlike the elastic axis it shows true durations. Its view box shows the visible part of the run.
 
 import { rangeBetween } from '../../core/range.ts'
-import type { View } from '../axis/axis.ts'
+import type { AxisView } from '../axis/axis.ts'
 import { clampView, MIN_VIEW_SPAN, wholeRunView } from '../axis/view.ts'
 
 export type MinimapScale = { readonly until: number; readonly width: number }
@@ -30,7 +30,7 @@ export function instantAtX(strip: MinimapScale, x: number): number {
 }
 
 /** The box for a view. A box that is too narrow is widened around its center and kept within the minimap. */
-export function viewBoxOf(strip: MinimapScale, { from, to }: View): Box {
+export function viewBoxOf(strip: MinimapScale, { from, to }: AxisView): Box {
   const left = xOf(strip, from)
   const right = xOf(strip, to)
   const spare = Math.max(MIN_BOX_WIDTH - (right - left), 0)
@@ -50,7 +50,13 @@ export function viewBoxPartAt(strip: MinimapScale, box: Box, x: number): ViewBox
 }
 
 /** The view after a drag from `startX` to `x`. An edge cannot pass the other edge. */
-export function viewAfterDrag(strip: MinimapScale, hold: ViewBoxPart, view: View, startX: number, x: number): View {
+export function viewAfterDrag(
+  strip: MinimapScale,
+  hold: ViewBoxPart,
+  view: AxisView,
+  startX: number,
+  x: number,
+): AxisView {
   const by = ((x - startX) / strip.width) * lengthOf(strip)
   const end = lengthOf(strip)
   switch (hold) {
@@ -68,15 +74,15 @@ export function viewAfterDrag(strip: MinimapScale, hold: ViewBoxPart, view: View
 }
 
 /** Moves a view by `by` ms and stops at the ends of the run. A positive value moves to a later time. */
-export const shiftView = (view: View, by: number, until: number): View =>
+export const shiftView = (view: AxisView, by: number, until: number): AxisView =>
   clampView({ from: view.from + by, to: view.to + by }, until)
 
 /** Centers a view on an instant without changing its length. Stops at the ends of the run. */
-export const centerViewOn = (view: View, at: number, until: number): View =>
+export const centerViewOn = (view: AxisView, at: number, until: number): AxisView =>
   shiftView(view, at - (view.from + view.to) / 2, until)
 
 /** Zooms around the center of a view. A factor below 1 zooms in. */
-export function zoomView(view: View, factor: number, until: number): View {
+export function zoomView(view: AxisView, factor: number, until: number): AxisView {
   const middle = (view.from + view.to) / 2
   const half = ((view.to - view.from) / 2) * factor
   return clampView({ from: middle - half, to: middle + half }, until)

@@ -2,7 +2,7 @@
 // Shift+drag marks a new one. The page provides the elements.
 
 import { rangeBetween } from '../../core/range.ts'
-import type { Axis, View } from '../axis/axis.ts'
+import type { Axis, AxisView } from '../axis/axis.ts'
 import type { CoveredRange } from '../axis/ticks.ts'
 import type { DragHandler, Point } from '../gestures.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
@@ -22,7 +22,7 @@ export type BrushOptions = {
   readonly live: ViewStateSource
   readonly until: () => number
   readonly spoken: (at: number) => string
-  readonly onMark: (marked: View | undefined) => void
+  readonly onMark: (marked: AxisView | undefined) => void
 }
 
 /** The width of the handle at each end. A handle is outside the range, or inside it at the edge of the timeline. */
@@ -118,7 +118,7 @@ class BrushLayer implements Layer {
  * The ends of the marked range in plot pixels, and whether each handle must go inside because there is no space
  * outside.
  */
-function endsOf(marked: View, axis: Axis, { left }: Layout) {
+function endsOf(marked: AxisView, axis: Axis, { left }: Layout) {
   const inside = (at: number) => Math.min(Math.max(Math.round(axis.x(at)), 0), axis.width)
   const [from, to] = [inside(marked.from), inside(marked.to)]
   return { from, to, startInside: left + from < HANDLE_WIDTH, endInside: axis.width + RIGHT_MARGIN - to < HANDLE_WIDTH }

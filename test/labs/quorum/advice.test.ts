@@ -36,7 +36,7 @@ test('a check holds exactly if its condition holds for each follower of each lea
     fc.property(quorums, fc.integer({ min: 1000, max: 3200 }), (quorum, fetchTimeout) => {
       const scenario = withTimeouts(quorum, 0, { fetchTimeout, requestTimeout: 1200 })
       const checks = timeoutAdviceFor(scenario, 0)
-      for (const id of ['I1', 'I2', 'I5'])
+      for (const id of ['idleFetch', 'beginEpoch', 'lostMessage'])
         expect(
           checks.every(({ rule, holds }) => rule !== id || holds),
           id,
@@ -48,6 +48,6 @@ test('with the smallest suggested timeouts, each follower of each leader tolerat
   fc.assert(
     fc.property(quorums, (quorum) => {
       const scenario = withTimeouts(quorum, 0, leastTimeoutsFor(quorum, 0))
-      expect(allConditions(scenario, 'I5').filter(({ holds }) => !holds)).toEqual([])
+      expect(allConditions(scenario, 'lostMessage').filter(({ holds }) => !holds)).toEqual([])
     }),
   ))

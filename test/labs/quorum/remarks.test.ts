@@ -38,18 +38,20 @@ describe('timeout advice', () => {
     ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. The fetch timeout of 1000 ms expires first'],
     ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
-    const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'I1')
+    const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'idleFetch')
     expect(found?.holds).toBe(holds)
     expect(found?.description).toContain(says)
   })
 
   test('followers that are as far away are named together', () => {
-    const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'I1')
+    const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'idleFetch')
     expect(apart.map(({ about }) => about)).toEqual([
       'An idle Fetch from n2 completes in time',
       'An idle Fetch from n3 completes in time',
     ])
-    expect(advice(start, 0, 'I1').map(({ about }) => about)).toEqual(['An idle Fetch from n2 and n3 completes in time'])
+    expect(advice(start, 0, 'idleFetch').map(({ about }) => about)).toEqual([
+      'An idle Fetch from n2 and n3 completes in time',
+    ])
   })
 
   // biome-ignore format: a case is one line.
@@ -62,7 +64,7 @@ describe('timeout advice', () => {
     ['with the detour, 1459 ms is in time', '3.9.1', 1459, true, /1459 ms is shorter/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
-    const [found] = advice(scenario, 0, 'I5')
+    const [found] = advice(scenario, 0, 'lostMessage')
     expect(found?.holds).toBe(holds)
     expect(found?.description).toMatch(says)
   })
@@ -75,7 +77,7 @@ describe('timeout advice', () => {
 
   test('the check of 1 lost message does not apply if every Fetch times out', () => {
     const far = edit.setWorld(edit.setSetting(start, 1, REQUEST, 600), { latency: 200 })
-    const [found] = advice(far, 1, 'I5')
+    const [found] = advice(far, 1, 'lostMessage')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.description).toBe(
       'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not.',
@@ -104,9 +106,9 @@ describe('timeout advice', () => {
           REQUEST,
           pair?.requestTimeout ?? 0,
         )
-        expect(timeoutAdviceFor(held, 1).filter(({ rule }) => ['I1', 'I5', 'request'].includes(rule))).toSatisfy(
-          (all: { holds: boolean }[]) => all.every(({ holds }) => holds),
-        )
+        expect(
+          timeoutAdviceFor(held, 1).filter(({ rule }) => ['idleFetch', 'lostMessage', 'request'].includes(rule)),
+        ).toSatisfy((all: { holds: boolean }[]) => all.every(({ holds }) => holds))
         for (const seed of [1, 2, 3, 4])
           expect(fetchTimeouts(run({ ...runInputOf(held, 1), seed }).trace), `${latency} ${message} ${seed}`).toEqual(
             [],
@@ -123,9 +125,9 @@ describe('timeout advice', () => {
   })
 
   test('the BeginQuorumEpoch check applies since 4.2', () => {
-    expect(advice(start, 2, 'I2')).toEqual([])
-    expect(advice(start, 3, 'I2')[0]).toMatchObject({ holds: true })
-    const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'I2')[0]
+    expect(advice(start, 2, 'beginEpoch')).toEqual([])
+    expect(advice(start, 3, 'beginEpoch')[0]).toMatchObject({ holds: true })
+    const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'beginEpoch')[0]
     expect(tight?.holds).toBe(false)
     expect(tight?.description).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
   })

@@ -119,8 +119,8 @@ test.for([
   ['transaction-log', 'no spare replica', broker(3, '3.9', { [LOG_MIN]: 3 }), 'risky', 'While 1 broker is down'],
   ['internal-topics', 'only the offsets have no spare replica', broker(3, '3.9', { 'offsets.topic.replication.factor': 2, 'min.insync.replicas': 2 }), 'risky', 'cannot commit'],
   ['transaction-log', 'its own minimum is 2', broker(1, '3.6', { [LOG]: 1 }), 'notable', `default ${LOG_MIN}=2`],
-] as const)('%s: %s', async ([id, , config, expected, says]) => {
+] as const)('%s: %s', async ([id, , config, expected, statement]) => {
   const outcome = await examine(id, config)
   expect(`${outcome?.severity ?? ''} ${formatChanges(outcome?.fix)}`.trim()).toBe(expected)
-  expect(toPlainText(outcome?.sentence ?? [])).toContain(says)
+  expect(toPlainText(outcome?.sentence ?? [])).toContain(statement)
 })

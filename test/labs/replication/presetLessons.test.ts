@@ -22,7 +22,7 @@ function outcome(trace: Trace): string {
 
 const outcomes = (scenario: Scenario): string[] => tracesOf(scenario).map(outcome)
 
-type Lesson = readonly [id: string, says: string, outcomes: readonly string[]]
+type Lesson = readonly [id: string, statement: string, outcomes: readonly string[]]
 
 // biome-ignore format: a case is one line.
 const lessons: readonly Lesson[] = [
@@ -62,7 +62,7 @@ const scheduled = (id: string, schedule: string): Scenario => setReplication(of(
 
 describe('the things to try have the stated effect', () => {
   // biome-ignore format: a case is one line.
-  test.each<[id: string, says: string, scenario: () => Scenario, outcomes: readonly string[]]>([
+  test.each<[id: string, statement: string, scenario: () => Scenario, outcomes: readonly string[]]>([
     ['kafka-1555-case-1', 'B has it before the crash', () => scheduled('kafka-1555-case-1', 'p; f B; f B; c A; d A'), ['m0 kept', 'm0 kept', 'nothing acknowledged, blocked from 4', 'nothing acknowledged']],
     ['kafka-1555-case-2', 'C is the elder one', () => setReplication(of('kafka-1555-case-2'), { order: 'ACB' }), ['m0 kept', 'm0 kept', 'nothing acknowledged']],
     ['acks-three-two-crashes', 'B is noticed first', () => scheduled('acks-three-two-crashes', 'p; f B; f B; f C; fl C; c A[h=0]; c B; d B; d A'), ['m0 kept, blocked from 6', 'm0 kept', 'm0 kept, blocked from 7']],

@@ -14,7 +14,7 @@ test('a counterexample title encodes its query and bounds', () => {
           const title = counterexampleTitle({ row, release, history, extras }, 'blocked', 12)
           expect(title.length).toBeLessThanOrEqual(limits.titleLength)
           const asked = explainCounterexampleTitle(title)
-          expect(asked?.question).toMatch(`Does Kafka ${release} (${row.says}) `)
+          expect(asked?.question).toMatch(`Does Kafka ${release} (${row.statement}) `)
           expect(asked?.question).toContain(history.requirement)
           expect(asked?.bounds).toMatch(extras === many ? /2 slow followers.*lose the end.*3 records/ : /, 2 records/)
         }

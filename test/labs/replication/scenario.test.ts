@@ -26,7 +26,7 @@ function wrong(schedule: unknown): string[] {
 
 describe('a schedule is read', () => {
   // biome-ignore format: a case is one line.
-  test.each<[says: string, schedule: unknown, problem: string | undefined]>([
+  test.each<[statement: string, schedule: unknown, problem: string | undefined]>([
     ['as it is written', 'p; f B; c A[h=0,k=1]', undefined],
     ['with line ends and blanks', 'p\n  f B ;; d A', undefined],
     ['with no step at all', '', undefined],
@@ -102,7 +102,7 @@ function questionOf(...of: Parameters<typeof variant>): PartitionSpec {
 
 describe('a variant compiles to a partition spec', () => {
   // biome-ignore format: a case is one line.
-  test.each<[says: string, asked: Parameters<typeof variant>, config: object]>([
+  test.each<[statement: string, asked: Parameters<typeof variant>, config: object]>([
     ['0.8.1 has neither setting', ['0.8.1'], { acks: 0, 'min.insync.replicas': 1, 'unclean.leader.election.enable': true, 'replica.lag.max.messages': 4000 }],
     ['0.8.1 takes any acks', ['0.8.1', { 'request.required.acks': 3 }], { acks: 3 }],
     ['so does the producer of 0.8.2', ['0.8.2', { acks: '2' }], { acks: 2, 'unclean.leader.election.enable': true }],
@@ -133,7 +133,7 @@ describe('a variant compiles to a partition spec', () => {
 
 describe('messages about setting values', () => {
   // biome-ignore format: a case is one line.
-  test.each<[kafka: string, key: string, text: string, says: string]>([
+  test.each<[kafka: string, key: string, text: string, statement: string]>([
     ['2.1', 'min.insync.replicas', '4', 'Kafka does not validate this value against the replication factor. With 3 replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS. This setting rejects writes only with acks=all, not with acks=1.'],
     ['3.7', 'min.insync.replicas', '4', 'Kafka accepts this value but uses 3, the number of replicas (KAFKA-15583).'],
     ['0.9', 'min.insync.replicas', '2', 'This setting rejects writes only with acks=all, not with acks=1.'],
@@ -146,9 +146,9 @@ describe('messages about setting values', () => {
     ['2.1', 'replica.lag.time.max.ms', '499', 'A broker does not start with a value below replica.fetch.wait.max.ms (500).'],
     ['3.7', 'unclean.leader.election.enable', 'true', 'This setting applies with ZooKeeper. A KRaft controller before 3.9 accepts it but never holds an unclean election.'],
     ['2.1', 'unclean.leader.election.enable', 'yes', 'Kafka accepts only these values: true, false.'],
-  ])('%s, %s=%s', (kafka, key, text, says) => {
+  ])('%s, %s=%s', (kafka, key, text, statement) => {
     const parsed = parseSetting(variant(kafka), key, text, key, 'topic')
-    expect('problem' in parsed ? parsed.problem.what : parsed.note).toContain(says)
+    expect('problem' in parsed ? parsed.problem.what : parsed.note).toContain(statement)
   })
 
   test.each([

@@ -17,7 +17,7 @@ import { parseKernelVersion } from '../../../scenario/parse/versions.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
-import { type Change, edit } from '../../state/edits.ts'
+import { edit, type ScenarioEdit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { undo } from '../../state/undo.ts'
 import { VersionField } from '../VersionField.tsx'
@@ -35,7 +35,7 @@ export type KernelBinding = {
   /** The one-way latency in ms, which determines how soon data is acknowledged. */
   readonly latency: number
   readonly kernelIn: (scenario: Scenario) => Kernel
-  readonly change: (of: (kernel: Kernel) => Kernel) => Change
+  readonly change: (of: (kernel: Kernel) => Kernel) => ScenarioEdit
 }
 
 /** The reset values for the shared world's kernel: the defaults of its release. */

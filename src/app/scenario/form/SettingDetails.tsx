@@ -57,7 +57,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
         </button>
       </p>
       <ValidationMessages variant={variant} name={name} />
-      {bound && <p className={'ruling'}>{bound.text}</p>}
+      {bound && <p className={'value-note'}>{bound.text}</p>}
       <p className="setting-actions">
         {given !== undefined && (
           <button
@@ -136,7 +136,7 @@ function ValidationMessages({ variant, name }: { readonly variant: Variant; read
   )
   return [...own, ...others.filter(({ says }) => !own.some((each) => each.says === says))].map(
     ({ key, says, verdict }) => (
-      <p key={`${key} ${says}`} className={verdict === 'rejected' ? 'ruling bad' : 'ruling'}>
+      <p key={`${key} ${says}`} className={verdict === 'rejected' ? 'value-note bad' : 'value-note'}>
         {key !== name && (
           <>
             <code>{key}</code>:{' '}

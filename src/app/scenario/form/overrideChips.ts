@@ -12,7 +12,7 @@ import { limits } from '../../../scenario/limits.ts'
 import { type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
 import { formatSwitchValue, shortSwitchText } from '../../../scenario/switchLabels.ts'
-import type { Change } from '../../state/edits.ts'
+import type { ScenarioEdit } from '../../state/edits.ts'
 
 type OverrideChip = {
   readonly key: string
@@ -20,7 +20,7 @@ type OverrideChip = {
   readonly text: string
   /** The short form for a variant's name. */
   readonly short: string
-  readonly drop: Change
+  readonly drop: ScenarioEdit
 }
 
 /** A variant's overrides of the world, faults and behavior switches. Settings are not included. */
@@ -67,7 +67,7 @@ function faultChips({ world, lab }: Scenario, variant: Variant, index: number): 
     if (fault === undefined) return []
     const text = `Fault ${on ? 'on' : 'off'}: ${describeFault(fault, world.nodes, lab)}`
     const short = `${on ? 'with' : 'without'} fault ${number + 1}`
-    const drop: Change = (scenario) => setVariantFault(scenario, index, number, undefined)
+    const drop: ScenarioEdit = (scenario) => setVariantFault(scenario, index, number, undefined)
     return [{ key: `fault ${number}`, text, short, drop }]
   })
 }

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { formatRange, formatRunEnd } from '../../../results/instantText.ts'
-import type { View } from '../../../timeline/axis/axis.ts'
+import type { AxisView } from '../../../timeline/axis/axis.ts'
 import { wholeRunView } from '../../../timeline/axis/view.ts'
 import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
 import { shiftView, zoomView } from '../../../timeline/minimap/viewBox.ts'
@@ -81,7 +81,7 @@ const ZOOM = 1.5
 const ARROW = 0.1
 const PAGE = 0.9
 
-type Move = (view: View, until: number) => View | undefined
+type Move = (view: AxisView, until: number) => AxisView | undefined
 
 const panByFraction = (share: number): Move => {
   return (view, until) => shiftView(view, share * (view.to - view.from), until)

@@ -17,7 +17,7 @@ import type { FaultInterval } from '../../../timeline/faults/interval.ts'
 import { FaultLayer } from '../../../timeline/faults/layer.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { openFault } from '../../scenario/showFault.ts'
-import { type Change, cancelGesture, edit, endGesture } from '../../state/edits.ts'
+import { cancelGesture, edit, endGesture, type ScenarioEdit } from '../../state/edits.ts'
 import { comparedIn } from '../../state/results.ts'
 import { appState, setAppState, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
@@ -59,14 +59,14 @@ function selectedHost(): number | undefined {
 }
 
 /** An edit can change the default pair. It is fixed first, so that the lane under the pointer stays open. */
-function editFaults(change: Change, gesture?: string): void {
+function editFaults(change: ScenarioEdit, gesture?: string): void {
   const { run, compared } = appState()
   if (run && run.variants.length > 2) setAppState({ compared: comparedIn(run, compared) })
   edit(change, gesture)
 }
 
 /** Applies an edit and returns the index of the fault that it added, or undefined if it added none. */
-function applyAddition(change: Change, gesture: string): number | undefined {
+function applyAddition(change: ScenarioEdit, gesture: string): number | undefined {
   const before = faultsOf(appState().draft.scenario).length
   editFaults(change, gesture)
   const after = faultsOf(appState().draft.scenario).length

@@ -50,11 +50,11 @@ function replayConstructor(
   component: Component,
   config: Properties,
 ): Event | NotBuilt {
-  const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
+  const requested = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
   const { verdict, effective, fields } = validateWithMessages(kafka, config, component)
   if (verdict !== 'rejected') {
     const inForce = (key: string) => effective[key] ?? config[key] ?? settingOf(kafka, key, component)?.default
-    return [0, 'RETURN', 'accepted', ...asked.flatMap((key) => [key, inForce(String(key))])]
+    return [0, 'RETURN', 'accepted', ...requested.flatMap((key) => [key, inForce(String(key))])]
   }
   const cause = wrappedExceptions[fields.find((field) => field.verdict === 'rejected')?.refusal ?? '']
   return [0, 'RETURN', 'rejected', ...(cause ? ['KafkaException', cause] : ['ConfigException'])]

@@ -216,11 +216,11 @@ function callOf([at, what, node, timeout]: Input['calls'][number]): Call {
  * as recorded.
  */
 export function recordedRandom(draws: readonly Draw[], offsets: readonly number[] | null) {
-  const asked: Draw[] = []
+  const drawn: Draw[] = []
   let scans = 0
   const next = (at: number, name: string, argument: unknown): unknown => {
-    const value = draws[asked.length]?.[3]
-    asked.push([at, name, argument, value])
+    const value = draws[drawn.length]?.[3]
+    drawn.push([at, name, argument, value])
     return value
   }
   const random: RandomSource = {
@@ -239,7 +239,7 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
       return Array.isArray(value) ? value.map(Number) : [...keys]
     },
   }
-  return { random, difference: () => firstDifference('draws', draws, asked) }
+  return { random, difference: () => firstDifference('draws', draws, drawn) }
 }
 
 /**

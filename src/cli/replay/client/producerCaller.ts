@@ -161,8 +161,8 @@ function replayConstructor({ variant, events }: Recording, { config }: Input): E
   if (unsupported) return { what: 'not built', reason: `${unsupported} is not a supported setting.` }
   const { verdict, effective, fields } = validateWithMessages(release, config)
   if (verdict === 'rejected') return [0, 'RETURN', 'rejected', ...exceptionChain(release, fields)]
-  const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
-  return [0, 'RETURN', 'accepted', ...asked.flatMap((key) => [key, effective[String(key)] ?? config[String(key)]])]
+  const requested = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
+  return [0, 'RETURN', 'accepted', ...requested.flatMap((key) => [key, effective[String(key)] ?? config[String(key)]])]
 }
 
 /**
@@ -171,9 +171,9 @@ function replayConstructor({ variant, events }: Recording, { config }: Input): E
  */
 function exceptionChain(release: string, fields: readonly ExplainedField[]): readonly (string | null)[] {
   const isReadFirst = fields.some(({ refusal }) => refusal !== undefined && refusal !== 'X2' && refusal !== 'X6')
-  const asked = clientReleases.find(({ id }) => id === release)
+  const requested = clientReleases.find(({ id }) => id === release)
   // Since 2.5, ProducerConfig itself validates the settings that idempotence depends on.
   const byConfig =
-    fields.some(({ refusal }) => refusal === 'X6') && asked !== undefined && isAtLeastVersion(asked, '2.5.0')
+    fields.some(({ refusal }) => refusal === 'X6') && requested !== undefined && isAtLeastVersion(requested, '2.5.0')
   return isReadFirst || byConfig ? ['ConfigException', null] : ['KafkaException', 'ConfigException']
 }

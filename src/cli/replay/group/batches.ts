@@ -26,7 +26,7 @@ const STOP_MS = 10_000
 
 const reasons = ['poll-timer', 'session-timeout', 'rebalance-timeout'] as const
 
-type Outcome = {
+type BatchResult = {
   readonly removed?: boolean
   readonly firstReason?: string | undefined
   readonly m1Stops?: boolean
@@ -45,7 +45,7 @@ export type BatchesCase = Recording & {
     readonly settings: { readonly [key: string]: number }
     readonly members: readonly Member[]
   }
-  readonly expect: Outcome & { readonly joinerGetsAt?: readonly number[]; readonly toleranceMs?: number }
+  readonly expect: BatchResult & { readonly joinerGetsAt?: readonly number[]; readonly toleranceMs?: number }
 }
 
 const time = integerAtLeast(0)
@@ -140,7 +140,7 @@ function differenceOf(recording: BatchesCase, seed: number): Difference | undefi
     got: { [name]: got ?? null },
   })
   const firstReason = firstReasonIn(trace)
-  const got: Outcome = {
+  const got: BatchResult = {
     removed: firstReason !== undefined,
     firstReason,
     m1Stops: longestStop(trace, subject('m1')) > STOP_MS,

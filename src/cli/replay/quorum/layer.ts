@@ -108,7 +108,7 @@ function worldOf(input: Input, behavior: QuorumBehavior): QuorumWorld {
     cuts: (input.cuts ?? []).map(cutOf),
     // The first match applies. The sender of a request that is both lost and reset still sees the reset.
     losses: [
-      ...(input.resets ?? []).map(([from, to, name, nth, told]) => lossOf(from, to, name, nth, told)),
+      ...(input.resets ?? []).map(([from, to, name, nth, resetAfter]) => lossOf(from, to, name, nth, resetAfter)),
       ...(input.losses ?? []).map(([from, to, name, nth]) => lossOf(from, to, name, nth)),
     ],
     events: (input.faults ?? []).map(eventOf),
@@ -126,14 +126,14 @@ const cutOf = ([from, to, at, until]: Input['cuts'][number]): Cut => ({
   fault: -1,
 })
 
-const lossOf = (from: number, to: number, name: string, nth: number, told?: number): MessageLoss => ({
+const lossOf = (from: number, to: number, name: string, nth: number, resetAfter?: number): MessageLoss => ({
   from,
   to,
   message: messageKind(name),
   nth,
   since: instant(0),
   until: NEVER,
-  toldAfter: told === undefined ? undefined : ms(told),
+  toldAfter: resetAfter === undefined ? undefined : ms(resetAfter),
   fault: -1,
 })
 
@@ -148,18 +148,18 @@ function eventOf([at, what, node, until, resumes]: Input['faults'][number]): Nod
  * was not requested as recorded.
  */
 function recordedRandomPerNode(draws: readonly Draw[]) {
-  const asked: Draw[] = []
+  const drawn: Draw[] = []
   const streams = groupBy(draws, ([, name]) => name)
   const random: RandomSource = {
     draw(at, name, node, _k, bound) {
       const stream = `n${node}.${words[name]}`
       const value = Number(streams.get(stream)?.shift()?.[3] ?? 0)
-      asked.push([at, stream, bound, value])
+      drawn.push([at, stream, bound, value])
       return value
     },
     order: (_at, _name, keys) => [...keys],
   }
-  return { random, difference: () => firstDifference('draws', draws, asked) }
+  return { random, difference: () => firstDifference('draws', draws, drawn) }
 }
 
 /** Converts a trace to the recorder's format. */

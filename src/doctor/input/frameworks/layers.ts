@@ -5,7 +5,7 @@ import { type Group, groupNamed } from '../components.ts'
 import type { Fact, FrameworkId } from '../context.ts'
 import { componentIn, hasKey, intendedKey, isKafkaKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
-import { MAX_GROUPS, type Reading } from '../settings.ts'
+import { type FileReading, MAX_GROUPS } from '../settings.ts'
 
 /** A unit is one of several clients of a kind, such as a channel or a binding. */
 export type Placed = Pair & { readonly unit?: string | undefined }
@@ -13,7 +13,7 @@ export type Placed = Pair & { readonly unit?: string | undefined }
 /** Takes the pairs of one scope. Undefined if the framework does not read them. `rest` is for other readers. */
 export type Framework = (
   pairs: readonly Pair[],
-  reading: Reading,
+  reading: FileReading,
 ) => { readonly groups: readonly Group[]; readonly rest: readonly Pair[] } | undefined
 
 /** Leaves room for the priorities within a layer. */
@@ -54,7 +54,7 @@ type Clients = {
 }
 
 /** A group for each unit, and for each other client that the settings are for. */
-export function clientGroups(placed: readonly Placed[], reading: Reading, clients: Clients): Group[] {
+export function clientGroups(placed: readonly Placed[], reading: FileReading, clients: Clients): Group[] {
   const { framework, always = [], contains } = clients
   const settings = placed.filter(({ key }) => reading.isSetting(key))
   const shared = settings.filter(({ unit }) => unit === undefined)

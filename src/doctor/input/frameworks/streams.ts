@@ -4,7 +4,7 @@ import type { Group } from '../components.ts'
 import type { Fact, FrameworkId } from '../context.ts'
 import { hasKey, isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
-import type { Reading } from '../settings.ts'
+import type { FileReading } from '../settings.ts'
 import { clientGroups, type Framework, place, shownBy, withFixed } from './layers.ts'
 
 const SIGN =
@@ -29,7 +29,7 @@ const FIXED_EXACTLY_ONCE = new Map([
 ])
 
 /** The clients of an application with these settings, and its internal topics if it configures them. */
-export function streamsGroups(pairs: readonly Pair[], reading: Reading, shown: Fact<FrameworkId>): Group[] {
+export function streamsGroups(pairs: readonly Pair[], reading: FileReading, shown: Fact<FrameworkId>): Group[] {
   const guarantee = pairs.findLast(({ key }) => key === 'processing.guarantee')
   const exactlyOnce = /exactly_once/i.test(guarantee?.value ?? guarantee?.writtenValue ?? '')
   const isOpen =

@@ -2,7 +2,7 @@
 
 import type { AddNote } from '../pair.ts'
 
-export type Field = {
+export type SourceField = {
   /** The names of the enclosing blocks and its own, cut at each period. An item of a list has its index. */
   readonly path: readonly string[]
   readonly written: string
@@ -63,9 +63,9 @@ function valueIn(expression: string, dialect: Dialect): string | undefined {
 }
 
 /** Never throws. Brackets or quotes that do not match give a note of the kind `unread`. */
-export function fieldsOf(text: string, dialect: Dialect, note: AddNote): Field[] {
+export function fieldsOf(text: string, dialect: Dialect, note: AddNote): SourceField[] {
   const tokens = tokensOf(text, dialect)
-  const fields: Field[] = []
+  const fields: SourceField[] = []
   let next = 0
   let failure: number | undefined
   // In HOCON, a parenthesis is ordinary text.

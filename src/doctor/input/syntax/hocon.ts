@@ -3,7 +3,7 @@
 import { groupBy } from '../../../core/groupBy.ts'
 import { componentIn, isJavaClientKey } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
-import { type Field, fieldsOf } from './fields.ts'
+import { fieldsOf, type SourceField } from './fields.ts'
 
 /** The names of blocks that an application passes to a client as they are. */
 const CLIENT_BLOCK =
@@ -30,7 +30,7 @@ function keyStart(path: readonly string[]): number {
   })
 }
 
-function pairOf({ path, written, value, writtenValue, line, template }: Field): Pair | undefined {
+function pairOf({ path, written, value, writtenValue, line, template }: SourceField): Pair | undefined {
   const start = keyStart(path)
   if (start < 0) return undefined
   const key = path.slice(start).join('.')
@@ -48,13 +48,13 @@ function pairOf({ path, written, value, writtenValue, line, template }: Field): 
 }
 
 /** Replaces `a = ${b}` by the fields that `b` has at that point. */
-function expanded(fields: readonly Field[]): Field[] {
-  const all: Field[] = []
+function expanded(fields: readonly SourceField[]): SourceField[] {
+  const all: SourceField[] = []
   const roots = new Set(fields.map(({ path }) => path[0]))
   let bases = 0
   for (const field of fields) {
     const base = /^\$\{([\w.-]+)\}$/.exec(field.writtenValue)?.[1].split('.') ?? []
-    const isInBase = ({ path }: Field) => path.length > base.length && base.every((name, i) => name === path[i])
+    const isInBase = ({ path }: SourceField) => path.length > base.length && base.every((name, i) => name === path[i])
     const copies =
       base.length > 0 && roots.has(base[0]) && bases++ < MAX_BASES ? all.filter(isInBase).slice(0, MAX_COPIES) : []
     if (copies.length === 0) all.push(field)

@@ -5,22 +5,22 @@ import type { ConfigComponent } from '../../../kafka/verdicts/types.ts'
 import { componentIn, hasKey, isChecked, isKafkaKey } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { isVariable } from '../settings.ts'
-import { type Field, fieldsOf } from './fields.ts'
+import { fieldsOf, type SourceField } from './fields.ts'
 import { readLinesAfter } from './lines.ts'
 
 const TOPIC_PLACE = /^(resource\.\w*(kafka|msk|redpanda)\w*_topic\.|(?!resource|data|variable|output).*topic)/
 /** MSK and its modules, and the clusters of Aiven and Confluent. */
 const BROKER_PLACE = /server_properties|kafka_user_config\.kafka\b|^resource\.confluent_kafka_cluster_config\./
 
-const nameOf = ({ written }: Field): string => written.replaceAll('"', '')
-const mapOf = (field: Field): string => field.path.slice(0, -nameOf(field).split('.').length).join('.')
+const nameOf = ({ written }: SourceField): string => written.replaceAll('"', '')
+const mapOf = (field: SourceField): string => field.path.slice(0, -nameOf(field).split('.').length).join('.')
 
-function componentAt(field: Field): ConfigComponent | undefined {
+function componentAt(field: SourceField): ConfigComponent | undefined {
   const path = field.path.join('.')
   return TOPIC_PLACE.test(path) ? 'topic' : BROKER_PLACE.test(path) ? 'broker' : undefined
 }
 
-function readHeredoc(field: Field, note: AddNote): Pair[] {
+function readHeredoc(field: SourceField, note: AddNote): Pair[] {
   const { value = '', line, path } = field
   const component = componentAt(field)
   const names = value.match(/^[ \t]*[a-z][\w.-]+(?= *=)/gm) ?? []
@@ -40,14 +40,14 @@ function readHeredoc(field: Field, note: AddNote): Pair[] {
 }
 
 /** Some providers write a key with underscores, as an argument. */
-function keyOf(field: Field, component: ConfigComponent | undefined): string {
+function keyOf(field: SourceField, component: ConfigComponent | undefined): string {
   const dotted = nameOf(field)
     .replaceAll('_', '.')
     .replace(/^replication$/, 'replication.factor')
   return component && hasKey(component, dotted) ? dotted : nameOf(field)
 }
 
-function readMap(fields: readonly Field[]): Pair[] {
+function readMap(fields: readonly SourceField[]): Pair[] {
   const map = mapOf(fields[0])
   const component = componentAt(fields[0])
   const isKafkas = fields.some((field) => nameOf(field).includes('.') && isKafkaKey(nameOf(field)))

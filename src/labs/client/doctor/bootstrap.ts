@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
-import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -36,7 +36,7 @@ export function timeToMoveOn(config: Configuration): number {
 }
 
 /** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
-export function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
+export function candidatesFor(config: Configuration, blockKey: string): readonly (readonly SettingChange[])[] {
   const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
   const canShorten = hasSetting(config, SETUP) && half < numberIn(config, SETUP) && half > 3 * config.assumed.handshake
   return [...(canShorten ? [[changeTo(SETUP, half)]] : []), [changeTo(blockKey, timeToMoveOn(config))]]

@@ -4,7 +4,7 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
-import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import type { Check, CheckResult, CheckRunner, Configuration } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -63,7 +63,7 @@ type Wording = {
   after(waits: readonly number[]): string
 }
 
-function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, words: Wording): Outcome {
+function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, words: Wording): CheckResult {
   if (!trial) return { severity: 'notable', keys, sentence: words.cause, noRun: NOT_SIMULATED }
   const { scenario, before, after, fix } = trial
   const sentence = [
@@ -73,7 +73,7 @@ function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, wo
   return { severity: 'notable', keys, sentence, scenario, fix, withFix: after && [words.after(after)] }
 }
 
-async function constantReconnect(config: Configuration, run: Runner, cause: RichTextParts): Promise<Outcome> {
+async function constantReconnect(config: Configuration, run: CheckRunner, cause: RichTextParts): Promise<CheckResult> {
   const [base, max] = valuesOf(config, reconnect)
   const removals = reconnect.filter((key) => key in config.given).map((key) => ({ key }))
   const until = runLengthFor(Math.min(12 * base, MAX_ATTEMPTS * (max + 2 * LATENCY)))

@@ -1,13 +1,13 @@
 // What the checks of connection settings share.
 
 import type { RichTextPart } from '../../../core/text/richText.ts'
-import type { Outcome, Setup } from '../../../doctor/check.ts'
+import type { CheckResult, Setup } from '../../../doctor/check.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
 
 export const wholeSecondsAbove = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000
 
-export const fine = (keys: readonly string[], ...sentence: RichTextPart[]): Outcome => ({
+export const fine = (keys: readonly string[], ...sentence: RichTextPart[]): CheckResult => ({
   severity: 'fine',
   keys,
   sentence,

@@ -2,7 +2,7 @@
 
 import { formatDuration, formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import type { Change, Check, Configuration, Runner, Severity } from '../../../doctor/check.ts'
+import type { Check, CheckRunner, Configuration, SettingChange, Severity } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -27,7 +27,7 @@ export const heartbeatCheck: Check = {
     if (modeIn(config) !== 'KRaft') return undefined
     const timers = inForce(config)
     const relation = coversTwo(timers) ? 'at most half of' : coversOne(timers) ? 'more than half of' : 'not less than'
-    const { result, says = '' } = (await tryFencing(config, run)) ?? {}
+    const { result, statement = '' } = (await tryFencing(config, run)) ?? {}
     return {
       severity: severityOf(config),
       keys: [INTERVAL, TIMEOUT].filter((key) => reads(config, key)),
@@ -35,7 +35,7 @@ export const heartbeatCheck: Check = {
         settingIn(timers, INTERVAL),
         ` is ${relation} `,
         settingIn(timers, TIMEOUT),
-        `.${says}`,
+        `.${statement}`,
         ...describeOtherRole(config),
       ],
       ...evidenceOf(result, NOT_SIMULATED, () => 'No broker is fenced.'),
@@ -55,8 +55,8 @@ function severityOf(config: Configuration): Severity {
 /** Runs healthy brokers if their sessions can end, and else a pause. Undefined if the lab cannot simulate the values. */
 async function tryFencing(
   config: Configuration,
-  run: Runner,
-): Promise<{ readonly result: FixResult; readonly says: string } | undefined> {
+  run: CheckRunner,
+): Promise<{ readonly result: FixResult; readonly statement: string } | undefined> {
   const cluster: Cluster = { config, settings: timersInForce }
   const timers = timersIn(cluster)
   if (!timers) return undefined
@@ -73,7 +73,10 @@ async function tryFencing(
   const healthy = interval > session ? await attempt('Healthy brokers', WARM_UP + 3 * interval) : undefined
   if (healthy && healthy.before.expired.value > 0) {
     const [times, until] = [formatCount(healthy.before.expired.value, 'time'), Number(healthy.scenario.until)]
-    return { result: healthy, says: ` Without any fault, a broker is fenced ${times} in ${formatDuration(until)}.` }
+    return {
+      result: healthy,
+      statement: ` Without any fault, a broker is fenced ${times} in ${formatDuration(until)}.`,
+    }
   }
 
   // The longest pause that is safe, or else the shortest that also outlasts the controller's next check.
@@ -91,13 +94,13 @@ async function tryFencing(
   return (
     result && {
       result,
-      says: ` A broker that pauses for ${formatPreciseDuration(pause)} just before a heartbeat ${effect}.`,
+      statement: ` A broker that pauses for ${formatPreciseDuration(pause)} just before a heartbeat ${effect}.`,
     }
   )
 }
 
 /** A change of the value that the file sets, and that counts on this server. */
-function candidatesOf(config: Configuration): Change[][] {
+function candidatesOf(config: Configuration): SettingChange[][] {
   const [interval, session] = [INTERVAL, TIMEOUT].map((key) => numberIn(inForce(config), key))
   const changesInterval = reads(config, INTERVAL) && (INTERVAL in config.given || !reads(config, TIMEOUT))
   return [3, 4].map((beats) => [

@@ -1,6 +1,6 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
-import type { Check, Configuration, Measured, Severity } from '../../../doctor/check.ts'
+import type { AllReadings, Check, Configuration, Severity } from '../../../doctor/check.ts'
 import { certainBrokers, mayHaveRole } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges, withSecondFault } from '../../../doctor/trial.ts'
@@ -41,7 +41,7 @@ export const replicaLagCheck: Check = {
     if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
     const lag = numberIn(config, LAG)
     const producer = producerOf(config)
-    const severityOf = ({ outage, failed }: Measured, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): Severity => {
       if (numberIn(each, LAG) <= USUAL_LAG) return 'fine'
       return failed.value > 0 ? 'risky' : outage.value < numberIn(producer, REQUEST) ? 'fine' : 'notable'
     }

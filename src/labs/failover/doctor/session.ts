@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Change, Check, Configuration, Measured, Severity } from '../../../doctor/check.ts'
+import type { AllReadings, Check, Configuration, SettingChange, Severity } from '../../../doctor/check.ts'
 import { certainBrokers } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
@@ -56,7 +56,7 @@ export const sessionCheck: Check = {
     const { sessionTimeout, heartbeat, heartbeatInterval, sessionCheckInterval } = timers
     const usual = numberIn({ ...config, given: {} }, key)
     const isLimited = sessionTimeout !== numberIn(inForce(config), key)
-    const severityOf = ({ outage, failed }: Measured, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): Severity => {
       if (!reads(each, key)) return 'fine'
       if (failed.value > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
       return outage.value > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
@@ -107,7 +107,7 @@ function whyNoRun(config: Configuration): string | undefined {
 }
 
 /** The session must still cover 3 heartbeats. The values are explicit, because releases before 2.5 have other defaults. */
-function usualTimers(config: Configuration, key: string, usual: number): Change[][] {
+function usualTimers(config: Configuration, key: string, usual: number): SettingChange[][] {
   // A controller's own interval has no effect, but its brokers may have the same.
   const intervals = [config, otherReader(config, keys.heartbeat) ?? inForce(config)]
   const needed = key === keys.session ? 3 * Math.max(...intervals.map((each) => numberIn(each, keys.heartbeat))) : 0

@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Configuration, Measured, Setup } from '../../../doctor/check.ts'
+import type { AllReadings, Configuration, Setup } from '../../../doctor/check.ts'
 import { givenFactor, MIN_ISR, minIsrOf } from '../../../doctor/cluster.ts'
 import { repair } from '../../../doctor/repair.ts'
 import { GIVEN, scenarioOf } from '../../../doctor/trial.ts'
@@ -72,11 +72,11 @@ export function timersIn(cluster: Cluster): (ClusterConfig & Phases) | undefined
 }
 
 /** `10.4 s`, or `at least 10.4 s`. */
-export const formatOutage = ({ outage }: Measured): string =>
+export const formatOutage = ({ outage }: AllReadings): string =>
   `${outage.atLeast ? 'at least ' : ''}${formatDuration(outage.value)}`
 
 /** A sentence to append. Empty if no record fails. */
-export function describeFailed({ failed: { value: failed } }: Measured, { others }: Configuration): string {
+export function describeFailed({ failed: { value: failed } }: AllReadings, { others }: Configuration): string {
   if (failed === 0) return ''
   const isOwn = others.some(({ component }) => component === 'producer')
   return ` ${isOwn ? 'The producer in this file' : 'A producer with default timeouts'} fails to send ${formatCount(failed, 'record')}.`

@@ -18,7 +18,7 @@ export type PartitionState = {
   readonly row: number
 }
 
-export type Change = {
+export type LeaderChange = {
   readonly isr: readonly number[]
   /** A broker that has registered after an unclean shutdown. It may have lost records. */
   readonly unclean?: number | undefined
@@ -31,7 +31,7 @@ export type Election = Pick<PartitionState, 'leader' | 'isr' | 'elr'> & { readon
 export function elect(
   before: PartitionState,
   replicas: readonly number[],
-  change: Change,
+  change: LeaderChange,
   config: ClusterConfig,
 ): Election {
   const { isr, isActive } = change

@@ -32,7 +32,7 @@ export type BatchCheck = {
 export const hasRecordLimit = ({ config }: GroupWorld): boolean => config.maxPollRecords < INT_MAX
 
 /** Settings to change together. */
-export type Fix = readonly { readonly key: string; readonly value: number }[]
+export type BatchFix = readonly { readonly key: string; readonly value: number }[]
 
 /** Whether the poll timer restarts only in every second poll of a backlog. */
 export const skipsPolls = ({ config, behavior }: GroupWorld): boolean =>
@@ -107,13 +107,14 @@ function timeThatFits(world: GroupWorld): number {
 export const recordsThatFit = (world: GroupWorld): number => Math.floor(timeThatFits(world) / world.timePerRecord)
 
 /** Smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */
-export function fixesFor(world: GroupWorld): readonly Fix[] {
+export function fixesFor(world: GroupWorld): readonly BatchFix[] {
   const { verdict, needed, neededSession, slowBatch, limitKey } = checkBatches(world)
   const { maxPollRecords, maxPollInterval, sessionTimeout } = world.config
   if (verdict === 'enough') return []
   // A fault's batch takes its time regardless of its size.
   const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= timeThatFits(world)
-  const raise = (key: string, from: number, to: number): Fix => (to > from ? [{ key, value: ceilToSeconds(to) }] : [])
+  const raise = (key: string, from: number, to: number): BatchFix =>
+    to > from ? [{ key, value: ceilToSeconds(to) }] : []
   return [
     canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : [],
     [...raise(limitKey, maxPollInterval, needed), ...raise(settingKeys.sessionTimeout, sessionTimeout, neededSession)],

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import type { Check, Configuration, Outcome, Runner, Setup } from '../../../doctor/check.ts'
+import type { Check, CheckResult, CheckRunner, Configuration, Setup } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -53,9 +53,14 @@ export const heartbeatCheck: Check = {
   },
 }
 
-type Effect = Omit<Outcome, 'keys'>
+type Effect = Omit<CheckResult, 'keys'>
 
-async function longInterval(config: Configuration, run: Runner, interval: number, session: number): Promise<Effect> {
+async function longInterval(
+  config: Configuration,
+  run: CheckRunner,
+  interval: number,
+  session: number,
+): Promise<Effect> {
   const setup = (title: string, ...faults: Fault[]): Setup =>
     groupSetup(title, 4 * interval + 2 * session, faults, idleTopic)
   const candidates = [[changeTo(keys.heartbeatInterval, Math.min(DEFAULT_INTERVAL, roundedDown(session / 3)))]]

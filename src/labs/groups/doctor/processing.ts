@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import type { Check, Outcome, Setup } from '../../../doctor/check.ts'
+import type { Check, CheckResult, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
@@ -46,7 +46,7 @@ export const processingCheck: Check = {
       Math.ceil(((isBounded ? 10 : 2) * maxPollInterval) / Math.max(1, world.timePerRecord)),
     )
     const batch = `At an assumed ${formatDuration(world.timePerRecord)} per record, a batch of ${formatCount(records, 'record')} takes ${formatDuration(records * world.timePerRecord)}. `
-    const wording = (effect: string): Pick<Outcome, 'keys' | 'sentence'> => ({
+    const wording = (effect: string): Pick<CheckResult, 'keys' | 'sentence'> => ({
       keys: [keys.maxPollRecords, limitKey],
       sentence: [
         isBounded ? '' : 'A poll can return any number of records. ',

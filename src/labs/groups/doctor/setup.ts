@@ -2,9 +2,9 @@
 
 import { ceilToSeconds } from '../../../core/time.ts'
 import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
+import type { CheckRunner, Configuration, SettingChange, Setup } from '../../../doctor/check.ts'
 import { brokerFor } from '../../../doctor/cluster.ts'
-import { changeTo, scenarioOf, type Trial } from '../../../doctor/trial.ts'
+import { type CheckPlan, changeTo, scenarioOf } from '../../../doctor/trial.ts'
 import { simulatedAssignorOf } from '../../../kafka/settings/settings.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import type { Settings } from '../../../kafka/verdicts/types.ts'
@@ -78,7 +78,10 @@ export const firstVariantRun = (trace: Trace, scenario: Scenario): VariantRun =>
 export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + run.pollTimeouts.length === 0
 
 /** A trial that is good if no timeout ends a membership. */
-export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['candidates']): Trial<VariantRun> => ({
+export const membershipTrial = (
+  setup: Setup,
+  candidates: CheckPlan<VariantRun>['candidates'],
+): CheckPlan<VariantRun> => ({
   ...setup,
   measure: firstVariantRun,
   avoids: ['removals'],
@@ -90,7 +93,7 @@ export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['can
 export const roundedDown = (n: number): number => (n < 100 ? Math.max(1, Math.floor(n)) : 10 * roundedDown(n / 10))
 
 /** Sets the session timeout, and keeps the heartbeat interval within a third of it. */
-export const withSessionTimeout = (config: Configuration, timeout: number): Change[] => [
+export const withSessionTimeout = (config: Configuration, timeout: number): SettingChange[] => [
   changeTo(keys.sessionTimeout, timeout),
   ...(3 * numberIn(config, keys.heartbeatInterval) > timeout
     ? [changeTo(keys.heartbeatInterval, roundedDown(timeout / 3))]
@@ -112,7 +115,7 @@ export const heartbeatRows = (trace: Trace, consumer: number): number[] =>
 /** When a consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
 export async function heartbeatTime(
   config: Configuration,
-  run: Runner,
+  run: CheckRunner,
   setup: Setup,
   consumer: number,
 ): Promise<number> {

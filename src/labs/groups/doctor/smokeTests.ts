@@ -24,10 +24,10 @@ export const smokeTests = ({ component }: Configuration): readonly SmokeTest[] =
 function judge(run: VariantRun): SmokeResult {
   const time = formatDuration(UNTIL)
   if (rowsOfKind(run.trace, ASSIGNED).length === 0)
-    return { works: false, says: `No consumer gets a partition within ${time}.` }
+    return { works: false, statement: `No consumer gets a partition within ${time}.` }
   if (!keepsMembers(run))
-    return { works: false, says: `At ${SUSPECT_BELOW_MS} ms per record, the consumers lose their partitions.` }
+    return { works: false, statement: `At ${SUSPECT_BELOW_MS} ms per record, the consumers lose their partitions.` }
   const { length } = heartbeatRows(run.trace, 0)
   const heartbeats = length > 0 ? `, with ${formatCount(length, 'heartbeat')} in ${time}` : ''
-  return { works: length <= MAX_HEARTBEATS, says: `The consumers keep their partitions${heartbeats}.` }
+  return { works: length <= MAX_HEARTBEATS, statement: `The consumers keep their partitions${heartbeats}.` }
 }

@@ -17,8 +17,8 @@ const MAX_LANES = 50
 const MAX_LISTED = 3
 
 /** `readers` are the consumers that read the partition from `at` on, in ascending order. */
-type Change = { readonly at: number; readonly row: number; readonly readers: readonly number[] }
-type History = { readonly changes: Change[]; readonly gaps: Gap[] }
+type ReaderChange = { readonly at: number; readonly row: number; readonly readers: readonly number[] }
+type History = { readonly changes: ReaderChange[]; readonly gaps: Gap[] }
 
 export class PartitionLanes {
   private readonly histories: readonly History[]

@@ -3,7 +3,7 @@
 import type { Reading } from '../../../core/measure.ts'
 import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Change, Check, Configuration, Setup, Severity } from '../../../doctor/check.ts'
+import type { Check, Configuration, SettingChange, Setup, Severity } from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -66,7 +66,7 @@ function severityOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>): Sev
 }
 
 /** The election timeout can also be too short for the latency. */
-function shorterTimeouts(config: Configuration): Change[][] {
+function shorterTimeouts(config: Configuration): SettingChange[][] {
   const needed = ceilToSeconds(5 * config.assumed.latency + 1)
   const election = numberIn(config, ELECTION) === needed ? [] : [changeTo(ELECTION, needed)]
   return [10_000, 5000]

@@ -2,9 +2,16 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Change, Check, Configuration, Measured, Outcome, Runner } from '../../../doctor/check.ts'
+import type {
+  AllReadings,
+  Check,
+  CheckResult,
+  CheckRunner,
+  Configuration,
+  SettingChange,
+} from '../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, type Trial, withChanges } from '../../../doctor/trial.ts'
+import { type CheckPlan, changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { endOf } from '../../../scenario/scenario.ts'
@@ -41,9 +48,9 @@ export const idleFetchCheck: Check = {
 const describeIdleFetch = (config: Configuration): string =>
   `an idle Fetch, which takes ${formatDuration(idleFetchTime(config))} at a latency of ${formatDuration(config.assumed.latency)}`
 
-function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): Trial {
+function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): CheckPlan {
   const idle = idleFetchTime(config)
-  const raise = (key: string, needed: number): Change[] =>
+  const raise = (key: string, needed: number): SettingChange[] =>
     numberIn(config, key) > needed ? [] : [changeTo(key, ceilToSeconds(needed + 1))]
   return {
     ...quorumSetup(config, title, Math.max(numberIn(config, FETCH), idle) + 8 * idle, faults),
@@ -52,10 +59,10 @@ function stabilityTrial(config: Configuration, title: string, faults: readonly F
   }
 }
 
-const describeFixed = (after: Measured): string => `The run has ${formatDisruptions(after)}.`
+const describeFixed = (after: AllReadings): string => `The run has ${formatDisruptions(after)}.`
 
 /** The lab cannot retry without a pause, so the run uses the shortest timeout that it can simulate. */
-async function withoutTimeout(config: Configuration, run: Runner): Promise<Outcome> {
+async function withoutTimeout(config: Configuration, run: CheckRunner): Promise<CheckResult> {
   const shortest = await withoutFault(withChanges(config, [changeTo(REQUEST, 1)]), run)
   const sentence = [settingIn(config, REQUEST), ' does not disable the timeout. It leaves no time for any response.']
   return shortest
@@ -64,7 +71,7 @@ async function withoutTimeout(config: Configuration, run: Runner): Promise<Outco
 }
 
 /** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
-async function withoutFault(config: Configuration, run: Runner): Promise<Outcome | undefined> {
+async function withoutFault(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined> {
   const key = numberIn(config, FETCH) > idleFetchTime(config) ? REQUEST : FETCH
   const result = await runTrial(config, run, stabilityTrial(config, 'A quorum without faults'))
   if (result ? isStable(result.before) : key === REQUEST) return undefined
@@ -82,13 +89,13 @@ async function withoutFault(config: Configuration, run: Runner): Promise<Outcome
   }
 }
 
-async function withPause(config: Configuration, run: Runner): Promise<Outcome> {
+async function withPause(config: Configuration, run: CheckRunner): Promise<CheckResult> {
   const margin = numberIn(config, FETCH) - idleFetchTime(config)
   const sentence = [
     settingIn(config, FETCH),
     ` leaves a margin of ${formatDuration(margin)} after ${describeIdleFetch(config)}.`,
   ]
-  const fine: Outcome = { severity: 'fine', keys: [FETCH], sentence }
+  const fine: CheckResult = { severity: 'fine', keys: [FETCH], sentence }
   if (margin >= PAUSE) return fine
   // The pause starts just before the leader responds to the second Fetch.
   const at = 2 * idleFetchTime(config) - config.assumed.latency - 1

@@ -1,7 +1,7 @@
 // Checks whether a follower retries a lost Fetch before its fetch timeout expires.
 
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../../doctor/check.ts'
 import { showsKRaft } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
 import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
@@ -55,7 +55,7 @@ export const lostResponseCheck: Check = {
 }
 
 /** A request timeout of half the fetch timeout, which is raised if it is too short for 2 attempts. */
-function earlierRetries(config: Configuration, setup: Setup): Change[][] {
+function earlierRetries(config: Configuration, setup: Setup): SettingChange[][] {
   const scenario = scenarioOf(setup, { given: config })
   const least = scenario && leastTimeoutsFor(scenario, 0)
   if (!least) return []

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import { ceilToSeconds } from '../../../core/time.ts'
-import type { Configuration, Measured, Setup } from '../../../doctor/check.ts'
+import type { AllReadings, Configuration, Setup } from '../../../doctor/check.ts'
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../../../doctor/cluster.ts'
 import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
@@ -45,8 +45,8 @@ export const quorumSetup = (
   world: worldWithQuorum(3, config.assumed.latency, { faults }),
 })
 
-export const isStable = ({ timeouts, elections }: Measured): boolean => timeouts.value + elections.value === 0
+export const isStable = ({ timeouts, elections }: AllReadings): boolean => timeouts.value + elections.value === 0
 
 /** `2 fetch timeouts and 1 election`. */
-export const formatDisruptions = ({ timeouts, elections }: Measured): string =>
+export const formatDisruptions = ({ timeouts, elections }: AllReadings): string =>
   `${formatCount(timeouts.value, 'fetch timeout')} and ${formatCount(elections.value, 'election')}`

@@ -15,15 +15,15 @@ export function smokeTests(given: Configuration): readonly SmokeTest[] {
     {
       ...quorumSetup(config, 'A quorum without faults', UNTIL),
       measure(_trace, _scenario, measure) {
-        const says = `With ${SLOW_LATENCY} ms latency and no fault, the quorum has ${formatDisruptions(measure)} in ${formatDuration(UNTIL)}.`
-        return { works: isStable(measure), says }
+        const statement = `With ${SLOW_LATENCY} ms latency and no fault, the quorum has ${formatDisruptions(measure)} in ${formatDuration(UNTIL)}.`
+        return { works: isStable(measure), statement }
       },
     },
     {
       ...leaderStops(config),
       measure(_trace, _scenario, { leaderless: { value, atLeast } }) {
-        const says = `With ${SLOW_LATENCY} ms latency, a crashed leader is ${atLeast ? 'not replaced within' : 'replaced after'} ${formatDuration(value)}.`
-        return { works: !atLeast, says }
+        const statement = `With ${SLOW_LATENCY} ms latency, a crashed leader is ${atLeast ? 'not replaced within' : 'replaced after'} ${formatDuration(value)}.`
+        return { works: !atLeast, statement }
       },
     },
   ]

@@ -29,8 +29,8 @@ export default function ChecksPanel() {
   )
 }
 
-/** Failed checks and the fetch timeout margin (I1) are always shown. */
-const isAlwaysShown = ({ holds, rule }: TimeoutAdvice): boolean => !holds || rule === 'I1'
+/** Failed checks and the fetch timeout margin are always shown. */
+const isAlwaysShown = ({ holds, rule }: TimeoutAdvice): boolean => !holds || rule === 'idleFetch'
 
 type ChecksProps = { readonly advice: readonly TimeoutAdvice[]; readonly variant: number }
 
@@ -38,7 +38,7 @@ function Checks({ advice, variant }: ChecksProps) {
   return (
     <ul className="checks">
       {advice.map(({ about, holds, moot, key, description }) => (
-        <li key={about} className={holds ? 'quiet' : 'ruling bad'}>
+        <li key={about} className={holds ? 'quiet' : 'value-note bad'}>
           <strong>
             {about}: {holds ? 'passed' : moot ? 'does not apply' : 'failed'}.
           </strong>{' '}

@@ -46,7 +46,7 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
       <ul className="timer-conditions" aria-label={title}>
         {conditionsOf(world, leader, followers[0] ?? leader).map((condition) => (
           <ConditionItem key={condition.id} condition={condition} variant={variant}>
-            {condition.id === 'I1' && tightest && (
+            {condition.id === 'idleFetch' && tightest && (
               <>
                 {' '}
                 Smallest margin of a successful Fetch:{' '}

@@ -18,7 +18,7 @@ export type Term = {
 
 /** A strict inequality between two sums. */
 export type Condition = {
-  readonly id: 'I1' | 'I2' | 'I4' | 'I5'
+  readonly id: 'idleFetch' | 'beginEpoch' | 'connectionReset' | 'lostMessage'
   /** What the condition guarantees. */
   readonly property: string
   readonly left: readonly Term[]
@@ -61,20 +61,24 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   const ways = (times = 1): Term[] => [link('request latency', up, times), link('response latency', down, times)]
   const half = setting('half the fetch timeout', FETCH, Math.floor(config.fetchTimeout / 2))
   const conditions = [
-    condition('I1', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
+    condition('idleFetch', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
     ...(behavior.beginQuorumEpoch === 'stale voters'
-      ? [condition('I2', 'A healthy voter receives no BeginQuorumEpoch', [w(), ...ways()], '<', [half])]
+      ? [condition('beginEpoch', 'A healthy voter receives no BeginQuorumEpoch', [w(), ...ways()], '<', [half])]
       : []),
-    condition('I4', 'A follower tolerates 1 connection reset when a response is due', [f], '>', [w(2), ...ways(2), b]),
+    condition('connectionReset', 'A follower tolerates 1 connection reset when a response is due', [f], '>', [
+      w(2),
+      ...ways(2),
+      b,
+    ]),
     silentLoss(world, leader, follower, [q], [f, w(-1), ...ways(-1)]),
   ]
   if (behavior.requestSlots === 'by id' || q.value > sumOf([w(), ...ways()])) return conditions
   const note = 'The request timeout is too short for an idle Fetch, so the follower ignores every response.'
-  return conditions.map((each) => (each.id === 'I2' ? each : { ...each, holds: false, note }))
+  return conditions.map((each) => (each.id === 'beginEpoch' ? each : { ...each, holds: false, note }))
 }
 
 /**
- * I5: the follower survives one silently lost message. The request must time out early enough for a retry. From 3.9.1,
+ * The follower survives one silently lost message. The request must time out early enough for a retry. From 3.9.1,
  * the retry may first go to a node that is not the leader.
  */
 function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): Condition {
@@ -82,16 +86,16 @@ function silentLoss(world: QuorumWorld, leader: number, follower: number, left: 
   const { requestSlots, voterFetches } = world.behavior
   if (requestSlots === 'by id') {
     const note = 'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
-    return { ...condition('I5', property, left, '<', right), holds: false, note }
+    return { ...condition('lostMessage', property, left, '<', right), holds: false, note }
   }
-  if (voterFetches === 'leader') return condition('I5', property, left, '<', right)
+  if (voterFetches === 'leader') return condition('lostMessage', property, left, '<', right)
   const others = world.voters.filter((voter) => voter !== leader)
   const detour = Math.max(
     0,
     ...others.map((other) => maxLatency(world, follower, other) + maxLatency(world, other, follower)),
   )
   const note = 'The retry goes to a random voter. If that voter is not the leader, the detour costs a round trip.'
-  return { ...condition('I5', property, left, '<', [...right, link('detour', detour, -1)]), note }
+  return { ...condition('lostMessage', property, left, '<', [...right, link('detour', detour, -1)]), note }
 }
 
 function condition(

@@ -22,7 +22,7 @@ export type TimeoutAdvice = {
   /** The setting that would have to change. */
   readonly key: string
   /** Identifies the check. The functions below describe each one. */
-  readonly rule: 'I1' | 'I2' | 'I5' | 'I9' | 'request' | 'election'
+  readonly rule: 'idleFetch' | 'beginEpoch' | 'lostMessage' | 'checkQuorum' | 'request' | 'election'
   readonly holds: boolean
   /** The check does not apply because another one fails. `holds` is then false. */
   readonly moot?: true
@@ -116,7 +116,7 @@ function byRoundTrip(input: AdviceInput): (readonly number[])[] {
 }
 
 /**
- * I1: a healthy follower never times out. An idle Fetch waits for W, and its response must arrive before the fetch
+ * A healthy follower never times out. An idle Fetch waits for W, and its response must arrive before the fetch
  * timer expires.
  */
 function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
@@ -135,7 +135,7 @@ function checkIdleFetch(input: AdviceInput, nodes: readonly number[]): TimeoutAd
   const parts = `An idle Fetch takes ${sum} ms: ${up} ms to the leader, ${MAX_FETCH_WAIT} ms long poll and ${down} ms back.`
   return {
     key: FETCH,
-    rule: 'I1',
+    rule: 'idleFetch',
     holds,
     about: `An idle Fetch from ${namesOf(input, nodes)} completes in time`,
     description: holds
@@ -169,11 +169,11 @@ function checkRequestTimeout(input: AdviceInput): TimeoutAdvice[] {
   ]
 }
 
-/** I5: after a Fetch or its response is silently lost, the retry completes in time. */
+/** After a Fetch or its response is silently lost, the retry completes in time. */
 function checkSingleLoss(input: AdviceInput): TimeoutAdvice {
   const { config, behavior } = input
   const node = farthestFollower(input)
-  const common = { key: REQUEST, rule: 'I5', about: 'A follower tolerates 1 lost Fetch or response' } as const
+  const common = { key: REQUEST, rule: 'lostMessage', about: 'A follower tolerates 1 lost Fetch or response' } as const
   if (behavior.requestSlots === 'by id') {
     const description =
       'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
@@ -226,7 +226,7 @@ const retryDetour = (input: AdviceInput, node: number): number =>
 const longestDetour = (input: AdviceInput, node: number): number =>
   Math.max(0, ...input.followers.map((other) => roundTrip(input, node, other)))
 
-/** I2: if BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
+/** If BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
 function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
   if (input.behavior.beginQuorumEpoch !== 'stale voters') return []
   const node = farthestFollower(input)
@@ -238,7 +238,7 @@ function checkBeginEpochTicks(input: AdviceInput): TimeoutAdvice[] {
   return [
     {
       key: FETCH,
-      rule: 'I2',
+      rule: 'beginEpoch',
       holds,
       about: 'A healthy voter receives no BeginQuorumEpoch',
       description: holds
@@ -268,7 +268,7 @@ function checkElectionTimeout(input: AdviceInput): TimeoutAdvice {
   }
 }
 
-/** I9: check-quorum does not expire while the leader's only follower repeats pre-vote rounds. */
+/** Check-quorum does not expire while the leader's only follower repeats pre-vote rounds. */
 function checkLeaderSurvivesPreVote(input: AdviceInput): TimeoutAdvice[] {
   const { config, behavior, leader } = input
   if (behavior.preVote !== 'asked') return []
@@ -280,7 +280,7 @@ function checkLeaderSurvivesPreVote(input: AdviceInput): TimeoutAdvice[] {
   return [
     {
       key: FETCH,
-      rule: 'I9',
+      rule: 'checkQuorum',
       holds,
       about: 'The leader tolerates 1 failed pre-vote',
       description: holds ? `${parts} is longer.` : `${parts} expires first, so the leader resigns.`,
@@ -296,9 +296,11 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
   const input = adviceInputOf(scenario, variant)
   if (!input?.quorum.proposedBound) return []
   const { fetchTimeout } = input.config
-  const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
+  const broken = timeoutAdviceFor(scenario, variant).filter(
+    ({ holds, moot, rule }) => !holds && !moot && rule !== 'beginEpoch',
+  )
   const rest = broken
-    .filter(({ key, rule }) => key !== FETCH || rule === 'I1')
+    .filter(({ key, rule }) => key !== FETCH || rule === 'idleFetch')
     .map(
       ({ key, description }): SettingMark => ({
         key,
@@ -307,7 +309,7 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
       }),
     )
   if (fetchTimeout >= PROPOSED_BOUND) return rest
-  const fits = !broken.some(({ rule }) => rule === 'I1')
+  const fits = !broken.some(({ rule }) => rule === 'idleFetch')
   const text = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`
   return [{ key: FETCH, label: REJECTS, text }, ...rest.filter(({ key }) => key !== FETCH)]
 }

@@ -3,7 +3,7 @@
 import type { Node } from '../../../scenario/declared/nodes.ts'
 import { setWorkload } from '../../../scenario/inputs/fieldInputs.ts'
 import { limits } from '../../../scenario/limits.ts'
-import type { Change } from '../../../scenario/scenario.ts'
+import type { Patch } from '../../../scenario/scenario.ts'
 import { type Scenario, type World, withWorld } from '../../../scenario/scenario.ts'
 import { defaultQuorumNode, type Quorum, quorumWorkload, sortedLinks, voterCount } from './types.ts'
 
@@ -11,7 +11,7 @@ export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined 
   workload.kind === 'quorum' ? workload : undefined
 
 /** Updates the initial state, the link latencies or the display of the proposed bound. */
-export const setQuorum = (scenario: Scenario, change: Change<Omit<Quorum, 'kind'>>): Scenario =>
+export const setQuorum = (scenario: Scenario, change: Patch<Omit<Quorum, 'kind'>>): Scenario =>
   quorumOf(scenario) ? setWorkload(quorumWorkload, scenario, change) : scenario
 
 /** The latency override of a directed link, if any. */

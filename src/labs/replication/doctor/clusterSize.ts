@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Change, Check, Configuration, Outcome } from '../../../doctor/check.ts'
+import type { Check, CheckResult, Configuration, SettingChange } from '../../../doctor/check.ts'
 import {
   certainBrokers,
   describeGuess,
@@ -32,8 +32,8 @@ function tooManyReplicas(
   config: Configuration,
   key: string,
   effect: string,
-  others: readonly Change[] = [],
-): Outcome | undefined {
+  others: readonly SettingChange[] = [],
+): CheckResult | undefined {
   const brokers = config.brokers?.value
   if (brokers === undefined || !storesPartitions(config) || !(numberIn(config, key) > brokers)) return undefined
   const isCertain = certainBrokers(config) !== undefined
@@ -58,7 +58,12 @@ function tooManyReplicas(
 }
 
 /** Undefined unless an internal topic has too few replicas for any write. */
-function tooFewReplicas(config: Configuration, factor: string, minIsr: string, effect: string): Outcome | undefined {
+function tooFewReplicas(
+  config: Configuration,
+  factor: string,
+  minIsr: string,
+  effect: string,
+): CheckResult | undefined {
   if (!storesPartitions(config) || limitsMinIsr(config)) return undefined
   if (!(numberIn(config, minIsr) > numberIn(config, factor))) return undefined
   return {
@@ -71,7 +76,12 @@ function tooFewReplicas(config: Configuration, factor: string, minIsr: string, e
 }
 
 /** Undefined unless a write to an internal topic needs all of its replicas. `effect` is a clause. */
-function noSpareReplica(config: Configuration, factor: string, minIsr: string, effect: string): Outcome | undefined {
+function noSpareReplica(
+  config: Configuration,
+  factor: string,
+  minIsr: string,
+  effect: string,
+): CheckResult | undefined {
   const replicas = numberIn(config, factor)
   if (!storesPartitions(config) || !(replicas > 1 && numberIn(config, minIsr) >= replicas)) return undefined
   return {
@@ -89,7 +99,7 @@ function noSpareReplica(config: Configuration, factor: string, minIsr: string, e
 }
 
 /** Undefined unless the cluster could keep the offsets on more than 1 broker. */
-function singleOffsetsReplica(config: Configuration): Outcome | undefined {
+function singleOffsetsReplica(config: Configuration): CheckResult | undefined {
   if (!storesPartitions(config) || numberIn(config, OFFSETS_FACTOR) !== 1 || (certainBrokers(config) ?? 1) < 3)
     return undefined
   return {

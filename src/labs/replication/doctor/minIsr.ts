@@ -3,7 +3,7 @@
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code } from '../../../core/text/richText.ts'
-import type { Change, Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import type { Check, CheckResult, CheckRunner, Configuration, SettingChange } from '../../../doctor/check.ts'
 import { certainBrokers, describeGuess, factorKey, givenFactor, MIN_ISR, minIsrOf } from '../../../doctor/cluster.ts'
 import { evidenceOf } from '../../../doctor/sentences.ts'
 import { changeTo, objectionTo, runTrial, withChanges } from '../../../doctor/trial.ts'
@@ -64,7 +64,7 @@ export const minIsrCheck: Check = {
 }
 
 /** Its sentence continues after the settings. */
-type Tolerance = Omit<Outcome, 'keys'>
+type Tolerance = Omit<CheckResult, 'keys'>
 
 const hasBroker = ({ others }: Configuration): boolean => others.some(({ component }) => component === 'broker')
 
@@ -75,7 +75,7 @@ const isNeverWritable = (config: Configuration): boolean => spareReplicas(config
 const NEEDS_BROKERS = 'It takes 3 brokers to keep 2 copies of a record while 1 broker is down.'
 
 /** No setting makes 1 or 2 brokers both safe and available. Undefined for a topic whose broker says so. */
-async function smallCluster(config: Configuration, run: Runner, brokers: number): Promise<Tolerance | undefined> {
+async function smallCluster(config: Configuration, run: CheckRunner, brokers: number): Promise<Tolerance | undefined> {
   const sized: Configuration = { ...config, brokers: { value: brokers, basis: 'file', evidence: '' } }
   const guess = describeGuess(config)
   if (minIsrOf(config) > 1 && (factorOf(sized) > 1 || isNeverWritable(sized))) {
@@ -108,7 +108,7 @@ async function smallCluster(config: Configuration, run: Runner, brokers: number)
   }
 }
 
-async function tolerance(config: Configuration, run: Runner): Promise<Tolerance> {
+async function tolerance(config: Configuration, run: CheckRunner): Promise<Tolerance> {
   // While each write needs all replicas, an unclean election loses none. With a spare replica, it does.
   const needsClean = factorOf(config) > 1 && spareReplicas(config) <= 0 && allowsUncleanElection(config)
   const changes = [...tolerantSettings(config), ...(needsClean ? [changeTo(UNCLEAN, 'false')] : [])]
@@ -127,9 +127,9 @@ async function tolerance(config: Configuration, run: Runner): Promise<Tolerance>
   }
 }
 
-type Candidates = readonly (readonly Change[])[]
+type Candidates = readonly (readonly SettingChange[])[]
 
-async function judge(config: Configuration, run: Runner, candidates: Candidates): Promise<Tolerance> {
+async function judge(config: Configuration, run: CheckRunner, candidates: Candidates): Promise<Tolerance> {
   if (factorOf(config) === 1 && !isNeverWritable(config)) return singleReplica(config, run, candidates)
   if (spareReplicas(config) <= 0) return noSpareReplica(config, run, candidates)
   if (minIsrOf(config) === 1) return singleCopy(config, run, candidates)
@@ -138,7 +138,7 @@ async function judge(config: Configuration, run: Runner, candidates: Candidates)
 }
 
 /** The changes that give at least 2 copies and 1 spare replica. */
-function tolerantSettings(config: Configuration): Change[] {
+function tolerantSettings(config: Configuration): SettingChange[] {
   const factor = Math.max(factorOf(config), 3)
   const minIsr = Math.min(Math.max(minIsrOf(config), 2), factor - 1)
   // Kafka's default replication factor is 1, so a higher minimum cannot rely on the assumed one.
@@ -149,7 +149,7 @@ function tolerantSettings(config: Configuration): Change[] {
   ]
 }
 
-function objectionToTolerance(config: Configuration, changes: readonly Change[]): string | undefined {
+function objectionToTolerance(config: Configuration, changes: readonly SettingChange[]): string | undefined {
   // The replication factor is not a topic setting, so a fix cannot add it to the others.
   const addsFactor = changes.some(({ key }) => key === 'replication.factor' && !(key in config.given))
   return addsFactor || objectionTo(config, changes)
@@ -158,7 +158,7 @@ function objectionToTolerance(config: Configuration, changes: readonly Change[])
 }
 
 /** Whether a write is accepted depends only on the number of spare replicas, so the run keeps that number. */
-async function noSpareReplica(config: Configuration, run: Runner, candidates: Candidates): Promise<Tolerance> {
+async function noSpareReplica(config: Configuration, run: CheckRunner, candidates: Candidates): Promise<Tolerance> {
   const isBroken = isNeverWritable(config)
   const isExact = factorOf(config) === replicas.length
   const [title, schedule] = isBroken
@@ -187,7 +187,7 @@ async function noSpareReplica(config: Configuration, run: Runner, candidates: Ca
 }
 
 /** Variants share their schedule, so the fix, in which B and C take part, needs a run of its own. */
-async function singleReplica(config: Configuration, run: Runner, [changes]: Candidates): Promise<Tolerance> {
+async function singleReplica(config: Configuration, run: CheckRunner, [changes]: Candidates): Promise<Tolerance> {
   const lossOfLog = 'c A[k=0]; d A; r A'
   const title = 'The only replica loses its log (B and C stop first, to leave 1 replica)'
   const alone = partitionSetup(title, `c B; d B; c C; d C; p; ${lossOfLog}`, () => 1)
@@ -210,7 +210,7 @@ async function singleReplica(config: Configuration, run: Runner, [changes]: Cand
   }
 }
 
-async function singleCopy(config: Configuration, run: Runner, candidates: Candidates): Promise<Tolerance> {
+async function singleCopy(config: Configuration, run: CheckRunner, candidates: Candidates): Promise<Tolerance> {
   const result = await runTrial(config, run, { ...lossTrial(lastReplicaLosesLog(), []), candidates })
   return {
     severity: 'notable',

@@ -2,9 +2,9 @@
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import type { Change, Configuration, Setup } from '../../../doctor/check.ts'
+import type { Configuration, SettingChange, Setup } from '../../../doctor/check.ts'
 import { certainBrokers, givenFactor, MIN_ISR, mayHaveRole, minIsrOf, topicSettings } from '../../../doctor/cluster.ts'
-import type { Trial } from '../../../doctor/trial.ts'
+import type { CheckPlan } from '../../../doctor/trial.ts'
 import { compareVersions } from '../../../kafka/versions.ts'
 import { labOf } from '../../../scenario/labs.ts'
 import { lostRecords, successWord } from '../results/recordOutcomes.ts'
@@ -48,7 +48,7 @@ export const lastReplicaLosesLog = (): Setup =>
   partitionSetup('The last in-sync replica loses its log', 'p; s B; s C; c A[k=0]; d A; r A')
 
 /** A trial that is good if it loses no record that the producer considers written. */
-export const lossTrial = (setup: Setup, changes: readonly Change[]): Trial<Trace> => ({
+export const lossTrial = (setup: Setup, changes: readonly SettingChange[]): CheckPlan<Trace> => ({
   ...setup,
   measure: (trace) => trace,
   avoids: ['lost'],

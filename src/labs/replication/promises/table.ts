@@ -35,7 +35,7 @@ export const promiseColumns: readonly PromiseColumn[] = [
 export type PromiseRow = {
   readonly name: string
   /** A short summary of the settings. */
-  readonly says: string
+  readonly statement: string
   /** If replica.lag.max.messages is absent, that limit is never reached. */
   readonly config: PartitionConfig
   /** How Kafka's code contradicts or refines the analysis in KAFKA-1555. */
@@ -51,7 +51,7 @@ const row = (
   note?: string,
 ): PromiseRow => ({
   name,
-  says: [
+  statement: [
     `acks=${acks === -1 ? 'all' : acks}`,
     ...(acks === -1 ? [`min.insync.replicas=${minIsr}`] : []),
     `unclean election ${unclean ? 'on' : 'off'}`,

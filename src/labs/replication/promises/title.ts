@@ -6,7 +6,7 @@ import { type HistoryClass, historyClasses, type Requirement } from '../scenario
 import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
 
 type TitleFields = {
-  readonly row: Pick<PromiseRow, 'name' | 'says'>
+  readonly row: Pick<PromiseRow, 'name' | 'statement'>
   readonly release: string
   readonly history: HistoryClass
   readonly extras: BoundOverrides
@@ -80,7 +80,7 @@ export function explainCounterexampleTitle(
   const { row, release, history, extras } = fields
   const { requirement, name } = history
   return {
-    question: `Does Kafka ${release} (${row.says}) ${requirementTexts[requirement]} (${requirement})?`,
+    question: `Does Kafka ${release} (${row.statement}) ${requirementTexts[requirement]} (${requirement})?`,
     bounds: `No. The search found a shortest counterexample within the bounds ${name}: ${describeBounds({ ...history.bounds, ...extras })}.`,
   }
 }

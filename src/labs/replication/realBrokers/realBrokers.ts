@@ -40,10 +40,10 @@ const normalizeSchedule = (schedule: string): string =>
     .join('; ')
 
 /** The real runs of this schedule or a prefix of it. Returns the longest per release, in release order. */
-export function runsOfSchedule(asked: EraConfig, order: Assignment, schedule: string): RealRun[] {
+export function runsOfSchedule(wanted: EraConfig, order: Assignment, schedule: string): RealRun[] {
   const steps = `${normalizeSchedule(schedule)}; `
   const found = realRuns.filter(
-    (run) => matchesEraConfig(run, asked) && run.order === order && steps.startsWith(`${run.schedule}; `),
+    (run) => matchesEraConfig(run, wanted) && run.order === order && steps.startsWith(`${run.schedule}; `),
   )
   const isLonger = (run: RealRun) => (other: RealRun) =>
     other.release === run.release && realStepCount(other) > realStepCount(run)
@@ -77,10 +77,10 @@ const representsRelease = (exact: string, kafka: string): boolean =>
 export const coversSchedule = (run: RealRun, schedule: string): boolean => run.schedule === normalizeSchedule(schedule)
 
 /** The real runs that violated the same property within the given bounds. */
-export function violatingRuns(asked: EraConfig, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
+export function violatingRuns(wanted: EraConfig, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
   return realRuns.filter(
     (run) =>
-      matchesEraConfig(run, asked) &&
+      matchesEraConfig(run, wanted) &&
       (breaks === 'ackedLoss' ? run.loss : run.blocked) &&
       isWithinBounds(run.schedule, bounds),
   )

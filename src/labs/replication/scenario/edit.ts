@@ -1,7 +1,7 @@
 // Edits of a replication scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the
 // result.
 
-import type { Change, Scenario } from '../../../scenario/scenario.ts'
+import type { Patch, Scenario } from '../../../scenario/scenario.ts'
 import { withWorld } from '../../../scenario/scenario.ts'
 import type { Step } from './schedule.ts'
 import { endOfSchedule } from './scheduleField.ts'
@@ -19,7 +19,7 @@ export const replicationOf = ({ world: { workload } }: Scenario): Replication | 
 export const scheduleOf = (scenario: Scenario): readonly Step[] => stepsOf(replicationOf(scenario)?.schedule ?? '')
 
 /** Sets the schedule or the assignment order, and derives the end of the run from the number of steps. */
-export function setReplication(scenario: Scenario, change: Change<Omit<Replication, 'kind'>>): Scenario {
+export function setReplication(scenario: Scenario, change: Patch<Omit<Replication, 'kind'>>): Scenario {
   const before = replicationOf(scenario)
   if (!before) return scenario
   const { order = before.order, schedule = before.schedule } = change

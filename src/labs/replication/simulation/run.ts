@@ -125,8 +125,8 @@ class PartitionSimulation implements Simulation {
       this.skip(nth, taken, refusal)
       return
     }
-    const asked = this.writeStepRow(nth, taken, kind.STEP, 'step', crashFields(taken))
-    this.causes.begin(asked)
+    const stepRow = this.writeStepRow(nth, taken, kind.STEP, 'step', crashFields(taken))
+    this.causes.begin(stepRow)
     before.copy(s)
     partition.apply(s, taken)
     for (const happened of [...stepEvents(partition, before, taken, s), ...producerFailures(partition, before, s)])
@@ -148,9 +148,9 @@ class PartitionSimulation implements Simulation {
     rest: readonly number[],
   ): number {
     const row = this.writer.row(instant(nth * STEP_MS), actorOf(taken), what, partitionRuleNumber(id), -1, -1)
-    const asked = step.kindOf(taken)
-    const broker = asked === step.PRODUCE ? NONE : step.brokerOf(taken)
-    for (const value of [nth, asked, broker, ...rest]) this.writer.field(value)
+    const stepRow = step.kindOf(taken)
+    const broker = stepRow === step.PRODUCE ? NONE : step.brokerOf(taken)
+    for (const value of [nth, stepRow, broker, ...rest]) this.writer.field(value)
     return row
   }
 

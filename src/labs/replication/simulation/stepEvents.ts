@@ -155,22 +155,23 @@ function truncationRule(p: Partition, before: State, taken: step.Step, b: number
 function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const { behavior } = p
   const b = step.brokerOf(taken)
-  const asked = step.kindOf(taken)
+  const stepKind = step.kindOf(taken)
   const isr = isrMembers(after)
   if (after.isr & ~before.isr && after.epoch === before.epoch) {
     const rule = behavior.join === 'high watermark' ? 'joins' : 'joins-after-epoch-start'
     emit(kind.IN_SYNC, rule, [b, ...isr], b)
   } else if (after.isr !== before.isr) {
     emit(kind.IN_SYNC, isrShrinkRule(p, before, taken, after), [NONE, ...isr])
-  } else if (asked === step.DETECT && has(after.isr, b)) {
+  } else if (stepKind === step.DETECT && has(after.isr, b)) {
     emit(kind.LAST_STAYS, 'last-stays', [], b)
   }
-  if ((asked === step.FETCH || asked === step.FETCH_LOST) && !has(after.isr, b)) emitFailedJoin(p, before, b, emit)
+  if ((stepKind === step.FETCH || stepKind === step.FETCH_LOST) && !has(after.isr, b))
+    emitFailedJoin(p, before, b, emit)
   if (after.elr !== before.elr) {
-    emit(kind.ELIGIBLE, asked === step.RESTART ? 'unclean-restart' : 'eligible-leaders', brokersIn(after.elr))
+    emit(kind.ELIGIBLE, stepKind === step.RESTART ? 'unclean-restart' : 'eligible-leaders', brokersIn(after.elr))
   }
   const knewPositions = before.remoteEnd.some((end) => end >= 0) && !after.remoteEnd.some((end) => end >= 0)
-  if (asked === step.DETECT && isLeaderUp(after) && after.epoch === before.epoch && knewPositions) {
+  if (stepKind === step.DETECT && isLeaderUp(after) && after.epoch === before.epoch && knewPositions) {
     emit(kind.POSITIONS_FORGOTTEN, 'positions-forgotten', [], after.leader)
   }
 }
@@ -189,11 +190,11 @@ function emitFailedJoin(p: Partition, before: State, f: number, emit: Emit): voi
 
 /** The rule for an ISR change other than a join. A leader elected from outside the ISR becomes its only member. */
 function isrShrinkRule(p: Partition, before: State, taken: step.Step, after: State): PartitionRuleId {
-  const asked = step.kindOf(taken)
-  if (asked === step.DROP_BEHIND) return 'too-far-behind'
-  if (asked === step.DROP_SLOW) return 'too-slow'
+  const stepKind = step.kindOf(taken)
+  if (stepKind === step.DROP_BEHIND) return 'too-far-behind'
+  if (stepKind === step.DROP_SLOW) return 'too-slow'
   if (after.epoch !== before.epoch && !has(before.isr, after.leader)) return electionRule(p, before, taken, after)
-  return asked === step.RESTART ? 'unclean-restart' : 'dead-leaves'
+  return stepKind === step.RESTART ? 'unclean-restart' : 'dead-leaves'
 }
 
 function emitWatermark(p: Partition, before: State, after: State, emit: Emit): void {

@@ -63,7 +63,7 @@ export type ConnectionAttempt = {
   checking: boolean
   asking: boolean
   /** The row of its last request, or -1. */
-  askedRow: number
+  requestRow: number
   /** The TLS or SASL handshake never completes. */
   stalled: boolean
   /** The deadline of its last request (Infinity if there is none), and the rule that enforces it. */
@@ -128,7 +128,7 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
     tcpUp: false,
     checking: false,
     asking: false,
-    askedRow: -1,
+    requestRow: -1,
     stalled: false,
     expiresAt: Number.POSITIVE_INFINITY,
     expiryRule: expiryRule(trace),
@@ -161,7 +161,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
   if (what === kind.CONNECTED) attempt.tcpUp = true
   if (what === kind.STALLED) attempt.stalled = true
   if (what === kind.SEND) {
-    attempt.askedRow = row
+    attempt.requestRow = row
     attempt.expiresAt = fieldOf(trace, row, 'expiresAt')
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
@@ -178,7 +178,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
 function recordRequestTimeout(trace: Trace, row: number, attempt: ConnectionAttempt): void {
   attempt.expired++
   if (attempt.expired === 1) attempt.expiredRow = row
-  if (armedByOf(trace, row) === attempt.askedRow) attempt.asking = false
+  if (armedByOf(trace, row) === attempt.requestRow) attempt.asking = false
 }
 
 function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined {

@@ -30,8 +30,8 @@ describe('the rules of the fetch timer', () => {
     [1000, 100, 300],
     [1000, 250, 0],
     [2000, 400, 700],
-  ])('I1: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
-    const rule = ruleOf(world(fetchTimeout, latency), 'I1')
+  ])('idleFetch: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
+    const rule = ruleOf(world(fetchTimeout, latency), 'idleFetch')
     expect(rule?.spare).toBe(left)
     expect(rule?.holds).toBe(left > 0)
   })
@@ -41,43 +41,46 @@ describe('the rules of the fetch timer', () => {
     [1000, 1, -2],
     [1500, 100, 50],
     [2000, 400, -300],
-  ])('I2: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
-    expect(spare(world(fetchTimeout, latency), 'I2')).toBe(left)
+  ])('beginEpoch: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
+    expect(spare(world(fetchTimeout, latency), 'beginEpoch')).toBe(left)
   })
 
-  it('I2 rounds down, and applies only if BeginQuorumEpoch goes to stale voters', () => {
-    expect(spare(world(1003, 0), 'I2')).toBe(1)
-    expect(ruleOf(world(1000, 1, { beginQuorumEpoch: 'every voter' }), 'I2')).toBeUndefined()
+  it('beginEpoch rounds down, and applies only if BeginQuorumEpoch goes to stale voters', () => {
+    expect(spare(world(1003, 0), 'beginEpoch')).toBe(1)
+    expect(ruleOf(world(1000, 1, { beginQuorumEpoch: 'every voter' }), 'beginEpoch')).toBeUndefined()
   })
 
   it.each([
     [1000, 1, -24],
     [1500, 100, 80],
     [2000, 200, 180],
-  ])('I4: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
-    expect(spare(world(fetchTimeout, latency), 'I4')).toBe(left)
+  ])('connectionReset: F = %d at %d ms leaves %d', (fetchTimeout, latency, left) => {
+    expect(spare(world(fetchTimeout, latency), 'connectionReset')).toBe(left)
   })
 
-  it('I5: the request timeout must be less than the margin', () => {
-    expect(ruleOf(world(2000, 10, {}, 1479), 'I5')).toMatchObject({ spare: 1, holds: true })
-    expect(ruleOf(world(2000, 10, {}, 1480), 'I5')).toMatchObject({ spare: 0, holds: false })
+  it('lostMessage: the request timeout must be less than the margin', () => {
+    expect(ruleOf(world(2000, 10, {}, 1479), 'lostMessage')).toMatchObject({ spare: 1, holds: true })
+    expect(ruleOf(world(2000, 10, {}, 1480), 'lostMessage')).toMatchObject({ spare: 0, holds: false })
   })
 
-  it('I5: a detour over a node that does not lead costs a round trip more', () => {
-    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1459), 'I5')).toMatchObject({ spare: 1, holds: true })
-    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1460), 'I5')?.holds).toBe(false)
+  it('lostMessage: a detour over a node that does not lead costs a round trip more', () => {
+    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1459), 'lostMessage')).toMatchObject({
+      spare: 1,
+      holds: true,
+    })
+    expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1460), 'lostMessage')?.holds).toBe(false)
   })
 
-  it('I5: never holds in 3.7, where the request timeout does not wake the follower', () => {
-    const rule = ruleOf(world(2000, 10, { requestSlots: 'by id' }, 100), 'I5')
+  it('lostMessage: never holds in 3.7, where the request timeout does not wake the follower', () => {
+    const rule = ruleOf(world(2000, 10, { requestSlots: 'by id' }, 100), 'lostMessage')
     expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('does not wake') })
   })
 
-  it('I1, I4 and I5 fail if every idle Fetch reaches the request timeout, except in 3.7', () => {
+  it('idleFetch, connectionReset and lostMessage fail if every idle Fetch reaches the request timeout, except in 3.7', () => {
     const failing = (asked: QuorumWorld) => conditionsOf(asked, 1, 2).flatMap(({ id, holds }) => (holds ? [] : id))
-    expect(failing(world(2000, 10, {}, 520))).toEqual(['I1', 'I4', 'I5'])
+    expect(failing(world(2000, 10, {}, 520))).toEqual(['idleFetch', 'connectionReset', 'lostMessage'])
     expect(failing(world(2000, 10, {}, 521))).toEqual([])
-    expect(failing(world(2000, 10, { requestSlots: 'by id' }, 520))).toEqual(['I5'])
+    expect(failing(world(2000, 10, { requestSlots: 'by id' }, 520))).toEqual(['lostMessage'])
   })
 
   it('take the latency of each way, at its slowest', () => {
@@ -88,7 +91,7 @@ describe('the rules of the fetch timer', () => {
       latency: ms(latency),
     })
     const asked = { ...world(1000, 10), latencies: [way(2, 1, 0, 50), way(1, 2, 0, 300), way(1, 2, 900, 450)] }
-    expect(spare(asked, 'I1')).toBe(0)
+    expect(spare(asked, 'idleFetch')).toBe(0)
     expect(conditionsOf(asked, 1, 3)[0]?.spare).toBe(480)
   })
 })

@@ -46,7 +46,7 @@ test('without an engine build ID, nothing is saved or loaded', () => {
   expect(localStorage).toHaveLength(0)
 })
 
-test.each<[says: string, found: unknown]>([
+test.each<[statement: string, found: unknown]>([
   ['no list', { a: holds }],
   ['no verdict', [['a', { verdict: 'perhaps', states: 1 }]]],
   ['no states', [['a', { verdict: 'holds' }]]],

@@ -8,7 +8,7 @@ import { partitionInput, playSchedule } from '../../../support/replication/parti
 const min2 = { 'min.insync.replicas': 2 }
 const copied = 'p; f B; f B; f C; f C'
 
-type Row = [says: string, question: PartitionSpec, schedule: string, rules: string[]]
+type Row = [statement: string, question: PartitionSpec, schedule: string, rules: string[]]
 
 test.each<Row>([
   [

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../../../doctor/check.ts'
 import { FAILOVER } from '../../../../doctor/cluster.ts'
 import { deliveryTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
 import { settingIn } from '../../../../doctor/sentences.ts'
@@ -23,13 +23,13 @@ import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
 import { FIRST_WITH_SETUP_TIMEOUT } from '../../doctor/parts.ts'
 import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
 import {
-  describeFate,
-  fateOf,
+  describeRecord,
   isDelivered,
-  type RecordFate,
+  lastRecordOf,
+  type RecordResult,
   recordEvidenceOf,
   recordSetup,
-  worstFateOf,
+  worstRecordOf,
 } from './recordTrial.ts'
 import { firstCallTest } from './smokeTests.ts'
 
@@ -56,18 +56,18 @@ const isTight = (config: Configuration): boolean => numberIn(config, DELIVERY) -
 const hasDeliveryTimeout = (config: Configuration): boolean => settingOf(config.kafka, DELIVERY) !== undefined
 
 /** Without a delivery timeout, the number of retries is the only limit, so it stays finite. */
-const moreRetries = (config: Configuration): Change =>
+const moreRetries = (config: Configuration): SettingChange =>
   hasDeliveryTimeout(config) ? { key: RETRIES } : changeTo(RETRIES, 200)
 
 /** Delivery timeouts above `time` ms, in round numbers. */
-const longerDeliveries = (config: Configuration, time: number): Change[] =>
+const longerDeliveries = (config: Configuration, time: number): SettingChange[] =>
   [5000, 15_000, 25_000, 45_000]
     .map((margin) => Math.round((time + margin) / 5000) * 5000)
     .filter((delivery) => delivery > numberIn(config, DELIVERY))
     .map((delivery) => changeTo(DELIVERY, delivery))
 
 /** Says what more retries cost a producer that is not idempotent. */
-function retryEvidenceOf(config: Configuration, trial: FixResult<RecordFate>): ReturnType<typeof recordEvidenceOf> {
+function retryEvidenceOf(config: Configuration, trial: FixResult<RecordResult>): ReturnType<typeof recordEvidenceOf> {
   const evidence = recordEvidenceOf(trial)
   const changes = trial.fix?.changes ?? []
   const isIdempotent = valueIn(withChanges(config, changes), 'enable.idempotence') === 'true'
@@ -106,7 +106,7 @@ export const upgradeCheck: Check = {
       ],
       scenario: scenarioOf(test, { [GIVEN]: config, [`${FIXED} on ${name}`]: fixed }),
       fix: { changes, verifiedBy: after?.works ? 'run' : 'verdict' },
-      withFix: [`${name} accepts the value.`, after ? ` ${after.says}` : ''],
+      withFix: [`${name} accepts the value.`, after ? ` ${after.statement}` : ''],
     }
   },
 }
@@ -122,7 +122,7 @@ export const retryTimeCheck: Check = {
       return undefined
     const trial = await runTrial(config, run, {
       ...failoverSetup(config, 0),
-      measure: fateOf,
+      measure: lastRecordOf,
       avoids: ['failed', 'pending', 'unwritten'],
       candidates: longerDeliveries(config, attemptTime(config)).map((change) => [change]),
       mayReset: true,
@@ -140,7 +140,7 @@ export const retryTimeCheck: Check = {
           : [delivery]),
         ` leaves ${isFine ? 'enough' : 'too little'} time for a retry after `,
         settingIn(config, REQUEST),
-        `. If the leader is unreachable and is replaced immediately, a record ${describeFate(trial.before)}.`,
+        `. If the leader is unreachable and is replaced immediately, a record ${describeRecord(trial.before)}.`,
       ],
       ...retryEvidenceOf(config, trial),
     }
@@ -168,7 +168,7 @@ export const retriesCheck: Check = {
           { at, until: at + lasts, kind: 'answer error', error: 'NOT_LEADER_OR_FOLLOWER', node: 0, on: true },
         ],
       }),
-      measure: fateOf,
+      measure: lastRecordOf,
       avoids: ['failed', 'pending', 'unwritten'],
       candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
       mayReset: true,
@@ -183,7 +183,7 @@ export const retriesCheck: Check = {
       sentence: [
         settingIn(config, RETRIES),
         ` ${isExhausted ? 'does not outlast' : 'outlasts'} a leader change of ${formatDuration(lasts)}. `,
-        `A record ${describeFate(before)} and ${formatCount(before.attempts, 'attempt')}`,
+        `A record ${describeRecord(before)} and ${formatCount(before.attempts, 'attempt')}`,
         ...(isExhausted && isBounded ? [', before ', settingIn(config, DELIVERY), ' expires.'] : ['.']),
       ],
       ...retryEvidenceOf(config, trial),
@@ -191,7 +191,7 @@ export const retriesCheck: Check = {
   },
 }
 
-function failoverCandidates(config: Configuration): Change[][] {
+function failoverCandidates(config: Configuration): SettingChange[][] {
   const acks = valueIn(config, 'acks') === '0' ? [changeTo('acks', 'all')] : []
   const retries = numberIn(config, RETRIES) === 0 ? [moreRetries(config)] : []
   const needed = [...acks, ...retries]
@@ -209,7 +209,7 @@ export const failoverCheck: Check = {
     const attempt = (every?: number) =>
       runTrial(config, run, {
         ...failoverSetup(config, FAILOVER, every),
-        measure: every ? worstFateOf : fateOf,
+        measure: every ? worstRecordOf : lastRecordOf,
         avoids: ['failed', 'pending', 'unwritten'],
         candidates: failoverCandidates(config),
         mayReset: true,
@@ -228,7 +228,7 @@ export const failoverCheck: Check = {
       severity: isFine ? 'fine' : 'notable',
       keys: [...new Set([...blamed, DELIVERY, REQUEST])],
       sentence: [
-        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeFate(before)}`,
+        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeRecord(before)}`,
         ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
         '.',
       ],

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import { joinWithAnd } from '../../../../core/text/richText.ts'
-import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../../../doctor/check.ts'
 import { sourceOf } from '../../../../doctor/frameworkDefaults.ts'
 import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
@@ -13,7 +13,7 @@ import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { isTrue } from '../../../../models/client/scenario/settings.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST } from '../presets/parts.ts'
-import { describeFate, fateOf, isDelivered, LONGEST_RUN, NOT_SIMULATED, recordSetup } from './recordTrial.ts'
+import { describeRecord, isDelivered, LONGEST_RUN, lastRecordOf, NOT_SIMULATED, recordSetup } from './recordTrial.ts'
 
 const IDEMPOTENCE = 'enable.idempotence'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
@@ -73,14 +73,14 @@ export const resendCheck: Check = {
 }
 
 /** The changes to those settings of the file that conflict with idempotence. */
-const conflictChanges = (config: Configuration): Change[] =>
+const conflictChanges = (config: Configuration): SettingChange[] =>
   [
     ...(valueIn(config, 'acks') === 'all' ? [] : [changeTo('acks', 'all')]),
     ...(numberIn(config, 'retries') > 0 ? [] : [{ key: 'retries' }]),
     ...(numberIn(config, IN_FLIGHT) > 5 ? [changeTo(IN_FLIGHT, 5)] : []),
   ].filter(({ key }) => key in config.given)
 
-function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly Change[]): RichTextParts {
+function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly SettingChange[]): RichTextParts {
   if (!isDefault) return [`by default in Kafka ${config.kafka}`]
   if (conflicts.length === 0) return [`because Kafka ${config.kafka} ignores its default (KAFKA-13598)`]
   return ['because of ', ...joinWithAnd(conflicts.map(({ key }) => [settingIn(config, key)]))]
@@ -139,8 +139,8 @@ export const idempotenceCheck: Check = {
     const enabling = [conflicts, [...conflicts, changeTo(IDEMPOTENCE, 'true')]]
     const trial = await runTrial(config, run, {
       ...setup,
-      measure: fateOf,
-      isGood: (fate, each) => isDelivered(fate) && fate.copies === 1 && isIdempotent(each),
+      measure: lastRecordOf,
+      isGood: (result, each) => isDelivered(result) && result.copies === 1 && isIdempotent(each),
       candidates: [...enabling, ...enabling.map((changes) => [...changes, changeTo(DELIVERY, setup.until)])],
       mayReset: true,
     })
@@ -151,7 +151,7 @@ export const idempotenceCheck: Check = {
     return {
       severity: isDefault && trial.before.copies > 1 ? 'risky' : 'notable',
       keys,
-      sentence: [...off, ` If ${condition}, a record ${describeFate(trial.before)}.`],
+      sentence: [...off, ` If ${condition}, a record ${describeRecord(trial.before)}.`],
       ...evidenceOf(trial, NOT_SIMULATED, () => 'The record succeeds and is written once.'),
     }
   },

@@ -2,16 +2,23 @@
 
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import type { Change, Runner } from '../../../../doctor/check.ts'
-import { type Check, type Configuration, defaultAssumptions, type Outcome } from '../../../../doctor/check.ts'
+import type { CheckRunner, SettingChange } from '../../../../doctor/check.ts'
+import { type Check, type CheckResult, type Configuration, defaultAssumptions } from '../../../../doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
 import type { FixResult } from '../../../../doctor/trial.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
-import type { RecordFate } from './recordTrial.ts'
-import { describeFate, fateOf, isDelivered, NOT_SIMULATED, recordEvidenceOf, recordSetup } from './recordTrial.ts'
+import type { RecordResult } from './recordTrial.ts'
+import {
+  describeRecord,
+  isDelivered,
+  lastRecordOf,
+  NOT_SIMULATED,
+  recordEvidenceOf,
+  recordSetup,
+} from './recordTrial.ts'
 
 const IDLE = 'connections.max.idle.ms'
 const keys = [IDLE]
@@ -35,10 +42,10 @@ function asProducer(config: Configuration): Configuration {
  */
 function tryIdleConnection(
   config: Configuration,
-  run: Runner,
+  run: CheckRunner,
   { title, idle, resets }: { readonly title: string; readonly idle: number; readonly resets?: true },
-  change: Change,
-): Promise<FixResult<RecordFate> | undefined> {
+  change: SettingChange,
+): Promise<FixResult<RecordResult> | undefined> {
   const setup = recordSetup(asProducer(config), {
     title,
     idle,
@@ -52,8 +59,8 @@ function tryIdleConnection(
   return runTrial(config, run, {
     ...setup,
     settings: (each) => ({ ...asProducer(each).given, 'metadata.max.age.ms': String(setup.until) }),
-    measure: fateOf,
-    isGood: (fate) => isDelivered(fate) && fate.attempts === 1,
+    measure: lastRecordOf,
+    isGood: (result) => isDelivered(result) && result.attempts === 1,
     candidates: [[change]],
     mayReset: true,
   })
@@ -62,10 +69,10 @@ function tryIdleConnection(
 const nextRecord = ({ component }: Configuration): string =>
   component === 'producer' ? 'The next record' : 'In a producer with the same timeouts, the next record'
 
-const describeAttempts = (fate: RecordFate): string =>
-  `${describeFate(fate)}, with ${formatCount(fate.attempts, 'attempt')}`
+const describeAttempts = (result: RecordResult): string =>
+  `${describeRecord(result)}, with ${formatCount(result.attempts, 'attempt')}`
 
-async function brokerClosesFirst(config: Configuration, run: Runner): Promise<Outcome> {
+async function brokerClosesFirst(config: Configuration, run: CheckRunner): Promise<CheckResult> {
   const title = 'The broker closes an idle connection just as a record is sent'
   // The first record is acknowledged up to 1 s before the idle time starts.
   const trial = await tryIdleConnection(config, run, { title, idle: BROKER_IDLE - 1000, resets: true }, { key: IDLE })
@@ -106,7 +113,7 @@ export const idleCheck: Check = {
     return {
       severity: idle >= BROKER_IDLE ? 'risky' : 'notable',
       keys,
-      sentence: [...keeps, ` ${nextRecord(config)} ${describeFate(trial.before)}.`],
+      sentence: [...keeps, ` ${nextRecord(config)} ${describeRecord(trial.before)}.`],
       ...recordEvidenceOf(trial),
     }
   },

@@ -19,7 +19,7 @@ const RECOVERY = 45_000
 
 export const NOT_SIMULATED = 'The Requests lab does not simulate this release or these values.'
 
-export type RecordFate = {
+export type RecordResult = {
   /** `ok` or the exception. Undefined if the record is pending at the end of the run. */
   readonly outcome: string | undefined
   /** In ms since send(). */
@@ -62,15 +62,15 @@ export function recordSetup(config: Configuration, { title, lasts, idle = 0, eve
 }
 
 /** What becomes of the last record of a run. */
-export const fateOf = (trace: Trace): RecordFate => fateOfRecord(trace, recordIndexOf(trace).count - 1)
+export const lastRecordOf = (trace: Trace): RecordResult => recordResultOf(trace, recordIndexOf(trace).count - 1)
 
 /** What becomes of the first record that is not delivered, or else of the slowest. */
-export function worstFateOf(trace: Trace): RecordFate {
-  const fates = Array.from({ length: recordIndexOf(trace).count }, (_, record) => fateOfRecord(trace, record))
-  return fates.find((fate) => !isDelivered(fate)) ?? fates.reduce((a, b) => (b.took > a.took ? b : a))
+export function worstRecordOf(trace: Trace): RecordResult {
+  const results = Array.from({ length: recordIndexOf(trace).count }, (_, record) => recordResultOf(trace, record))
+  return results.find((result) => !isDelivered(result)) ?? results.reduce((a, b) => (b.took > a.took ? b : a))
 }
 
-function fateOfRecord(trace: Trace, record: number): RecordFate {
+function recordResultOf(trace: Trace, record: number): RecordResult {
   const { called, ended, batch, copies } = recordIndexOf(trace)
   const row = ended[record]
   return {
@@ -82,10 +82,10 @@ function fateOfRecord(trace: Trace, record: number): RecordFate {
   }
 }
 
-export const isDelivered = ({ outcome, copies }: RecordFate): boolean => outcome === 'ok' && copies > 0
+export const isDelivered = ({ outcome, copies }: RecordResult): boolean => outcome === 'ok' && copies > 0
 
 /** A verb phrase about a record: `is delivered after 30 s`. */
-export function describeFate({ outcome, took, copies }: RecordFate): string {
+export function describeRecord({ outcome, took, copies }: RecordResult): string {
   const after = `after ${formatDuration(took)}`
   if (outcome === undefined) return `is still pending ${after}`
   if (outcome !== 'ok') return `fails with ${outcome} ${after}${copies > 0 ? ', although the broker writes it' : ''}`
@@ -94,5 +94,5 @@ export function describeFate({ outcome, took, copies }: RecordFate): string {
 }
 
 /** The run and the fix of a trial, as parts of an outcome. */
-export const recordEvidenceOf = (trial: FixResult<RecordFate>): ReturnType<typeof evidenceOf> =>
-  evidenceOf(trial, NOT_SIMULATED, (after) => `The record ${describeFate(after)}.`)
+export const recordEvidenceOf = (trial: FixResult<RecordResult>): ReturnType<typeof evidenceOf> =>
+  evidenceOf(trial, NOT_SIMULATED, (after) => `The record ${describeRecord(after)}.`)

@@ -37,7 +37,7 @@ export const firstCallTest = (kind: keyof typeof calls): SmokeTest => ({
       headline === undefined
         ? `does not complete within ${formatDuration(UNTIL)}`
         : `${verb} after ${formatDuration(headline)}`
-    return { works, says: `With a healthy broker and ${SLOW_LATENCY} ms latency, ${calls[kind]} ${ends}.` }
+    return { works, statement: `With a healthy broker and ${SLOW_LATENCY} ms latency, ${calls[kind]} ${ends}.` }
   },
 })
 
@@ -58,7 +58,7 @@ const steadyTrafficTest = ({ component }: Configuration): SmokeTest => ({
     const who = component === 'producer' ? 'the producer' : 'a producer with the same value'
     return {
       works: connections === 1 && updates < RECORDS,
-      says: `For ${RECORDS} records in ${formatDuration(trace.until)}, ${who} needs ${formatCount(connections, 'connection')} and ${formatCount(updates, 'metadata request')}.`,
+      statement: `For ${RECORDS} records in ${formatDuration(trace.until)}, ${who} needs ${formatCount(connections, 'connection')} and ${formatCount(updates, 'metadata request')}.`,
     }
   },
 })

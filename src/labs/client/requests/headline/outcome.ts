@@ -12,7 +12,7 @@ import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
 import type { Status } from './records.ts'
 import { durationOf, statuses, statusOf } from './records.ts'
 
-export type Outcome = {
+export type CallerOutcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
   readonly status: Status | 'stopped' | 'empty'
   /** By record. */
@@ -26,9 +26,9 @@ export type Outcome = {
   readonly calls: readonly BlockingCall[]
 }
 
-export const outcomeOf = (scenario: Scenario, trace: Trace): Outcome => knownOutcomeOf(trace, scenario)
+export const outcomeOf = (scenario: Scenario, trace: Trace): CallerOutcome => knownOutcomeOf(trace, scenario)
 
-const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): Outcome => {
+const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
   const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const found = call ? callOutcome(trace, call) : producerOutcome(trace)
   return trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
@@ -37,7 +37,7 @@ const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): Outcome => {
 /** Whether the application has made all its calls, and all have ended. */
 function isComplete(
   { world: { workload }, ...scenario }: Scenario,
-  { status, counts, records, calls }: Outcome,
+  { status, counts, records, calls }: CallerOutcome,
 ): boolean {
   if (status === 'empty' || status === 'pending') return false
   if (workload.kind !== 'produce') return true
@@ -49,13 +49,13 @@ function isComplete(
   return !isWaiting && records.length >= Math.min(planned, limits.records)
 }
 
-function countsOf(records: readonly Status[]): Outcome['counts'] {
+function countsOf(records: readonly Status[]): CallerOutcome['counts'] {
   const counts = { rejected: 0, failed: 0, blocked: 0, duplicated: 0, pending: 0, unwritten: 0, ok: 0 }
   for (const status of records) counts[status]++
   return counts
 }
 
-function callOutcome(trace: Trace, call: CallRows): Outcome {
+function callOutcome(trace: Trace, call: CallRows): CallerOutcome {
   const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 'outcome') === 'response' ? 'ok' : 'failed'
   return {
     status,
@@ -67,7 +67,7 @@ function callOutcome(trace: Trace, call: CallRows): Outcome {
   }
 }
 
-function producerOutcome(trace: Trace): Outcome {
+function producerOutcome(trace: Trace): CallerOutcome {
   const records = Array.from({ length: recordIndexOf(trace).count }, (_, record) => statusOf(trace, record))
   const counts = countsOf(records)
   const status = statuses.find((each) => counts[each] > 0) ?? 'empty'

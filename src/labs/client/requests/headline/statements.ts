@@ -29,7 +29,7 @@ import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnd
 import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
 import { worstCaseOf } from '../timeSpent/worstCase.ts'
-import type { Outcome } from './outcome.ts'
+import type { CallerOutcome } from './outcome.ts'
 import { outcomeOf } from './outcome.ts'
 import { longestCallOf } from './readings.ts'
 import type { Status } from './records.ts'
@@ -38,7 +38,7 @@ import { slowestRecordOf, statusOf } from './records.ts'
 const REQUEST_TIMEOUT = 'request.timeout.ms'
 
 /** A run, and the record to explain, which is -1 if there is none. */
-type Explained = Outcome & { readonly scenario: Scenario; readonly trace: Trace }
+type Explained = CallerOutcome & { readonly scenario: Scenario; readonly trace: Trace }
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const outcome = outcomeOf(scenario, trace)

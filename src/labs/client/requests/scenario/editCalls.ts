@@ -8,7 +8,7 @@ import type { ValuesOf } from '../../../../scenario/fields/field.ts'
 import { withFields } from '../../../../scenario/fields/records.ts'
 import { setWorkload } from '../../../../scenario/inputs/fieldInputs.ts'
 import { limits } from '../../../../scenario/limits.ts'
-import type { Change } from '../../../../scenario/scenario.ts'
+import type { Patch } from '../../../../scenario/scenario.ts'
 import { type Scenario } from '../../../../scenario/scenario.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
@@ -29,14 +29,14 @@ export const consumerCallsOf = ({ world: { workload } }: Scenario): readonly Con
 export const setConsumerCalls = (scenario: Scenario, calls: readonly ConsumerCall[]): Scenario =>
   setWorkload(requestWorkload, scenario, { calls: calls.map((call) => withFields(consumerCall, call)) })
 
-export const updateConsumerCall = (scenario: Scenario, index: number, change: Change<ConsumerCall>): Scenario =>
+export const updateConsumerCall = (scenario: Scenario, index: number, change: Patch<ConsumerCall>): Scenario =>
   setConsumerCalls(
     scenario,
     consumerCallsOf(scenario).map((call, i) => (i === index ? ({ ...call, ...change } as ConsumerCall) : call)),
   )
 
 /** Sets fields of a producer's workload. Undefined removes one. */
-export const setProduce = (scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind'>>): Scenario =>
+export const setProduce = (scenario: Scenario, change: Patch<Omit<ProduceWorkload, 'kind'>>): Scenario =>
   produceOf(scenario) ? setWorkload(requestWorkload, scenario, change) : scenario
 
 function editCalls(
@@ -70,7 +70,7 @@ export function copyCall(scenario: Scenario, index: number): Scenario {
 }
 
 /** Changes a call's time, kind or parameters. */
-export function updateCall(scenario: Scenario, index: number, change: Change<CallFields>): Scenario {
+export function updateCall(scenario: Scenario, index: number, change: Patch<CallFields>): Scenario {
   return editCalls(scenario, (calls) => {
     const call = calls[index]
     return call && calls.with(index, normalizeCall({ ...call, ...change } as CallFields))

@@ -206,10 +206,10 @@ function pollLeader(node: RaftNode): void {
   const isAlone = context.voters.length === 1
   const isOver = !isAlone && now >= leaderState.quorumDeadline
   if (node.isShuttingDown || leaderState.resignRequested || isOver) {
-    const isAsked = node.isShuttingDown || leaderState.resignRequested
-    node.armedBy = isAsked ? -1 : leaderState.quorumRow
-    if (isAsked && leaderState.resignRow >= 0) node.cause = leaderState.resignRow
-    toResigned(node, isAsked ? rule.RESIGN_REQUESTED : rule.CHECK_QUORUM_EXPIRED)
+    const isRequested = node.isShuttingDown || leaderState.resignRequested
+    node.armedBy = isRequested ? -1 : leaderState.quorumRow
+    if (isRequested && leaderState.resignRow >= 0) node.cause = leaderState.resignRow
+    toResigned(node, isRequested ? rule.RESIGN_REQUESTED : rule.CHECK_QUORUM_EXPIRED)
     return node.pollAgain()
   }
   drain(node)

@@ -45,7 +45,7 @@ const ConfigurationTable = memo(function ConfigurationTable({
     <div>
       <table className="promise-table">
         <caption>
-          <b>{row.name}</b> <small>{row.says}</small>
+          <b>{row.name}</b> <small>{row.statement}</small>
         </caption>
         <thead>
           <tr>

@@ -109,17 +109,24 @@ export class AdminCall implements Caller {
   private succeed(call: Call, { brokers = [] }: Completion, row: number): void {
     call.place = 'done'
     const { what, assigned } = call
-    const told = this.caller.recordAttemptResult(what, assigned, 'response', NEVER, callRule.ATTEMPT_SUCCEEDED, row)
+    const resultRow = this.caller.recordAttemptResult(
+      what,
+      assigned,
+      'response',
+      NEVER,
+      callRule.ATTEMPT_SUCCEEDED,
+      row,
+    )
     if (what === 'listTopics()') {
-      this.caller.end('response', callRule.API_RETURNS, told)
+      this.caller.end('response', callRule.API_RETURNS, resultRow)
       return
     }
     this.fetch = 'quiescent'
     this.updatedAt = this.engine.now
     // Metadata without nodes counts as not ready.
     this.ready = brokers.length > 0
-    if (this.ready) this.client.learn(brokers, told)
-    this.metadataRow = told
+    if (this.ready) this.client.learn(brokers, resultRow)
+    this.metadataRow = resultRow
     this.unassign(() => true, 'metadata')
   }
 

@@ -37,14 +37,14 @@ import {
   type Completion,
   type FinalConnectionState,
   type FinalMetadataState,
-  type Outcome,
   PollingClient,
+  type RequestEnd,
   responseCompletion,
   type Wait,
 } from './pollingClient.ts'
 
 /** How a connection ended: the outcome reported to callers, and whether the broker rejected the handshake. */
-type Disconnection = { readonly outcome: Outcome; readonly rejected: boolean }
+type Disconnection = { readonly outcome: RequestEnd; readonly rejected: boolean }
 
 const CONNECTION_LOST: Disconnection = { outcome: 'disconnected', rejected: false }
 
@@ -347,7 +347,7 @@ export class NetworkClient extends PollingClient {
   }
 
   /** cancelInFlightRequests, in the release's order. If `into` is undefined, callers are not notified. */
-  private cancelInFlight(node: number, outcome: Outcome, row: number, into: Completion[] | undefined): void {
+  private cancelInFlight(node: number, outcome: RequestEnd, row: number, into: Completion[] | undefined): void {
     const requests = this.inFlight.get(node)
     if (!requests) return
     this.inFlight.delete(node)

@@ -25,12 +25,12 @@ import { deadlineOf } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 
 /** The outcome of a request, as reported to the caller. */
-export type Outcome = 'response' | 'disconnected' | 'timedOut'
+export type RequestEnd = 'response' | 'disconnected' | 'timedOut'
 
 export type Completion = {
   readonly request: number
   readonly node: number
-  readonly outcome: Outcome
+  readonly outcome: RequestEnd
   readonly row: number
   /** The rule that ended the request, if it was neither a response nor a disconnect. */
   readonly rule?: number
@@ -337,11 +337,11 @@ export abstract class PollingClient {
     for (const completion of completions) {
       const { request, node, outcome, row } = completion
       const why = completion.rule ?? (outcome === 'response' ? rule.RESPONSE_HANDLED : rule.CANCELLED)
-      const told = tracing.writer.row(engine.now, tracing.connection(node), COMPLETED, why, row, -1)
+      const completedRow = tracing.writer.row(engine.now, tracing.connection(node), COMPLETED, why, row, -1)
       tracing.writer.field(request)
       tracing.writer.field(word(outcome))
       for (const error of this.caller?.errors?.(completion) ?? []) tracing.writer.field(word(error))
-      this.caller?.completed?.(completion, told)
+      this.caller?.completed?.(completion, completedRow)
     }
     clear(completions)
   }

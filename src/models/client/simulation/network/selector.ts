@@ -18,7 +18,7 @@ import { type BrokerResponse, type Channel, expiredChannel, freshChannel } from 
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
-import { answered, fateOfSyn, ignored, lost, refused, synRule } from './syn.ts'
+import { answered, ignored, lost, refused, synOutcomeOf, synRule } from './syn.ts'
 import { Reachability } from './unreachable.ts'
 
 /** A disconnect reported by the selector, with its trace row. */
@@ -308,7 +308,7 @@ export class Selector {
     const { engine, hosts, tracing, world } = this
     const { syns, givesUpAfter } = channel.attempt
     const leaving = hosts.conditionAt(channel, engine.now)
-    const { fate, fault, outcomeAt } = fateOfSyn(channel, leaving, engine.now, world, hosts, this.unreachables)
+    const { fate, fault, outcomeAt } = synOutcomeOf(channel, leaving, engine.now, world, hosts, this.unreachables)
     const next = syns[nth + 1]
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
     const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : synRule(syns, nth)
@@ -334,10 +334,10 @@ export class Selector {
    * (tcp_v4_err).
    */
   private scheduleUnreachableError(channel: Channel, leaving: HostCondition): void {
-    const told = this.unreachables.errorFor(channel, leaving, this.engine.now)
-    if (!told) return
+    const icmp = this.unreachables.errorFor(channel, leaving, this.engine.now)
+    if (!icmp) return
     const kind = leaving.unreachable === 'ARP' ? this.onArpTimeout : this.onIcmp
-    this.engine.schedule(told.at, RANK_NETWORK, kind, channel.id, told.errno, channel.row)
+    this.engine.schedule(icmp.at, RANK_NETWORK, kind, channel.id, icmp.errno, channel.row)
   }
 
   /** Fails the attempt after an ARP timeout, unless the address is reachable again. */

@@ -21,7 +21,7 @@ const synOutcomes: { readonly [listener in HostCondition['listener']]: number } 
 }
 
 /** The outcome of a SYN, the responsible fault, and when the client sees the outcome (NEVER if it does not). */
-export function fateOfSyn(
+export function synOutcomeOf(
   channel: Channel,
   leaving: HostCondition,
   now: Instant,

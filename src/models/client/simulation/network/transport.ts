@@ -281,12 +281,12 @@ export class Transport {
    * is none.
    */
   private checkSoftError(channel: Channel, condition: HostCondition): Instant | undefined {
-    const told = this.unreachables.errorFor(channel, condition, this.engine.now)
-    if (told && channel.softError < 0) {
-      channel.softError = told.errno
-      channel.softErrorAt = told.at
+    const icmp = this.unreachables.errorFor(channel, condition, this.engine.now)
+    if (icmp && channel.softError < 0) {
+      channel.softError = icmp.errno
+      channel.softErrorAt = icmp.at
     }
-    return told?.at
+    return icmp?.at
   }
 
   private failOnDataTimeout({ channel, request }: BrokerResponse, stream: Stream): void {
@@ -294,8 +294,8 @@ export class Transport {
     // The broker's kernel timed out and discarded the connection. The client is not notified.
     if (stream.half === 'answer') channel.forgotten = request.row
     else {
-      const isTold = channel.softError >= 0 && channel.softErrorAt <= this.engine.now
-      const error = isTold ? channel.softError : ETIMEDOUT
+      const isReported = channel.softError >= 0 && channel.softErrorAt <= this.engine.now
+      const error = isReported ? channel.softError : ETIMEDOUT
       this.reportDisconnect(channel, rule.DATA_GAVE_UP, request.row, request.sentRow, error)
     }
   }

@@ -104,8 +104,8 @@ export class Reachability {
     const errno = errnos[unreachable]
     if (unreachable !== 'ARP')
       return this.icmp.allows(now) ? { errno, at: plus(now, ms(latencyOut + latencyBack)) } : undefined
-    const fate = this.neighbor(place).send(now)
-    return fate.waits ? { errno, at: fate.failsAt } : undefined
+    const arp = this.neighbor(place).send(now)
+    return arp.waits ? { errno, at: arp.failsAt } : undefined
   }
 
   /** Marks an address as reachable after a packet was delivered to it. */

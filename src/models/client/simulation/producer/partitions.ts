@@ -63,12 +63,12 @@ export class Partitions implements Brokers {
     const { engine, tracing } = this
     const offset = this.logEnds[partition] ?? 0
     const copy = this.copies.get(batch)
-    const told = (kind: number, why: number, ...fields: readonly number[]): void => {
+    const recordEvent = (kind: number, why: number, ...fields: readonly number[]): void => {
       tracing.writer.row(engine.now, tracing.broker(host), kind, why, cause, -1)
       for (const field of [batch, partition, ...fields]) tracing.writer.field(field)
     }
     if (sequence && copy?.epoch === sequence.epoch) {
-      told(KNOWN_AGAIN, producing.BATCH_DEDUPLICATED, copy.offset)
+      recordEvent(KNOWN_AGAIN, producing.BATCH_DEDUPLICATED, copy.offset)
       return 0
     }
     // A scripted broker does not check sequence numbers.
@@ -78,7 +78,7 @@ export class Partitions implements Brokers {
     this.copies.set(batch, { times, offset, epoch: sequence?.epoch })
     this.lastSequences[partition] = sequence
     this.logEnds[partition] = offset + 1
-    told(APPENDED, rule.NO_RULE, offset, times)
+    recordEvent(APPENDED, rule.NO_RULE, offset, times)
     return 0
   }
 }

@@ -368,8 +368,8 @@ export class Producer implements Caller {
   }
 
   /** Records that partitionsFor() returns or throws. */
-  private completePartitionsFor(asked: number, outcome: Word, why: number = rule.NO_RULE): void {
-    this.recordEvent(PARTITIONS, why, asked)
+  private completePartitionsFor(callRow: number, outcome: Word, why: number = rule.NO_RULE): void {
+    this.recordEvent(PARTITIONS, why, callRow)
     this.tracing.writer.field(word(outcome))
   }
 

@@ -92,37 +92,37 @@ export class TopicMetadata {
    * Applies the leaders from a response if the client tracks the topic (retainTopic). Returns true if there is a new
    * epoch or no epochs at all. The response then does not count as equivalent (3.7).
    */
-  applyLeaders(told: Leaders | undefined): boolean {
-    if (told === undefined || !this.added) return false
-    this.isMissing = told.isMissing === true
+  applyLeaders(received: Leaders | undefined): boolean {
+    if (received === undefined || !this.added) return false
+    this.isMissing = received.isMissing === true
     if (this.isMissing) {
       this.current = undefined
       // The topic is no longer new (ProducerMetadata.update), so further updates wait for the backoff.
       this.lastSeenEpochs = []
       return false
     }
-    const { epochs } = told
+    const { epochs } = received
     const news =
       epochs.length === 0 || epochs.some((epoch, partition) => epoch > (this.lastSeenEpochs?.[partition] ?? -1))
-    this.current = this.withoutOlderEpochs(told)
+    this.current = this.withoutOlderEpochs(received)
     this.lastSeenEpochs = this.current.epochs
     return news
   }
 
   /** Metadata.updatePartitionLeadership. */
-  applyNewerLeaders(told: Leaders): void {
+  applyNewerLeaders(received: Leaders): void {
     if (!this.current) return
-    this.current = this.withoutOlderEpochs(told)
+    this.current = this.withoutOlderEpochs(received)
     this.lastSeenEpochs = this.current.epochs
   }
 
   /** A broker that has missed a change cannot undo what the client knows (Metadata.updateLatestMetadata). */
-  private withoutOlderEpochs(told: Leaders): Leaders {
+  private withoutOlderEpochs(received: Leaders): Leaders {
     const known = this.current
-    if (!known || !told.epochs.some((epoch, partition) => epoch < known.epochs[partition])) return told
-    const newest = told.epochs.map((epoch, partition) => (epoch < known.epochs[partition] ? known : told))
+    if (!known || !received.epochs.some((epoch, partition) => epoch < known.epochs[partition])) return received
+    const newest = received.epochs.map((epoch, partition) => (epoch < known.epochs[partition] ? known : received))
     return {
-      at: told.at,
+      at: received.at,
       leaders: newest.map(({ leaders }, partition) => leaders[partition]),
       epochs: newest.map(({ epochs }, partition) => epochs[partition]),
     }

@@ -1,14 +1,8 @@
-// Generates src/kafka/verdicts/recorded.ts: every recorded setting, and the order in which each release parses them.
-//   node scripts/definitions.mjs
+// The source of every recorded setting, with the order in which each release parses them.
 
-import { readFileSync, writeFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
+import { golden, orders } from './recordings.mjs'
 
-const read = (name) =>
-  JSON.parse(gunzipSync(readFileSync(new URL(`../test/golden/${name}.json.gz`, import.meta.url))).toString())
-
-const { releases, present, components } = read('settings')
-const orders = read('settings-order')
+const { releases, present, components } = golden
 
 const literal = (value) =>
   JSON.stringify(value)
@@ -37,7 +31,7 @@ function component([name, settings]) {
   ].join('\n')
 }
 
-const text = `// Every recorded setting of every release, from Kafka's own ConfigDefs. Made by scripts/definitions.mjs. Do not edit.
+export const allSettings = `// Every recorded setting of every release, from Kafka's own ConfigDefs. Made by scripts/settings.mjs. Do not edit.
 
 import type { ConfigComponent, Definition } from './types.ts'
 
@@ -57,4 +51,3 @@ export const recorded: { readonly [component in ConfigComponent]: Recorded } = {
 ${Object.entries(components).map(component).join('\n')}
 }
 `
-writeFileSync(new URL('../src/kafka/verdicts/recorded.ts', import.meta.url), text)
