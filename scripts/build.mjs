@@ -25,7 +25,7 @@ export async function buildPage() {
 /** Builds the command, the library and its types into lib/. */
 export async function buildLib() {
   const sources = ['test/golden/doubted.json', 'scripts/build.mjs', 'tsconfig.library.json']
-  if (isCurrent('lib/types/library/index.d.ts', ...sources)) return
+  if (isCurrent('lib/types/entry/library/index.d.ts', ...sources)) return
   console.error('Building the command and the library ...')
   await build({
     configFile: false,
@@ -37,7 +37,7 @@ export async function buildLib() {
       target: 'node20',
       license: { fileName: 'licenses.txt' },
       rolldownOptions: {
-        input: { cli: join(root, 'src/cli/main.ts'), index: join(root, 'src/library/index.ts') },
+        input: { cli: join(root, 'src/entry/cli/main.ts'), index: join(root, 'src/entry/library/index.ts') },
         // The library imports all labs at once, so their lazy imports have no effect here.
         checks: { pluginTimings: false, ineffectiveDynamicImport: false },
         output: {

@@ -1,4 +1,4 @@
-// node scripts/bundle.mjs src/cli/main.ts .cli: bundles a TypeScript entry point and its imports into one file for Node.
+// node scripts/bundle.mjs src/entry/cli/main.ts .cli: bundles a TypeScript entry point and its imports into one file for Node.
 
 import { mkdirSync, renameSync, rmSync, utimesSync } from 'node:fs'
 import { basename, join } from 'node:path'

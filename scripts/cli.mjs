@@ -8,4 +8,4 @@ const args = process.argv.slice(2)
 if (process.env.npm_lifecycle_event === args[0] && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
 // The captured output of an npm script does not depend on the speed of the machine.
 if (!process.stderr.isTTY) process.env.TIMEOUT_LAB_PROGRESS ??= 'off'
-await run('src/cli/main.ts', '.cli', args)
+await run('src/entry/cli/main.ts', '.cli', args)

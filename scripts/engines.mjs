@@ -107,7 +107,7 @@ async function built() {
   const common = { configFile: false, publicDir: false, logLevel: 'warn' }
   await build({
     ...common,
-    root: join(root, 'src', 'cli', 'engines'),
+    root: join(root, 'src', 'entry', 'cli', 'engines'),
     base: './',
     build: { outDir: join(pages, 'page'), emptyOutDir: true, target: 'es2022' },
     // Use the same code splitting as the production build.
@@ -115,13 +115,13 @@ async function built() {
   })
   const bundled = spawnSync(
     process.execPath,
-    [join(root, 'scripts', 'bundle.mjs'), 'src/cli/engines/node.ts', '.cli/engines'],
+    [join(root, 'scripts', 'bundle.mjs'), 'src/entry/cli/engines/node.ts', '.cli/engines'],
     {
       cwd: root,
       stdio: ['ignore', 'ignore', 'inherit'],
     },
   )
-  if (bundled.status !== 0) throw new Error('src/cli/engines/node.ts could not be bundled.')
+  if (bundled.status !== 0) throw new Error('src/entry/cli/engines/node.ts could not be bundled.')
 }
 
 function inNode() {

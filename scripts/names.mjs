@@ -1,4 +1,4 @@
-// Generates src/kafka/verdicts/recordedNames.ts from the jars of every recorded release. Needs Java 17 and Maven.
+// Generates src/base/kafka/verdicts/recordedNames.ts from the jars of every recorded release. Needs Java 17 and Maven.
 //   node scripts/names.mjs
 
 import { execFileSync } from 'node:child_process'
@@ -98,4 +98,4 @@ ${Object.keys(components)
   .join('\n')}
 }
 `
-writeFileSync(pathOf('../src/kafka/verdicts/recordedNames.ts'), text)
+writeFileSync(pathOf('../src/base/kafka/verdicts/recordedNames.ts'), text)

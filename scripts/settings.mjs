@@ -5,5 +5,5 @@ import { writeFileSync } from 'node:fs'
 import { allSettings } from './settings/all.mjs'
 import { simulatedSettings } from './settings/simulated.mjs'
 
-writeFileSync(new URL('../src/kafka/settings/recorded.ts', import.meta.url), simulatedSettings)
-writeFileSync(new URL('../src/kafka/verdicts/recorded.ts', import.meta.url), allSettings)
+writeFileSync(new URL('../src/base/kafka/settings/recorded.ts', import.meta.url), simulatedSettings)
+writeFileSync(new URL('../src/base/kafka/verdicts/recorded.ts', import.meta.url), allSettings)

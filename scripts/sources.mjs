@@ -21,7 +21,7 @@ export function lastChange(...paths) {
 /** The modification time of a build output, or 0 if it does not exist. */
 export const builtAt = (path) => (existsSync(join(root, path)) ? statSync(join(root, path)).mtimeMs : 0)
 
-/** The TypeScript files of a folder (`cli` or `bench`) and of the labs' folders with that name, as a map from name to path. */
+/** The TypeScript files of a folder such as `bench`, and of the labs' folders with that name, as a map from name to path. */
 export function entriesIn(folder) {
   const folders = [folder, ...readdirSync(join(root, 'src/labs')).map((lab) => `src/labs/${lab}/${folder}`)]
   const paths = folders

@@ -6,4 +6,4 @@ import { run } from './run.mjs'
 await buildPage()
 // npm changes to the repository root, but file arguments are relative to the user's working directory.
 if (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
-await run('src/cli/main.ts', '.cli', ['open', ...process.argv.slice(2)])
+await run('src/entry/cli/main.ts', '.cli', ['open', ...process.argv.slice(2)])

@@ -1,7 +1,7 @@
 // The example and the types of the installed package are tested in browser/install.spec.ts.
 
 import { expect, test, vi } from 'vitest'
-import { fromLink, parse, presets, run, ScenarioError, toLink } from '../src/library/index.ts'
+import { fromLink, parse, presets, run, ScenarioError, toLink } from '../src/entry/library/index.ts'
 import { labs } from './support/labs.ts'
 
 test.each(labs)('a run in $title is plain data, and the same by name and by object', ({ name }) => {

@@ -9,7 +9,7 @@ import { WORKER_ENTRY } from './worker.ts'
 
 type Modules = { getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null }
 
-const PAGE_ENTRY = join(import.meta.dirname, '../../src/main.tsx')
+const PAGE_ENTRY = join(import.meta.dirname, '../../src/entry/page.tsx')
 
 const fileOf = (lab: string, file: string): string =>
   join(import.meta.dirname, '../../src/labs', `${labFolders.get(lab)}/${file}`)

@@ -31,7 +31,10 @@ function importerOf(assets, scriptUrl) {
   }
   const link = (code) =>
     code
-      .replace(STATIC_IMPORT, (_, names = '{}', name) => `const${names.replaceAll(' as ', ':')}=loadedAssets["${name}"]`)
+      .replace(
+        STATIC_IMPORT,
+        (_, names = '{}', name) => `const${names.replaceAll(' as ', ':')}=loadedAssets["${name}"]`,
+      )
       .replace(/\bimport\(["'`]\.\/([\w.-]+\.js)["'`]\)/g, 'importAsset("$1")')
       // Vite passes these files to its preloader, which would request them.
       .replace(/__vite__mapDeps\(\[[\d,]*\]\)/g, '(addStyles($&),[])')

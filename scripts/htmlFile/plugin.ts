@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Plugin } from 'vite'
-import { MANIFEST_FILE, type Manifest } from '../../src/htmlFile/application.ts'
+import { MANIFEST_FILE, type Manifest } from '../../src/drawing/htmlFile/application.ts'
 
 /** Lists what the page and the command need to pack this build into one HTML file. */
 export const htmlFileManifest = (): Plugin => ({

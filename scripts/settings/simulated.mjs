@@ -2,8 +2,9 @@ import { runnerImport } from 'vite'
 import { root } from '../sources.mjs'
 import { golden } from './recordings.mjs'
 
-const { declaredSetting, settingKeys, settingKeysIn } = (await runnerImport('/src/kafka/settings/form.ts', { root }))
-  .module
+const { declaredSetting, settingKeys, settingKeysIn } = (
+  await runnerImport('/src/base/kafka/settings/form.ts', { root })
+).module
 
 /** Each key with the first of these components that has it. Drafts and features have no recording. */
 const recorded = (keys, ...components) =>

@@ -1,5 +1,5 @@
-import { sourcePresetOf } from '../scenario/findPreset.ts'
-import { loadAll } from '../scenario/labs.ts'
+import { sourcePresetOf } from '../base/scenario/findPreset.ts'
+import { loadAll } from '../base/scenario/labs.ts'
 import { Lazy } from './controls/Lazy.tsx'
 import { Computing } from './frame/Computing.tsx'
 import { Dialogs } from './frame/Dialogs.tsx'

@@ -1,9 +1,9 @@
 // A lab as the page loads it: its model and its React panels, in one value.
 
 import type { ComponentType, ReactNode } from 'react'
-import type { LabModel } from '../results/labModel.ts'
-import type { hasRealRun, withRealRuns } from '../results/realRun.ts'
-import type { SwitchTexts } from '../scenario/lab.ts'
+import type { LabModel } from '../analysis/results/labModel.ts'
+import type { hasRealRun, withRealRuns } from '../analysis/results/realRun.ts'
+import type { SwitchTexts } from '../base/scenario/lab.ts'
 
 export type LabPage = {
   readonly model: LabModel
@@ -53,7 +53,7 @@ export type Modeled = {
   readonly gaps: readonly string[]
 }
 
-declare module '../scenario/labs.ts' {
+declare module '../base/scenario/labs.ts' {
   interface LabParts {
     readonly page: LabPage
     readonly modeled: Modeled | undefined

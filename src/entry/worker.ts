@@ -1,18 +1,18 @@
 // The script of all workers. The worker for edits runs in time slices and abandons a long request when a newer one
 // arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
-import { loadPart } from '../scenario/labs.ts'
+import { loadPart } from '../base/scenario/labs.ts'
 import '../labs/forWorker.ts'
-import type { Simulation } from '../core/engine/simulation.ts'
-import { errorMessage } from '../core/errorMessage.ts'
-import { laneBuffers } from '../core/lanes/lane.ts'
-import { buffersOf } from '../core/trace/trace.ts'
-import type { Outcome, Steps } from '../runs/outcome.ts'
-import { runPlan } from '../runs/outcome.ts'
-import { createJobHost } from '../worker/jobHost.ts'
-import type { JobRequest } from '../worker/jobs.ts'
-import type { VariantOutput, WorkerRequest, WorkerResponse } from '../worker/messages.ts'
-import { runSlice, yieldToMessages } from '../worker/slices.ts'
+import { createJobHost } from '../analysis/workers/jobHost.ts'
+import type { JobRequest } from '../analysis/workers/jobs.ts'
+import type { VariantOutput, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
+import { runSlice, yieldToMessages } from '../analysis/workers/slices.ts'
+import type { Simulation } from '../base/core/engine/simulation.ts'
+import { errorMessage } from '../base/core/errorMessage.ts'
+import { laneBuffers } from '../base/core/lanes/lane.ts'
+import { buffersOf } from '../base/core/trace/trace.ts'
+import type { Outcome, Steps } from '../base/runs/outcome.ts'
+import { runPlan } from '../base/runs/outcome.ts'
 
 /** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024

@@ -1,7 +1,7 @@
 // Provides the labs to the page. It loads a part when it needs it.
 
-import type { LabParts, LabSummary } from '../scenario/labs.ts'
-import { provideLabs } from '../scenario/labs.ts'
+import type { LabParts, LabSummary } from '../base/scenario/labs.ts'
+import { provideLabs } from '../base/scenario/labs.ts'
 import { labFileIn, labFolders, partFiles } from './index.ts'
 
 /** test/labs/summaries.test.ts writes these files. */

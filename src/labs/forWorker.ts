@@ -1,7 +1,7 @@
 // Provides the engines and jobs of the labs to a worker. It needs nothing else of them.
 
-import type { LabParts } from '../scenario/labs.ts'
-import { provideLabs } from '../scenario/labs.ts'
+import type { LabParts } from '../base/scenario/labs.ts'
+import { provideLabs } from '../base/scenario/labs.ts'
 import { labFileIn, partFiles } from './index.ts'
 
 const files = import.meta.glob<LabParts>('./**/{engine,job}.ts')

@@ -1,7 +1,7 @@
 // Provides all labs at once, for the command and the library.
 
-import type { LabParts } from '../scenario/labs.ts'
-import { labOf, labSummaryOf, provideLabs, providePart } from '../scenario/labs.ts'
+import type { LabParts } from '../base/scenario/labs.ts'
+import { labOf, labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
 import { labFileIn, labFolders, partFiles } from './index.ts'
 
 const parts = ['lab', 'model', 'engine', 'clusterOf', 'doctor', 'releaseNotes', 'convert'] as const

@@ -1,6 +1,6 @@
 // The list of labs. Only the entry points import the files of this folder, and provide the labs to all other code.
 
-import type { PartName } from '../scenario/labs.ts'
+import type { PartName } from '../base/scenario/labs.ts'
 
 /** In the order of the tabs. A lab has the name of its folder. */
 const folders = ['client', 'client/requests', 'failover', 'quorum', 'replication', 'groups']

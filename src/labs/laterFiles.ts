@@ -1,4 +1,4 @@
-import type { LabParts } from '../scenario/labs.ts'
+import type { LabParts } from '../base/scenario/labs.ts'
 
 /** The parts of the labs that no first screen needs. */
 export const laterFiles = import.meta.glob<LabParts>([

@@ -1,10 +1,10 @@
 // What to set and the configuration check must not contradict each other.
 
 import { expect, test } from 'vitest'
-import { definitionOf } from '../../src/kafka/verdicts/definitions.ts'
-import { verdictOf } from '../../src/kafka/verdicts/verdict.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { componentOf } from '../../src/scenario/labs.ts'
+import { definitionOf } from '../../src/base/kafka/verdicts/definitions.ts'
+import { verdictOf } from '../../src/base/kafka/verdicts/verdict.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { componentOf } from '../../src/base/scenario/labs.ts'
 import { configOf, examine } from '../support/doctor.ts'
 import { doctors } from '../support/labParts.ts'
 import { labs } from '../support/labs.ts'

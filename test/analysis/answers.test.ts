@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { reportOf } from '../../src/export/report.ts'
-import { parse } from '../../src/library/index.ts'
-import { lengthWarningOf } from '../../src/results/caveats.ts'
-import { comparedOf } from '../../src/results/measures.ts'
-import { runScenario } from '../../src/results/runScenario.ts'
-import { tableOf } from '../../src/results/table.ts'
+import { reportOf } from '../../src/analysis/export/report.ts'
+import { lengthWarningOf } from '../../src/analysis/results/caveats.ts'
+import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { tableOf } from '../../src/analysis/results/table.ts'
+import { parse } from '../../src/entry/library/index.ts'
 import { withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyze, fromLink, parse, run } from '../../src/library/index.ts'
+import { analyze, fromLink, parse, run } from '../../src/entry/library/index.ts'
 
 const scenarioOf = (name: string) =>
   parse(readFileSync(new URL(`cases/${name}.json`, import.meta.url)), { onWarning() {} })

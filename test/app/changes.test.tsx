@@ -20,7 +20,7 @@ import {
   setUntil,
   setWorld,
   updateFault,
-} from '../../src/scenario/edit/edit.ts'
+} from '../../src/base/scenario/edit/edit.ts'
 import { fault } from '../support/client/scenario.ts'
 import { openLab, shown } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'

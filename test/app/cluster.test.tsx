@@ -7,7 +7,7 @@ import { undo } from '../../src/app/state/undo.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
 import { seek } from '../../src/app/state/view/view.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
-import { fromLink } from '../../src/library/index.ts'
+import { fromLink } from '../../src/entry/library/index.ts'
 import { stubCanvas } from '../support/canvas.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 

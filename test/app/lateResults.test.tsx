@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cancelGesture, edit } from '../../src/app/state/edits.ts'
 import { startWorker } from '../../src/app/state/run.ts'
-import { setWorld } from '../../src/scenario/edit/edit.ts'
+import { setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { openLab, shown } from '../support/page.ts'
 import { replyTo } from '../support/worker.ts'
 

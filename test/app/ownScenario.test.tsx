@@ -3,7 +3,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { variantNamesOf } from '../../src/results/variantNames.ts'
+import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
 import { currentScenario, shown } from '../support/page.ts'
 import { testedReason } from '../support/results.ts'
 import { click, field, headline, openPage, type } from '../support/wholePage.tsx'

@@ -10,7 +10,7 @@ import { appState } from '../../src/app/state/state.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { describeCursor } from '../../src/app/timeline/cursor/cursorText.ts'
 import { Toolbar } from '../../src/app/timeline/Toolbar.tsx'
-import { setWorld } from '../../src/scenario/edit/edit.ts'
+import { setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
 
 let endKeys: () => void

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { searchGroups } from '../../src/app/presets/search.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
-import { settingKeys } from '../../src/kafka/settings/form.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
+import { settingKeys } from '../../src/base/kafka/settings/form.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { currentScenario, openLab, pages } from '../support/page.ts'
 
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)

@@ -12,7 +12,7 @@ import { appState } from '../../src/app/state/state.ts'
 import { compareVariants } from '../../src/app/state/view/compared.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { VariantBand } from '../../src/app/timeline/VariantBand.tsx'
-import { addVariant, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
+import { addVariant, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { type Bench, openLab, shown } from '../support/page.ts'
 
 let bench: Bench

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { Header } from '../../src/app/frame/Header.tsx'
 import { Sections } from '../../src/app/sections/Sections.tsx'
 import { usePanels } from '../../src/app/state/panels.ts'
-import { labOf } from '../../src/scenario/labs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 import { openLab } from '../support/page.ts'
 
 afterEach(() => vi.useRealTimers())

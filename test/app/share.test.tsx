@@ -7,7 +7,7 @@ import ShareMenu from '../../src/app/share/ShareMenu.tsx'
 import { collectText, fileName } from '../../src/app/share/saveFile.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { setAppState } from '../../src/app/state/state.ts'
-import { encode } from '../../src/scenario/link/link.ts'
+import { encode } from '../../src/base/scenario/link/link.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 
 const CHECKED_URL = /\/#c1\.two-dead\.1\.r\d[\w-]+$/

@@ -5,7 +5,7 @@ import { SidePanel } from '../../src/app/frame/SidePanel.tsx'
 import { listenForShortcuts } from '../../src/app/frame/shortcuts.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { selectEvent } from '../../src/app/state/view/view.ts'
-import { setWorld } from '../../src/scenario/edit/edit.ts'
+import { setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { openLab } from '../support/page.ts'
 
 beforeEach(() => {

@@ -1,13 +1,13 @@
 // The command must draw what the page shows for the same scenario.
 
 import { expect, test } from 'vitest'
+import type { Snapshot } from '../../src/analysis/export/snapshot.ts'
+import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.ts'
-import type { Snapshot } from '../../src/export/snapshot.ts'
-import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import type { View } from '../../src/scenario/declared/view.ts'
-import { labOf } from '../../src/scenario/labs.ts'
+import type { View } from '../../src/base/scenario/declared/view.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 import { openLab, shown } from '../support/page.ts'
 

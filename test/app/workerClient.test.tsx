@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { planOf } from '../../src/runs/plan.ts'
 import {
   createWorkerClient,
   type WorkerPort,
   type WorkerRequest,
   type WorkerResponse,
-} from '../../src/worker/client.ts'
+} from '../../src/analysis/workers/client.ts'
+import { planOf } from '../../src/base/runs/plan.ts'
+import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { modelOf } from '../support/run.ts'
 
 /** Fake workers that only record the messages they receive. */

@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import config from '../../playwright.config.ts'
-import { serve } from '../../src/cli/server.ts'
+import { serve } from '../../src/entry/cli/server.ts'
 import { chooseFromShare, copyFromShare, expectAccessible, openLab, tested } from './lab.ts'
 
 const { launchOptions } = config.use

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
-import { capitalize } from '../../src/core/text/grammar.ts'
+import { capitalize } from '../../src/base/core/text/grammar.ts'
 
 /** Opens a link and waits until the timeline is drawn. */
 export async function openLab(page: Page, link = ''): Promise<void> {

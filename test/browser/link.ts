@@ -1,6 +1,6 @@
 import '../support/labs.ts'
-import { decode, encode } from '../../src/scenario/link/link.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 
 export const linkTo = (scenario: Scenario): string => encode(scenario)
 

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { writeServiceWorker } from '../../scripts/offline/plugin.ts'
 import { WORKER_FILE } from '../../src/app/offline/workerFile.ts'
-import { addressAt, serve } from '../../src/cli/server.ts'
+import { addressAt, serve } from '../../src/entry/cli/server.ts'
 import { labs } from '../support/labs.ts'
 import { chooseFromShare, headline, openViewMenu } from './lab.ts'
 

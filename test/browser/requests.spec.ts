@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
 import {
   expectAccessible,
   holdTrials,

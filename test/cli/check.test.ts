@@ -1,8 +1,8 @@
 // The input and output of `npm run check`.
 
 import { expect, test } from 'vitest'
-import { parseCheckCommand } from '../../src/cli/check/options.ts'
-import { formatErrorAt, formatReport } from '../../src/cli/check/report.ts'
+import { parseCheckCommand } from '../../src/entry/cli/check/options.ts'
+import { formatErrorAt, formatReport } from '../../src/entry/cli/check/report.ts'
 import { PartitionCheck } from '../../src/labs/replication/promises/search.ts'
 
 const reading = (line: string) => parseCheckCommand(line.split(' '))

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { get } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, expect, test } from 'vitest'
-import { addressesOf, serve } from '../../src/cli/server.ts'
+import { addressesOf, serve } from '../../src/entry/cli/server.ts'
 
 const server = await serve('public', { port: 0 })
 const { address, port } = server.address() as AddressInfo

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { parse as parseCsv } from 'csv-parse/sync'
 import { describe, expect, test } from 'vitest'
-import { fromLink, run } from '../../src/library/index.ts'
+import { fromLink, run } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
 import { FETCH, quorum } from '../sweep/scenarios.ts'
 

@@ -3,19 +3,19 @@
 
 import { readFileSync } from 'node:fs'
 import { assert, expect, test } from 'vitest'
-import { compareCheck } from '../../src/export/compareCheck.ts'
-import { corrections, correctionsSince } from '../../src/export/corrections.ts'
-import { checkOf } from '../../src/export/resultCheck.ts'
-import { checkIn, parseCheck } from '../../src/scenario/link/check.ts'
-import { decode } from '../../src/scenario/link/link.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { compareCheck } from '../../src/analysis/export/compareCheck.ts'
+import { corrections, correctionsSince } from '../../src/analysis/export/corrections.ts'
+import { checkOf } from '../../src/analysis/export/resultCheck.ts'
+import { checkIn, parseCheck } from '../../src/base/scenario/link/check.ts'
+import { decode } from '../../src/base/scenario/link/link.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { labs } from '../support/labs.ts'
 import { runOf } from '../support/run.ts'
 
 const file = new URL('checkedLinks.json', import.meta.url)
 const checksByLink: Record<string, string[]> = JSON.parse(readFileSync(file, 'utf8'))
 
-const ADD_A_ROW = 'If a rule was corrected, append a row that covers it to src/export/corrections.ts'
+const ADD_A_ROW = 'If a rule was corrected, append a row that covers it to src/analysis/export/corrections.ts'
 
 function scenarioOf(link: string): Scenario {
   const decoded = decode(link)

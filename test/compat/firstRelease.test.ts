@@ -2,12 +2,12 @@
 // A digest changes only with a corrected simulation rule.
 
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { fromFile } from '../../src/scenario/file.ts'
-import { labOf, partOf } from '../../src/scenario/labs.ts'
-import { decode } from '../../src/scenario/link/link.ts'
-import { endOf } from '../../src/scenario/scenario.ts'
+import { runToEnd } from '../../src/base/core/engine/simulation.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { fromFile } from '../../src/base/scenario/file.ts'
+import { labOf, partOf } from '../../src/base/scenario/labs.ts'
+import { decode } from '../../src/base/scenario/link/link.ts'
+import { endOf } from '../../src/base/scenario/scenario.ts'
 import { corpus, firstRelease } from '../support/corpus.ts'
 import { labs } from '../support/labs.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'

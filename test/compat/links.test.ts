@@ -1,9 +1,9 @@
 // The links and files of the packaged releases open to the same scenarios, and give the same results.
 
 import { describe, expect, test } from 'vitest'
-import { fromLink, parse, toLink } from '../../src/library/index.ts'
-import { checkIn, parseCheck, shortHash } from '../../src/scenario/link/check.ts'
-import { encode } from '../../src/scenario/link/link.ts'
+import { checkIn, parseCheck, shortHash } from '../../src/base/scenario/link/check.ts'
+import { encode } from '../../src/base/scenario/link/link.ts'
+import { fromLink, parse, toLink } from '../../src/entry/library/index.ts'
 import { firstRelease, packagedReleases, readStored } from '../support/corpus.ts'
 import { expectPinnedResults } from './pinnedResults.ts'
 import { reportsOf } from './reports.ts'

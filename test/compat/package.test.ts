@@ -1,9 +1,9 @@
 // The library's exports, and the commands with their flags, exit codes and formats. A later release may only add to them.
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { memoize } from '../../src/core/memoize.ts'
-import { placeOf } from '../../src/learn/course.ts'
-import * as library from '../../src/library/index.ts'
+import { placeOf } from '../../src/analysis/learn/course.ts'
+import { memoize } from '../../src/base/core/memoize.ts'
+import * as library from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
 import { packagedReleases, readStored } from '../support/corpus.ts'
 import { reportsOf } from './reports.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { corrections } from '../../src/export/corrections.ts'
-import { labNames } from '../../src/scenario/labs.ts'
+import { corrections } from '../../src/analysis/export/corrections.ts'
+import { labNames } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 import { unexplainedChanges } from './pinnedResults.ts'
 

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
-import { corrections, correctionsSince } from '../../src/export/corrections.ts'
+import { corrections, correctionsSince } from '../../src/analysis/export/corrections.ts'
 import { readJsonLines } from '../support/corpus.ts'
 
 /** The changes that no new rule covers. `recorded` and `now` have a result for each of the release's entries. */
@@ -20,7 +20,7 @@ export function unexplainedChanges(entries, [header, ...corrected], recorded, no
 export async function expectPinnedResults({ folder, entries }, recorded, now): Promise<void> {
   const file = `${folder}corrected.jsonl`
   const unexplained = unexplainedChanges(entries, readJsonLines(file), recorded, now)
-  const advice = `${unexplained.length} results changed. If a rule was corrected, add it to src/export/corrections.ts`
+  const advice = `${unexplained.length} results changed. If a rule was corrected, add it to src/analysis/export/corrections.ts`
   expect(unexplained.slice(0, 3), advice).toEqual([])
   const changed = now.flatMap((result, index) =>
     isDeepStrictEqual(result, recorded[index]) ? [] : { line: index + 1, ...result },

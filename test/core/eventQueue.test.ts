@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { EventQueue } from '../../src/core/engine/eventQueue.ts'
+import { EventQueue } from '../../src/base/core/engine/eventQueue.ts'
 
 test('entries are ordered by time, rank, key and insertion', () => {
   const entry = fc.record({ at: fc.nat(5), rank: fc.nat(3), key: fc.nat(2) })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { capitalize, formatList, formatOrdinal, withArticle } from '../../src/core/text/grammar.ts'
+import { capitalize, formatList, formatOrdinal, withArticle } from '../../src/base/core/text/grammar.ts'
 
 test('ordinals have the right suffix', () =>
   expect([1, 2, 3, 4, 10, 11, 12, 13, 21, 112].map(formatOrdinal).join(' ')).toBe(

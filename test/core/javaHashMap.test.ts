@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { JavaHashMap } from '../../src/core/javaHashMap.ts'
+import { JavaHashMap } from '../../src/base/core/javaHashMap.ts'
 
 function orderOf(keys: readonly number[], newestFirst = false): number[] {
   const map = new JavaHashMap<true>()

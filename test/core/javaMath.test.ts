@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { log, powerOfTwo } from '../../src/core/javaMath.ts'
+import { log, powerOfTwo } from '../../src/base/core/javaMath.ts'
 
 // What the JVM prints for max / initial; V8 gives 30000 for the second.
 test.each<[initial: number, max: number, capTerm: number]>([

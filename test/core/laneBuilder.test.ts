@@ -1,7 +1,7 @@
 // Every lab builds its lanes in slices, so that a new scenario does not wait for the lanes of an older one.
 
 import { expect, test } from 'vitest'
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { engineFor, presetScenario, run, runInputsOf } from '../support/run.ts'
 
 test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {

@@ -5,8 +5,8 @@ import {
   markdownLine,
   markdownLink,
   markdownTable,
-} from '../../src/core/text/markdown.ts'
-import { code, strong } from '../../src/core/text/richText.ts'
+} from '../../src/base/core/text/markdown.ts'
+import { code, strong } from '../../src/base/core/text/richText.ts'
 
 test.each([
   ['send() fails after 1.5 s.', 'send() fails after 1.5 s.'],

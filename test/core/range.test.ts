@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { clipRange, type Range, rangeBetween } from '../../src/core/range.ts'
+import { clipRange, type Range, rangeBetween } from '../../src/base/core/range.ts'
 
 const RUN = 1000
 

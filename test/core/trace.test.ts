@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { defineKindsFrom, FAULT } from '../../src/core/trace/eventKinds.ts'
-import { defineRulesFrom, LIMIT_REACHED } from '../../src/core/trace/rules.ts'
-import { buffersOf, fieldOf, rowsOfKind, wordAt } from '../../src/core/trace/trace.ts'
+import { defineKindsFrom, FAULT } from '../../src/base/core/trace/eventKinds.ts'
+import { defineRulesFrom, LIMIT_REACHED } from '../../src/base/core/trace/rules.ts'
+import { buffersOf, fieldOf, rowsOfKind, wordAt } from '../../src/base/core/trace/trace.ts'
 import { presetScenario, traceOf } from '../support/run.ts'
 
 test('a number cannot belong to 2 rules or 2 event kinds', () => {

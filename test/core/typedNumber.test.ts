@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseTypedNumber, type Unit } from '../../src/core/text/typedNumber.ts'
+import { parseTypedNumber, type Unit } from '../../src/base/core/text/typedNumber.ts'
 
 function read(text: string, unit: Unit = 'ms'): number | string {
   const parsed = parseTypedNumber(text, { unit, name: 'It' })

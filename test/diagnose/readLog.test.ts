@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { LogReader, readLog } from '../../src/diagnose/readLog.ts'
+import { LogReader, readLog } from '../../src/analysis/diagnose/readLog.ts'
 import { errors, logOf } from './samples.ts'
 
 const idsIn = (text) => readLog(text).occurrences.map(({ message }) => message.id)

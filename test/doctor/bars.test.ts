@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { barsOf } from '../../src/doctor/bars.ts'
-import type { Bar } from '../../src/doctor/report.ts'
+import { barsOf } from '../../src/analysis/doctor/bars.ts'
+import type { Bar } from '../../src/analysis/doctor/report.ts'
 import { configOf } from '../support/doctor.ts'
 
 const flatten = (bars: readonly Bar[]): Bar[] => bars.flatMap((bar) => [bar, ...flatten(bar.inside)])

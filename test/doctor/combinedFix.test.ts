@@ -4,11 +4,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse as parseYaml } from 'yaml'
-import { quickReport } from '../../src/doctor/buildReport.ts'
-import { withCombinedFix } from '../../src/doctor/combinedFix.ts'
-import { editsOf } from '../../src/doctor/input/diff.ts'
-import { readInput } from '../../src/doctor/input/read.ts'
-import { applyEdits, rewrite } from '../../src/doctor/input/rewrite.ts'
+import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
+import { withCombinedFix } from '../../src/analysis/doctor/combinedFix.ts'
+import { editsOf } from '../../src/analysis/doctor/input/diff.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import { applyEdits, rewrite } from '../../src/analysis/doctor/input/rewrite.ts'
 import { checkFiles } from '../support/checkFiles.ts'
 
 /** As `patch` does. The removed lines must be those of the text. */

@@ -1,13 +1,13 @@
 // Whole reports: the examples, default files and upgrades.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { fullReport, quickReport } from '../../src/doctor/buildReport.ts'
-import { examples } from '../../src/doctor/examples.ts'
-import { readInput } from '../../src/doctor/input/read.ts'
-import type { Options } from '../../src/doctor/report.ts'
-import { definitionOf, keysOf } from '../../src/kafka/verdicts/definitions.ts'
-import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
+import { fullReport, quickReport } from '../../src/analysis/doctor/buildReport.ts'
+import { examples } from '../../src/analysis/doctor/examples.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import type { Options } from '../../src/analysis/doctor/report.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { definitionOf, keysOf } from '../../src/base/kafka/verdicts/definitions.ts'
+import type { ConfigComponent } from '../../src/base/kafka/verdicts/types.ts'
 import { runDirectly } from '../support/doctor.ts'
 
 async function check(text: string, options: Options = {}, component?: ConfigComponent) {

@@ -1,10 +1,10 @@
 // The runs behind the fixes of rejected values, wrong units and ignored keys.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { fullReport } from '../../src/doctor/buildReport.ts'
-import { readInput } from '../../src/doctor/input/read.ts'
-import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
+import { fullReport } from '../../src/analysis/doctor/buildReport.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import type { ConfigComponent } from '../../src/base/kafka/verdicts/types.ts'
 import { formatChanges, runDirectly } from '../support/doctor.ts'
 
 type Case = readonly [

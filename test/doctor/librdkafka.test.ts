@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import type { ReadOptions } from '../../src/doctor/input/context.ts'
-import { readInput } from '../../src/doctor/input/read.ts'
-import { librdkafkaReport } from '../../src/doctor/librdkafka/report.ts'
-import type { Options, SectionReport } from '../../src/doctor/report.ts'
+import type { ReadOptions } from '../../src/analysis/doctor/input/context.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import { librdkafkaReport } from '../../src/analysis/doctor/librdkafka/report.ts'
+import type { Options, SectionReport } from '../../src/analysis/doctor/report.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { formatChanges } from '../support/doctor.ts'
 
 const reportsOf = (text: string, options: ReadOptions & Options = {}): SectionReport[] =>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { texts } from '../../src/doctor/librdkafka/texts.ts'
-import { checkIds, nameOf } from '../../src/doctor/names.ts'
+import { texts } from '../../src/analysis/doctor/librdkafka/texts.ts'
+import { checkIds, nameOf } from '../../src/analysis/doctor/names.ts'
 import { doctors } from '../support/labParts.ts'
 
 test('every check can be ignored, and has a name of its own that the manual lists', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import type { Configuration, Severity } from '../../src/doctor/check.ts'
+import type { Configuration, Severity } from '../../src/analysis/doctor/check.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { applyFix, configOf, examine, formatChanges } from '../support/doctor.ts'
 
 const DELIVERY = 'delivery.timeout.ms'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { repair } from '../../src/doctor/repair.ts'
-import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
-import { verdictOf } from '../../src/kafka/verdicts/verdict.ts'
+import { repair } from '../../src/analysis/doctor/repair.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import type { ConfigComponent } from '../../src/base/kafka/verdicts/types.ts'
+import { verdictOf } from '../../src/base/kafka/verdicts/verdict.ts'
 import { configOf, formatChanges } from '../support/doctor.ts'
 
 // biome-ignore format: one line a case

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { intendedValue, unitOutcomeOf } from '../../src/doctor/units.ts'
+import { intendedValue, unitOutcomeOf } from '../../src/analysis/doctor/units.ts'
 import { configOf } from '../support/doctor.ts'
 
 test.each(['30s', '3e4', '30,000', '30_000L', '"30000"', '30000 # comment', '30000 …', '30000;', '0.5m'])(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { withChanges } from '../../src/doctor/trial.ts'
-import { unknownKeyFindings } from '../../src/doctor/unknownKeys.ts'
+import { withChanges } from '../../src/analysis/doctor/trial.ts'
+import { unknownKeyFindings } from '../../src/analysis/doctor/unknownKeys.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { configOf, formatChanges } from '../support/doctor.ts'
 
 test.each([

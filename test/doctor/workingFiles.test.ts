@@ -2,9 +2,9 @@
 // Files that work in practice, and similar ones that do not.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { quickReport } from '../../src/doctor/buildReport.ts'
-import { readInput } from '../../src/doctor/input/read.ts'
+import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 
 const check = (text: string) => quickReport(readInput(text), {})
 

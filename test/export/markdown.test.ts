@@ -1,8 +1,8 @@
 import { marked } from 'marked'
 import { expect, test } from 'vitest'
-import { toMarkdownCard } from '../../src/export/markdown.ts'
-import type { Snapshot } from '../../src/export/snapshot.ts'
-import { version } from '../../src/export/version.ts'
+import { toMarkdownCard } from '../../src/analysis/export/markdown.ts'
+import type { Snapshot } from '../../src/analysis/export/snapshot.ts'
+import { version } from '../../src/analysis/export/version.ts'
 import { runNamed, shownRun } from './shownRun.ts'
 
 const render = (snapshot: Snapshot): string => marked(toMarkdownCard(snapshot), { async: false })

@@ -1,7 +1,7 @@
 import mermaid from 'mermaid'
 import { expect, test } from 'vitest'
-import { toMermaid } from '../../src/export/mermaid.ts'
-import type { Snapshot } from '../../src/export/snapshot.ts'
+import { toMermaid } from '../../src/analysis/export/mermaid.ts'
+import type { Snapshot } from '../../src/analysis/export/snapshot.ts'
 import { runNamed, shownRun } from './shownRun.ts'
 
 /** The lines of a diagram that Mermaid accepts, unwrapped and with the participants' names. */

@@ -1,7 +1,7 @@
-import type { Snapshot } from '../../src/export/snapshot.ts'
-import { snapshotOf } from '../../src/export/snapshotOf.ts'
-import { planOf } from '../../src/runs/plan.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import type { Snapshot } from '../../src/analysis/export/snapshot.ts'
+import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
+import { planOf } from '../../src/base/runs/plan.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { modelOf, presetScenario } from '../support/run.ts'
 import { replyTo } from '../support/worker.ts'
 

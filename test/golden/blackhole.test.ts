@@ -2,9 +2,9 @@
 // each attempt and the wait after it must be within the model's range over many seeds.
 
 import { expect, test } from 'vitest'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/models/client/trace/events.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readGolden } from '../support/golden.ts'
 import { run, runInputOf } from '../support/run.ts'
 import doubted from './doubted.json' with { type: 'json' }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { failoverInputOf, faultTimeOf } from '../../src/cli/replay/failover/input.ts'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import { meetsMark, totalShares } from '../../src/cli/replay/recording.ts'
+import { presetOf } from '../../src/base/scenario/findPreset.ts'
+import { failoverInputOf, faultTimeOf } from '../../src/entry/cli/replay/failover/input.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import { meetsMark, totalShares } from '../../src/entry/cli/replay/recording.ts'
 import { FAULT_AT } from '../../src/labs/failover/presets.ts'
 import { realRuns } from '../../src/labs/failover/realRuns.ts'
 import { compile } from '../../src/labs/failover/scenario/compile.ts'
-import { presetOf } from '../../src/scenario/findPreset.ts'
 
 const recordings = readRecordings('test/golden/failover.real.jsonl.gz')
 const recordingOf = (id) => recordings.find((each) => each.id === id)

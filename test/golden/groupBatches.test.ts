@@ -2,15 +2,15 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { scenarioOfBatches } from '../../src/cli/replay/group/batches.ts'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import { runToEnd } from '../../src/core/engine/simulation.ts'
+import { runToEnd } from '../../src/base/core/engine/simulation.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
+import { scenarioOfBatches } from '../../src/entry/cli/replay/group/batches.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
 import { fixesFor } from '../../src/labs/groups/advice/batches.ts'
 import { analyzeRun } from '../../src/labs/groups/results/analysis.ts'
 import { groupWorldOf } from '../../src/labs/groups/scenario/compile.ts'
 import { simulateGroup } from '../../src/labs/groups/simulation/group.ts'
-import { withWorld } from '../../src/scenario/scenario.ts'
 import { applyFix, formatFix } from '../support/batchFixes.ts'
 
 const recordings = readRecordings(fileURLToPath(new URL('groups.long-batches.jsonl.gz', import.meta.url)))

@@ -1,7 +1,7 @@
 // Derives the real runs of the Consumer groups lab from their recordings, and checks that each preset is what was recorded.
 
 import { describe, expect, test } from 'vitest'
-import { type GroupCase, releaseOf, worldOfCase } from '../../src/cli/replay/group/input.ts'
+import { type GroupCase, releaseOf, worldOfCase } from '../../src/entry/cli/replay/group/input.ts'
 import { realRuns } from '../../src/labs/groups/realRuns.ts'
 import { groupWorldOf } from '../../src/labs/groups/scenario/compile.ts'
 import { readGolden } from '../support/golden.ts'

@@ -2,11 +2,11 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import type { GroupCase } from '../../src/cli/replay/group/input.ts'
-import { replayGroup } from '../../src/cli/replay/group/layer.ts'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import type { Event } from '../../src/cli/replay/recording.ts'
+import type { GroupCase } from '../../src/entry/cli/replay/group/input.ts'
+import { replayGroup } from '../../src/entry/cli/replay/group/layer.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import type { Event } from '../../src/entry/cli/replay/recording.ts'
 
 const recordings = ['real', 'found'].flatMap((name) => {
   const read = readRecordings(fileURLToPath(new URL(`groups.${name}.jsonl.gz`, import.meta.url)))

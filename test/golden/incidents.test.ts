@@ -2,13 +2,13 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { parallelBroker } from '../../src/cli/replay/client/parallelBroker.ts'
-import type { Incident } from '../../src/cli/replay/incidents/incident.ts'
-import { replayIncident } from '../../src/cli/replay/incidents/layer.ts'
-import { pipelining } from '../../src/cli/replay/incidents/pipelining.ts'
-import { slowBroker } from '../../src/cli/replay/incidents/slowBroker.ts'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
+import { parallelBroker } from '../../src/entry/cli/replay/client/parallelBroker.ts'
+import type { Incident } from '../../src/entry/cli/replay/incidents/incident.ts'
+import { replayIncident } from '../../src/entry/cli/replay/incidents/layer.ts'
+import { pipelining } from '../../src/entry/cli/replay/incidents/pipelining.ts'
+import { slowBroker } from '../../src/entry/cli/replay/incidents/slowBroker.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
 
 const recordings = readRecordings(fileURLToPath(new URL('incidents.real.jsonl.gz', import.meta.url)))
 if (typeof recordings === 'string') throw new Error(recordings)

@@ -2,9 +2,9 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import { recordedRows } from '../../src/kafka/librdkafka/recorded.ts'
+import { recordedRows } from '../../src/base/kafka/librdkafka/recorded.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
 
 const recordings = readRecordings(fileURLToPath(new URL('librdkafka-verdicts.jsonl.gz', import.meta.url)))
 if (typeof recordings === 'string') throw new Error(recordings)

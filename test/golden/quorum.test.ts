@@ -4,9 +4,9 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import type { Recording } from '../../src/cli/replay/recording.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import type { Recording } from '../../src/entry/cli/replay/recording.ts'
 import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 
 const folder = fileURLToPath(new URL('.', import.meta.url))

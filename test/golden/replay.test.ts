@@ -4,10 +4,10 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { producerBehaviorIds } from '../../src/cli/replay/client/producer.ts'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import type { Recording } from '../../src/cli/replay/recording.ts'
+import { producerBehaviorIds } from '../../src/entry/cli/replay/client/producer.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import type { Recording } from '../../src/entry/cli/replay/recording.ts'
 import { networkBehaviors } from '../../src/models/client/behavior/connections.ts'
 
 const folder = fileURLToPath(new URL('.', import.meta.url))

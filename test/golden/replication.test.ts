@@ -3,9 +3,9 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import type { Recording } from '../../src/cli/replay/recording.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import type { Recording } from '../../src/entry/cli/replay/recording.ts'
 import { replicationBehaviors } from '../../src/labs/replication/behavior/behavior.ts'
 
 function recordingsOf(name: string): Recording[] {

@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { fromValue } from '../../src/scenario/file.ts'
-import { Cases, seedsFor } from '../../src/trials/cases.ts'
+import { Cases, seedsFor } from '../../src/analysis/trials/cases.ts'
+import { fromValue } from '../../src/base/scenario/file.ts'
 import { modelOf, runOf } from '../support/run.ts'
 
 const read = (name) => JSON.parse(readFileSync(new URL(`scenarios/${name}`, import.meta.url), 'utf8'))

@@ -2,10 +2,12 @@
 // the model's range over the timer wheel phases, allowing for the wake-up delay of the measuring process.
 
 import { describe, expect, test } from 'vitest'
-import { instant } from '../../src/core/time.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/core/trace/trace.ts'
-import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
-import type { Kernel } from '../../src/kafka/kernel/types.ts'
+import { instant } from '../../src/base/core/time.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../src/base/core/trace/trace.ts'
+import { timersOf } from '../../src/base/kafka/kernel/timerWheel.ts'
+import type { Kernel } from '../../src/base/kafka/kernel/types.ts'
+import type { Fault } from '../../src/base/scenario/faults.ts'
+import type { World } from '../../src/base/scenario/scenario.ts'
 import { IcmpLimit, NeighborEntry } from '../../src/models/client/simulation/network/unreachable.ts'
 import {
   CONNECT,
@@ -18,8 +20,6 @@ import {
   SEND,
   UNREACHABLE,
 } from '../../src/models/client/trace/events.ts'
-import type { Fault } from '../../src/scenario/faults.ts'
-import type { World } from '../../src/scenario/scenario.ts'
 import { clientScenario, type VariantSpec } from '../support/client/scenario.ts'
 import { readGolden } from '../support/golden.ts'
 import { traceOf } from '../support/run.ts'

@@ -3,9 +3,9 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { replayRecording } from '../../src/cli/replay/layers.ts'
-import { readRecordings } from '../../src/cli/replay/read.ts'
-import type { Recording } from '../../src/cli/replay/recording.ts'
+import { replayRecording } from '../../src/entry/cli/replay/layers.ts'
+import { readRecordings } from '../../src/entry/cli/replay/read.ts'
+import type { Recording } from '../../src/entry/cli/replay/recording.ts'
 
 const recordings = readRecordings(fileURLToPath(new URL('replication.verdicts.json.gz', import.meta.url)))
 if (typeof recordings === 'string') throw new Error(recordings)

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { SvgCanvas } from '../../src/image/svgCanvas.ts'
-import { SvgPixelColumns } from '../../src/image/svgPixelColumns.ts'
-import { palettes } from '../../src/svg/palette.ts'
-import { wrap, wrapAtMost } from '../../src/svg/text.ts'
+import { SvgCanvas } from '../../src/drawing/image/svgCanvas.ts'
+import { SvgPixelColumns } from '../../src/drawing/image/svgPixelColumns.ts'
+import { palettes } from '../../src/drawing/svg/palette.ts'
+import { wrap, wrapAtMost } from '../../src/drawing/svg/text.ts'
 
 test('the palettes have the colors of theme.css', () => {
   const [light, dark] = readFileSync('src/app/styles/theme.css', 'utf8')

@@ -7,9 +7,9 @@ import {
   fireDataTimer,
   retransmissionTimeout,
   timesOutNext,
-} from '../../src/kafka/kernel/dataSchedule.ts'
-import { keepaliveTimeout } from '../../src/kafka/kernel/keepalive.ts'
-import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
+} from '../../src/base/kafka/kernel/dataSchedule.ts'
+import { keepaliveTimeout } from '../../src/base/kafka/kernel/keepalive.ts'
+import { timersOf } from '../../src/base/kafka/kernel/timerWheel.ts'
 
 const kernel = (retries: number, rtoMax = 120_000, userTimeout = 0) => ({ retries, rtoMax, userTimeout })
 

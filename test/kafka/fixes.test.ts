@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { fixes } from '../../src/kafka/fixes.ts'
-import { releasesWith, settingOf } from '../../src/kafka/settings/settings.ts'
-import { components } from '../../src/kafka/settings/types.ts'
-import { compareVersions } from '../../src/kafka/versions.ts'
-import { componentOf } from '../../src/scenario/labs.ts'
+import { fixes } from '../../src/base/kafka/fixes.ts'
+import { releasesWith, settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { components } from '../../src/base/kafka/settings/types.ts'
+import { compareVersions } from '../../src/base/kafka/versions.ts'
+import { componentOf } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 
 function changesIn(kafka, component, read) {

@@ -2,10 +2,10 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Client } from '../../src/kafka/librdkafka/definitions.ts'
-import { leadingInteger } from '../../src/kafka/librdkafka/values.ts'
-import { verdictOf } from '../../src/kafka/librdkafka/verdict.ts'
-import { type LibrdkafkaVersion, recordedLibrdkafka } from '../../src/kafka/librdkafka/versions.ts'
+import type { Client } from '../../src/base/kafka/librdkafka/definitions.ts'
+import { leadingInteger } from '../../src/base/kafka/librdkafka/values.ts'
+import { verdictOf } from '../../src/base/kafka/librdkafka/verdict.ts'
+import { type LibrdkafkaVersion, recordedLibrdkafka } from '../../src/base/kafka/librdkafka/versions.ts'
 
 test.each([
   [' 5', 5],

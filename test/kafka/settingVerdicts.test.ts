@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { clientReleases, releaseById } from '../../src/kafka/releases.ts'
-import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
-import { validateWithMessages } from '../../src/kafka/settings/messages.ts'
-import { hasClient } from '../../src/kafka/settings/settings.ts'
-import type { Component, Value } from '../../src/kafka/settings/types.ts'
-import { effectiveValueOf } from '../../src/kafka/settings/validation.ts'
+import { clientReleases, releaseById } from '../../src/base/kafka/releases.ts'
+import type { Properties } from '../../src/base/kafka/settings/crossValidation.ts'
+import { validateWithMessages } from '../../src/base/kafka/settings/messages.ts'
+import { hasClient } from '../../src/base/kafka/settings/settings.ts'
+import type { Component, Value } from '../../src/base/kafka/settings/types.ts'
+import { effectiveValueOf } from '../../src/base/kafka/settings/validation.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Recorded = {

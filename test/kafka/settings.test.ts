@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { clientReleases, releaseById } from '../../src/kafka/releases.ts'
+import { clientReleases, releaseById } from '../../src/base/kafka/releases.ts'
 import {
   declaredSetting,
   describeAvailability,
@@ -7,11 +7,11 @@ import {
   settingKeys,
   settingKeysIn,
   settingsOf,
-} from '../../src/kafka/settings/form.ts'
-import { controllerSettings, otherClients, producerSettings } from '../../src/kafka/settings/recorded.ts'
-import { defaultOf, settingOf } from '../../src/kafka/settings/settings.ts'
-import { settingText } from '../../src/kafka/settings/texts.ts'
-import { components } from '../../src/kafka/settings/types.ts'
+} from '../../src/base/kafka/settings/form.ts'
+import { controllerSettings, otherClients, producerSettings } from '../../src/base/kafka/settings/recorded.ts'
+import { defaultOf, settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { settingText } from '../../src/base/kafka/settings/texts.ts'
+import { components } from '../../src/base/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Recorded = {

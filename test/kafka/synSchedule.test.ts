@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { FOREVER } from '../../src/core/time.ts'
-import { synSchedule } from '../../src/kafka/kernel/synSchedule.ts'
-import { synScheduleOf } from '../../src/kafka/kernel/timers.ts'
-import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
+import { FOREVER } from '../../src/base/core/time.ts'
+import { synSchedule } from '../../src/base/kafka/kernel/synSchedule.ts'
+import { synScheduleOf } from '../../src/base/kafka/kernel/timers.ts'
+import { timersOf } from '../../src/base/kafka/kernel/timerWheel.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Measured = {

@@ -1,8 +1,8 @@
 // The rules that the recorded configurations do not reach.
 
 import { expect, test } from 'vitest'
-import type { ConfigComponent, GivenConfig } from '../../src/kafka/verdicts/types.ts'
-import { numberIn, valueIn, verdictOf } from '../../src/kafka/verdicts/verdict.ts'
+import type { ConfigComponent, GivenConfig } from '../../src/base/kafka/verdicts/types.ts'
+import { numberIn, valueIn, verdictOf } from '../../src/base/kafka/verdicts/verdict.ts'
 
 const configOf = (component: ConfigComponent, kafka: string, text: string): GivenConfig => ({
   component,

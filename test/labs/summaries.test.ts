@@ -1,8 +1,8 @@
 // The page knows these files before it loads a lab. `npx vitest run test/labs/summaries -u` writes them.
 
 import { expect, test } from 'vitest'
+import { labSummaryOf } from '../../src/base/scenario/labs.ts'
 import { labFolders } from '../../src/labs/index.ts'
-import { labSummaryOf } from '../../src/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 
 test.for(labs)('the summary of $name is current', (lab) =>

@@ -1,13 +1,13 @@
 // Runs every thing to try as the page does, and checks its claims and its length.
 
 import { expect, test } from 'vitest'
-import { runsAlike, scenarioToTry } from '../../src/learn/thingToTry.ts'
-import { eventOf, isTrue, withValues } from '../../src/learn/values.ts'
-import { endsTooEarly } from '../../src/results/runLength.ts'
-import { runScenario } from '../../src/results/runScenario.ts'
-import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
-import { allPresets, basePresetOf } from '../../src/scenario/findPreset.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
+import { runsAlike, scenarioToTry } from '../../src/analysis/learn/thingToTry.ts'
+import { eventOf, isTrue, withValues } from '../../src/analysis/learn/values.ts'
+import { endsTooEarly } from '../../src/analysis/results/runLength.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { allPresets, basePresetOf } from '../../src/base/scenario/findPreset.ts'
+import { parse } from '../../src/base/scenario/parse/parse.ts'
 import { thingsToTry } from '../support/labParts.ts'
 
 const cases = allPresets().flatMap((preset) =>

@@ -1,9 +1,9 @@
 // Scenarios that are not presets, and what their result must not leave out.
 
 import { assert, expect, test } from 'vitest'
-import { reportOf } from '../../src/export/report.ts'
-import { runScenario } from '../../src/results/runScenario.ts'
-import { fromFile } from '../../src/scenario/file.ts'
+import { reportOf } from '../../src/analysis/export/report.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { fromFile } from '../../src/base/scenario/file.ts'
 import { analyzed } from '../support/results.ts'
 
 const crash = (at: string) => [{ kind: 'crash', node: 0, at }]

@@ -1,13 +1,13 @@
 // What the first view of the timeline shows.
 
 import { expect, test } from 'vitest'
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { faultLaneOf } from '../../src/results/faultLane.ts'
-import { chooseCompared, measureOf } from '../../src/results/measures.ts'
-import { foldableLaneIds, shownLanes } from '../../src/results/shownLanes.ts'
-import { initialRange } from '../../src/results/view.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { partOf } from '../../src/scenario/labs.ts'
+import { faultLaneOf } from '../../src/analysis/results/faultLane.ts'
+import { chooseCompared, measureOf } from '../../src/analysis/results/measures.ts'
+import { foldableLaneIds, shownLanes } from '../../src/analysis/results/shownLanes.ts'
+import { initialRange } from '../../src/analysis/results/view.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
 import { runOf } from '../support/run.ts'
 
 function firstView(scenario) {

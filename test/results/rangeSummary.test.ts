@@ -1,10 +1,10 @@
 // The summary of a time range in a run.
 
 import { expect, test } from 'vitest'
-import { isQuiet } from '../../src/core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../src/core/trace/trace.ts'
-import { notableRows } from '../../src/results/notableEvents.ts'
-import { summarizeRange } from '../../src/results/rangeSummary.ts'
+import { notableRows } from '../../src/analysis/results/notableEvents.ts'
+import { summarizeRange } from '../../src/analysis/results/rangeSummary.ts'
+import { isQuiet } from '../../src/base/core/trace/eventKinds.ts'
+import { kindOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { modelOf, presetScenario, traceOf } from '../support/run.ts'
 

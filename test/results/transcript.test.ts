@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { transcript } from '../../src/results/transcript.ts'
+import { transcript } from '../../src/analysis/results/transcript.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { analyzed } from '../support/results.ts'

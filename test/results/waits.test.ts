@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../src/core/text/richText.ts'
-import { detailsOf } from '../../src/results/details.ts'
-import { waitsIn } from '../../src/results/run.ts'
-import { partsOf } from '../../src/results/wait.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
+import { detailsOf } from '../../src/analysis/results/details.ts'
+import { waitsIn } from '../../src/analysis/results/run.ts'
+import { partsOf } from '../../src/analysis/results/wait.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 
 test.each(allPresets().filter(({ scenario }) => scenario.lab !== 'replication'))(

@@ -1,15 +1,15 @@
 // A trial that ends early or continues a shorter run has the result of a plain, complete run.
 
 import { describe, expect, test } from 'vitest'
-import { uniform } from '../../src/core/random.ts'
-import { parse, ScenarioError } from '../../src/library/index.ts'
-import { finish, Runner, reachesLimit } from '../../src/runs/outcome.ts'
-import { planOf } from '../../src/runs/plan.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { inputsOf } from '../../src/scenario/inputs/inputs.ts'
-import { partOf } from '../../src/scenario/labs.ts'
-import { withWorld } from '../../src/scenario/scenario.ts'
-import { variantAlone } from '../../src/trials/tester.ts'
+import { variantAlone } from '../../src/analysis/trials/tester.ts'
+import { uniform } from '../../src/base/core/random.ts'
+import { finish, Runner, reachesLimit } from '../../src/base/runs/outcome.ts'
+import { planOf } from '../../src/base/runs/plan.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
+import { parse, ScenarioError } from '../../src/entry/library/index.ts'
 import { labs } from '../support/labs.ts'
 
 const CASES = Number(process.env.SHORTCUT_CASES ?? 100)

@@ -1,9 +1,9 @@
 // The results of recent trials are kept.
 
 import { expect, test, vi } from 'vitest'
-import { finish } from '../../src/runs/outcome.ts'
-import { runTrials } from '../../src/runs/trials.ts'
-import { trialOf, variantAlone } from '../../src/trials/tester.ts'
+import { trialOf, variantAlone } from '../../src/analysis/trials/tester.ts'
+import { finish } from '../../src/base/runs/outcome.ts'
+import { runTrials } from '../../src/base/runs/trials.ts'
 import { engineFor, modelOf, presetScenario } from '../support/run.ts'
 
 const scenario = variantAlone(presetScenario('two-dead-of-three'), 0)

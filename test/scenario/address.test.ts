@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isLocalAddress, parseAddress } from '../../src/scenario/link/address.ts'
+import { isLocalAddress, parseAddress } from '../../src/base/scenario/link/address.ts'
 
 test.each([
   [' https://example.org/lab/ ', 'https://example.org/lab/'],

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { FOREVER, NEVER } from '../../src/core/time.ts'
-import type { Config } from '../../src/kafka/settings/types.ts'
+import { FOREVER, NEVER } from '../../src/base/core/time.ts'
+import type { Config } from '../../src/base/kafka/settings/types.ts'
+import * as edit from '../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { seedOf } from '../../src/base/scenario/variantWorld.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { compile } from '../../src/labs/client/requests/compile.ts'
 import type { ClientConfig, ClientWorld, HostCondition } from '../../src/models/client/compile/world.ts'
-import * as edit from '../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../src/scenario/faults.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import { seedOf } from '../../src/scenario/variantWorld.ts'
 
 const start = edit.setWorld(defaultPreset.scenario, { latency: 5, service: 3, faults: [] })
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import * as edit from '../../src/base/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../../src/base/scenario/edit/variantNames.ts'
+import type { Fault } from '../../src/base/scenario/faults.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { parse } from '../../src/base/scenario/parse/parse.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import * as edit from '../../src/scenario/edit/edit.ts'
-import { renameOutdatedVariants } from '../../src/scenario/edit/variantNames.ts'
-import type { Fault } from '../../src/scenario/faults.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
 
 const presets = allPresets()
 

@@ -2,9 +2,9 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { Incident } from '../../src/cli/replay/incidents/incident.ts'
-import { incidentKinds } from '../../src/cli/replay/incidents/layer.ts'
-import { controllerSettings, producerSettings, type Range } from '../../src/kafka/settings/recorded.ts'
+import { controllerSettings, producerSettings, type Range } from '../../src/base/kafka/settings/recorded.ts'
+import type { Incident } from '../../src/entry/cli/replay/incidents/incident.ts'
+import { incidentKinds } from '../../src/entry/cli/replay/incidents/layer.ts'
 import doubted from '../golden/doubted.json' with { type: 'json' }
 import { readGolden } from '../support/golden.ts'
 

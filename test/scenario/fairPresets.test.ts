@@ -2,15 +2,15 @@
 // and fails the test when it is no longer needed.
 
 import { describe, expect, test } from 'vitest'
+import { chooseCompared, measureOf } from '../../src/analysis/results/measures.ts'
+import { settingValue } from '../../src/analysis/results/settingValue.ts'
+import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
+import type { Preset } from '../../src/base/scenario/preset.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { seedOf, worldOf } from '../../src/base/scenario/variantWorld.ts'
 import { choosesFirstBroker, firstBrokerOf, initialBrokers } from '../../src/models/client/scenario/firstBroker.ts'
-import { chooseCompared, measureOf } from '../../src/results/measures.ts'
-import { settingValue } from '../../src/results/settingValue.ts'
-import { configRejectionsOf } from '../../src/scenario/configRejections.ts'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { labOf } from '../../src/scenario/labs.ts'
-import type { Preset } from '../../src/scenario/preset.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import { seedOf, worldOf } from '../../src/scenario/variantWorld.ts'
 import { labs } from '../support/labs.ts'
 import { modelOf, runOf } from '../support/run.ts'
 

@@ -1,11 +1,11 @@
 // The named inputs of a scenario.
 
 import { expect, test } from 'vitest'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import { formatInputValue, parseInput } from '../../src/scenario/inputs/input.ts'
-import { inputOf, inputsOf } from '../../src/scenario/inputs/inputs.ts'
-import { labOf } from '../../src/scenario/labs.ts'
-import { decode, encode } from '../../src/scenario/link/link.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { formatInputValue, parseInput } from '../../src/base/scenario/inputs/input.ts'
+import { inputOf, inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { command } from '../support/command.ts'
 import { labs } from '../support/labs.ts'
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { setTitle } from '../../src/base/scenario/edit/edit.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { hasLink, linksIn, MAX_PASTED_LENGTH } from '../../src/base/scenario/link/pasted.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { setTitle } from '../../src/scenario/edit/edit.ts'
-import { decode, encode } from '../../src/scenario/link/link.ts'
-import { hasLink, linksIn, MAX_PASTED_LENGTH } from '../../src/scenario/link/pasted.ts'
 import { corpus } from '../support/corpus.ts'
 
 const PAGE = 'https://lab.example/#'

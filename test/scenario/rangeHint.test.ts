@@ -1,8 +1,8 @@
 // The range in a setting's help and errors.
 
 import { expect, test } from 'vitest'
-import { settingOf } from '../../src/kafka/settings/settings.ts'
-import { rangeHint } from '../../src/scenario/parse/settingValues.ts'
+import { settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { rangeHint } from '../../src/base/scenario/parse/settingValues.ts'
 
 test.each([
   ['session.timeout.ms', 1],

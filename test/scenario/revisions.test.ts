@@ -1,12 +1,12 @@
 // Checks the latest revisions of the presets that have several. The lessons of each lab check the earlier ones.
 
 import { expect, test } from 'vitest'
-import { measureOf } from '../../src/results/measures.ts'
-import * as edit from '../../src/scenario/edit/edit.ts'
-import { presetOf, sourcePresetOf, withSourcePreset } from '../../src/scenario/findPreset.ts'
-import { inputOf } from '../../src/scenario/inputs/inputs.ts'
-import { decode, encode } from '../../src/scenario/link/link.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { measureOf } from '../../src/analysis/results/measures.ts'
+import * as edit from '../../src/base/scenario/edit/edit.ts'
+import { presetOf, sourcePresetOf, withSourcePreset } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { labs } from '../support/labs.ts'
 import { latestScenario, presetScenario, runOf } from '../support/run.ts'
 

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { removeVariant, setSteps, setUntil } from '../../src/scenario/edit/edit.ts'
-import { fromFile, toFile } from '../../src/scenario/file.ts'
-import { decode, encode } from '../../src/scenario/link/link.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
-import { sanitizeText } from '../../src/scenario/parse/reader.ts'
+import { removeVariant, setSteps, setUntil } from '../../src/base/scenario/edit/edit.ts'
+import { fromFile, toFile } from '../../src/base/scenario/file.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { parse } from '../../src/base/scenario/parse/parse.ts'
+import { sanitizeText } from '../../src/base/scenario/parse/reader.ts'
 import { latestScenario } from '../support/run.ts'
 
 const base = latestScenario('two-dead-of-three')

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { fromValue } from '../../src/base/scenario/file.ts'
+import { parseInput } from '../../src/base/scenario/inputs/input.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { parseField } from '../../src/base/scenario/parse/bounds.ts'
 import { groupFields } from '../../src/labs/groups/scenario/types.ts'
-import { fromValue } from '../../src/scenario/file.ts'
-import { parseInput } from '../../src/scenario/inputs/input.ts'
-import { inputOf } from '../../src/scenario/inputs/inputs.ts'
-import { parseField } from '../../src/scenario/parse/bounds.ts'
 
 const { recordEvery, timePerRecord } = groupFields
 

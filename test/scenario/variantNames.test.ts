@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { removeFault, setKafkaRelease, setSetting, setWorld, updateFault } from '../../src/scenario/edit/edit.ts'
-import { namePartsOf } from '../../src/scenario/edit/nameParts.ts'
-import { renameOutdatedVariants } from '../../src/scenario/edit/variantNames.ts'
-import { allPresets, presetOfLink } from '../../src/scenario/findPreset.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { removeFault, setKafkaRelease, setSetting, setWorld, updateFault } from '../../src/base/scenario/edit/edit.ts'
+import { namePartsOf } from '../../src/base/scenario/edit/nameParts.ts'
+import { renameOutdatedVariants } from '../../src/base/scenario/edit/variantNames.ts'
+import { allPresets, presetOfLink } from '../../src/base/scenario/findPreset.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 
 type Edit = (scenario: Scenario, variant: number) => Scenario
 const setting =

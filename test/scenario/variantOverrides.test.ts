@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
-import { toFixedTimeoutKernel, withKernelRelease } from '../../src/kafka/kernel/edit.ts'
-import { setSysctl } from '../../src/kafka/kernel/sysctls.ts'
-import { setVariantWorld, setWorld } from '../../src/scenario/edit/edit.ts'
-import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../src/scenario/edit/variantOverrides.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import { changedSwitches, releaseSwitchValue, resetSwitches, setSwitch } from '../../src/scenario/switches.ts'
+import { toFixedTimeoutKernel, withKernelRelease } from '../../src/base/kafka/kernel/edit.ts'
+import { setSysctl } from '../../src/base/kafka/kernel/sysctls.ts'
+import { setVariantWorld, setWorld } from '../../src/base/scenario/edit/edit.ts'
+import {
+  resetWorldOverrides,
+  setFaultOverride,
+  setWorldOverrides,
+} from '../../src/base/scenario/edit/variantOverrides.ts'
+import { parse } from '../../src/base/scenario/parse/parse.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { changedSwitches, releaseSwitchValue, resetSwitches, setSwitch } from '../../src/base/scenario/switches.ts'
 
 const scenario: Scenario = {
   v: 1,

@@ -2,8 +2,8 @@
 // for the change.
 
 import { expect, test } from 'vitest'
-import { allPresets } from '../../src/scenario/findPreset.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
 import { storyOf } from './story.ts'

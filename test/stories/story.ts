@@ -1,7 +1,10 @@
 // Writes a run as a story: for each variant its digest, measures and analysis, and the events around its result. A story
 // has ids and numbers but no sentences, so it changes only with a result.
 
-import { NONE } from '../../src/core/trace/eventKinds.ts'
+import { comparedOf, measureOf } from '../../src/analysis/results/measures.ts'
+import { notableRows } from '../../src/analysis/results/notableEvents.ts'
+import type { Run } from '../../src/analysis/results/run.ts'
+import { NONE } from '../../src/base/core/trace/eventKinds.ts'
 import {
   declarationOf,
   fieldAt,
@@ -10,11 +13,8 @@ import {
   subjectAt,
   type Trace,
   timeOfRow,
-} from '../../src/core/trace/trace.ts'
-import { words } from '../../src/core/trace/words.ts'
-import { comparedOf, measureOf } from '../../src/results/measures.ts'
-import { notableRows } from '../../src/results/notableEvents.ts'
-import type { Run } from '../../src/results/run.ts'
+} from '../../src/base/core/trace/trace.ts'
+import { words } from '../../src/base/core/trace/words.ts'
 
 /** For all variants together. */
 const MAX_EVENTS = 40

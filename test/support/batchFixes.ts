@@ -1,4 +1,4 @@
-import { setSetting } from '../../src/scenario/edit/edit.ts'
+import { setSetting } from '../../src/base/scenario/edit/edit.ts'
 
 export const applyFix = (scenario, variant, fix) =>
   fix.reduce((before, { key, value }) => setSetting(before, variant, key, value), scenario)

@@ -1,7 +1,7 @@
 // A fake canvas for jsdom. It accepts every call, and records the texts of the last paint.
 
 import { vi } from 'vitest'
-import { estimateWidth } from '../../src/timeline/laneNames.ts'
+import { estimateWidth } from '../../src/drawing/timeline/laneNames.ts'
 
 /** `x` is the left edge of the text and `y` its vertical center. */
 export type DrawnText = { text: string; x: number; y: number; width: number; size: number }

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import { runCommandLine } from '../../src/cli/commands.ts'
+import { runCommandLine } from '../../src/entry/cli/commands.ts'
 
 /** Runs `timeout-lab` in this process, with `input` as stdin. */
 export async function command(line: string | string[], input = '') {

@@ -1,6 +1,6 @@
 // Unit tests have the parts of all labs from the start, except their panels.
 
-import { allOf, loadAll, partOf } from '../../src/scenario/labs.ts'
+import { allOf, loadAll, partOf } from '../../src/base/scenario/labs.ts'
 import { labs } from './labs.ts'
 
 await loadAll('model', 'engine', 'clusterOf', 'doctor', 'releaseNotes', 'convert', 'thingsToTry')

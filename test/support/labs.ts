@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { labSummaryOf, loadAll, provideLabs } from '../../src/base/scenario/labs.ts'
 import { labFolders, partFiles } from '../../src/labs/index.ts'
-import { labSummaryOf, loadAll, provideLabs } from '../../src/scenario/labs.ts'
 
 async function load(lab, part) {
   const folder = labFolders.get(lab)

@@ -1,7 +1,7 @@
 // Shorthand for lanes. A track is a mark type and one line per mark.
 
-import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
-import { shownLanes } from '../../src/results/shownLanes.ts'
+import { shownLanes } from '../../src/analysis/results/shownLanes.ts'
+import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
 
 /** One mark. If `row` is omitted, it is numbered automatically. */
 export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]

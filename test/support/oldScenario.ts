@@ -1,9 +1,9 @@
 // Checks that an old link or file still has its scenario. Only a preset's own title and variant names can change.
 
 import { expect } from 'vitest'
-import { releaseName } from '../../src/kafka/releases.ts'
-import { presetOfLink } from '../../src/scenario/findPreset.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { releaseName } from '../../src/base/kafka/releases.ts'
+import { presetOfLink } from '../../src/base/scenario/findPreset.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { corpus } from './corpus.ts'
 
 /** Each preset's scenario as the corpus recorded it, and as it is now. */

@@ -1,14 +1,14 @@
 // Runs the app without a browser: the real store and panels, with a synchronous fake worker.
 
 import { act } from '@testing-library/react'
+import type { WorkerRequest } from '../../src/analysis/workers/client.ts'
 import { loadPage } from '../../src/app/state/loadPage.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
 import { runCurrentScenario, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
+import { labNames } from '../../src/base/scenario/labs.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { labNames } from '../../src/scenario/labs.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import type { WorkerRequest } from '../../src/worker/client.ts'
 import { replyTo } from './worker.ts'
 
 /** The panels of all labs, by the name of the lab. */

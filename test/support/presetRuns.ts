@@ -1,9 +1,9 @@
 // Each preset is run and analyzed once for all test files of a worker. Tests must not change what they get.
 
-import { memoize } from '../../src/core/memoize.ts'
-import type { Run } from '../../src/results/run.ts'
-import { runScenario } from '../../src/results/runScenario.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import type { Run } from '../../src/analysis/results/run.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { memoize } from '../../src/base/core/memoize.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { analyzed } from './results.ts'
 
 /** The run of a preset's scenario as the command makes it, with its analysis. */

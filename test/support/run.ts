@@ -1,18 +1,18 @@
 // Runs any lab's simulation synchronously in the test's thread.
 
-import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { memoize } from '../../src/core/memoize.ts'
-import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
-import { words } from '../../src/core/trace/words.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { runToEnd } from '../../src/base/core/engine/simulation.ts'
+import { memoize } from '../../src/base/core/memoize.ts'
+import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { words } from '../../src/base/core/trace/words.ts'
+import { presetOf, presetOfLink } from '../../src/base/scenario/findPreset.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as failover } from '../../src/labs/failover/engine.ts'
 import { engine as groups } from '../../src/labs/groups/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
-import { runScenario } from '../../src/results/runScenario.ts'
-import { presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
-import { partOf } from '../../src/scenario/labs.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
 import { labs } from './labs.ts'
 
 const engines = { quorum, partition: replication, consumers: groups, assignments: failover }

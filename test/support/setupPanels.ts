@@ -1,7 +1,7 @@
 // Setup for panel tests: DOM matchers, cleanup after each test, and a timeout long enough for lazy imports on a busy
 // machine.
 
-import { loadAll } from '../../src/scenario/labs.ts'
+import { loadAll } from '../../src/base/scenario/labs.ts'
 import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach } from 'vitest'

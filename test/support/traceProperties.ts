@@ -1,7 +1,7 @@
 // Properties that the runs of all labs have.
 
 import { expect } from 'vitest'
-import { armedByOf, causeOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
+import { armedByOf, causeOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { run } from './run.ts'
 
 export const allRows = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_, row) => row)

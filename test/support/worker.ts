@@ -1,9 +1,9 @@
 // Does the work of the page's worker synchronously.
 
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { finish, runPlan } from '../../src/runs/outcome.ts'
-import { partOf } from '../../src/scenario/labs.ts'
-import type { WorkerRequest, WorkerResponse } from '../../src/worker/messages.ts'
+import type { WorkerRequest, WorkerResponse } from '../../src/analysis/workers/messages.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { finish, runPlan } from '../../src/base/runs/outcome.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
 
 /** The worker's reply to a request. */
 export function replyTo(request: WorkerRequest, level: 'main' | 'all' = 'main'): WorkerResponse {

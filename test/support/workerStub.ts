@@ -2,9 +2,9 @@
 
 import { waitFor } from '@testing-library/react'
 import { vi } from 'vitest'
-import { createJobHost } from '../../src/worker/jobHost.ts'
-import type { JobRequest, JobResponse } from '../../src/worker/jobs.ts'
-import { pool } from '../../src/worker/pagePool.ts'
+import { createJobHost } from '../../src/analysis/workers/jobHost.ts'
+import type { JobRequest, JobResponse } from '../../src/analysis/workers/jobs.ts'
+import { pool } from '../../src/analysis/workers/pagePool.ts'
 
 class InThreadWorker {
   onmessage: ((event: { readonly data: JobResponse }) => void) | undefined

@@ -1,10 +1,10 @@
 // What a sweep says when its search runs out of events.
 
 import { expect, test } from 'vitest'
-import { perform } from '../../src/results/runScenario.ts'
-import { Line } from '../../src/sweep/findRanges.ts'
-import { checksOf, Points } from '../../src/sweep/points.ts'
-import { readQuestion } from '../../src/sweep/question.ts'
+import { perform } from '../../src/analysis/results/runScenario.ts'
+import { Line } from '../../src/analysis/sweep/findRanges.ts'
+import { checksOf, Points } from '../../src/analysis/sweep/points.ts'
+import { readQuestion } from '../../src/analysis/sweep/question.ts'
 import { modelOf } from '../support/run.ts'
 import { FETCH, quorum } from './scenarios.ts'
 

@@ -1,6 +1,6 @@
 import mermaid from 'mermaid'
 import { expect, test } from 'vitest'
-import { sweepToMarkdown } from '../../src/sweep/markdown.ts'
+import { sweepToMarkdown } from '../../src/analysis/sweep/markdown.ts'
 import { FETCH, quorum, swept } from './scenarios.ts'
 
 test('Mermaid accepts the chart of each requirement', async () => {

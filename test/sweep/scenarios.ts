@@ -1,8 +1,8 @@
-import { parse } from '../../src/library/index.ts'
-import { perform } from '../../src/results/runScenario.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
-import { readQuestion } from '../../src/sweep/question.ts'
-import { sweepOf } from '../../src/sweep/sweep.ts'
+import { perform } from '../../src/analysis/results/runScenario.ts'
+import { readQuestion } from '../../src/analysis/sweep/question.ts'
+import { sweepOf } from '../../src/analysis/sweep/sweep.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { parse } from '../../src/entry/library/index.ts'
 import { modelOf } from '../support/run.ts'
 
 export const FETCH = 'controller.quorum.fetch.timeout.ms'

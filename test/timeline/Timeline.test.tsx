@@ -3,9 +3,9 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import { createRef } from 'react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { layoutOf, RIGHT_MARGIN } from '../../src/timeline/layout.ts'
-import type { TimelineViewState, ViewStateSource } from '../../src/timeline/renderer.ts'
-import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/timeline/Timeline.tsx'
+import { layoutOf, RIGHT_MARGIN } from '../../src/drawing/timeline/layout.ts'
+import type { TimelineViewState, ViewStateSource } from '../../src/drawing/timeline/renderer.ts'
+import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/drawing/timeline/Timeline.tsx'
 import { type CanvasLog, stubCanvas } from '../support/canvas.ts'
 import { laneGroupOf } from '../support/lanes.ts'
 

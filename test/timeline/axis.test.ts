@@ -3,7 +3,14 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, type AxisView, axisLayoutOf, axisOf, FOLD_WIDTH, type Fold } from '../../src/timeline/axis/axis.ts'
+import {
+  type Axis,
+  type AxisView,
+  axisLayoutOf,
+  axisOf,
+  FOLD_WIDTH,
+  type Fold,
+} from '../../src/drawing/timeline/axis/axis.ts'
 
 const RUN = 133_000
 const folds: readonly Fold[] = [

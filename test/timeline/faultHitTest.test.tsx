@@ -1,10 +1,10 @@
 // Which fault the pointer hits when faults overlap and each is enabled in only some variants.
 
 import { describe, expect, test } from 'vitest'
-import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
-import { FaultBand, type TimelineFault } from '../../src/timeline/faults/band.ts'
-import { FaultHitTester } from '../../src/timeline/faults/hitTest.ts'
-import { layoutOf } from '../../src/timeline/layout.ts'
+import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
+import { FaultBand, type TimelineFault } from '../../src/drawing/timeline/faults/band.ts'
+import { FaultHitTester } from '../../src/drawing/timeline/faults/hitTest.ts'
+import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000

@@ -1,7 +1,13 @@
 // Moving and resizing a fault, and which part of it is under the pointer.
 
 import { expect, test } from 'vitest'
-import { type BandBox, type BandPart, bandPartAt, edgeOf, moveBandPart } from '../../src/timeline/faults/interval.ts'
+import {
+  type BandBox,
+  type BandPart,
+  bandPartAt,
+  edgeOf,
+  moveBandPart,
+} from '../../src/drawing/timeline/faults/interval.ts'
 
 const END = 10_000
 const shape = (at: number, until?: number) => ({ at, until })

@@ -1,7 +1,7 @@
 // Finding the idle intervals of a run.
 
 import { describe, expect, test } from 'vitest'
-import { foldsOf } from '../../src/timeline/axis/folds.ts'
+import { foldsOf } from '../../src/drawing/timeline/axis/folds.ts'
 import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 100_000

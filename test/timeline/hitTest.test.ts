@@ -1,10 +1,10 @@
 // Finding the mark at a point, and the position of an event.
 
 import { describe, expect, test } from 'vitest'
-import type { Lane, LaneGroup } from '../../src/core/lanes/lane.ts'
-import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
-import { hitTest, markOfRow } from '../../src/timeline/hitTest.ts'
-import { layoutOf } from '../../src/timeline/layout.ts'
+import type { Lane, LaneGroup } from '../../src/base/core/lanes/lane.ts'
+import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
+import { hitTest, markOfRow } from '../../src/drawing/timeline/hitTest.ts'
+import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000

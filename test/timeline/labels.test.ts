@@ -1,7 +1,7 @@
 // Labels never overlap. They are shortened, then moved, then dropped.
 
 import { describe, expect, test } from 'vitest'
-import { LABEL_RANK, LabelPlacer, type LabelSlot, labelFormsOf } from '../../src/timeline/labels.ts'
+import { LABEL_RANK, LabelPlacer, type LabelSlot, labelFormsOf } from '../../src/drawing/timeline/labels.ts'
 
 const widthOf = (text: string): number => text.length * 6
 const slot = (from: number, to: number, texts: readonly string[], more: Partial<LabelSlot> = {}): LabelSlot => {

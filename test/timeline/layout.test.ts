@@ -1,8 +1,8 @@
 // The vertical layout of the timeline.
 
 import { describe, expect, test } from 'vitest'
-import type { Lane, Mark } from '../../src/core/lanes/lane.ts'
-import { layoutOf } from '../../src/timeline/layout.ts'
+import type { Lane, Mark } from '../../src/base/core/lanes/lane.ts'
+import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { type LaneSpec, laneGroupOf } from '../support/lanes.ts'
 
 const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [

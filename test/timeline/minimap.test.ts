@@ -2,9 +2,9 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { AxisView } from '../../src/timeline/axis/axis.ts'
-import { MIN_VIEW_SPAN } from '../../src/timeline/axis/view.ts'
-import { bandsOf } from '../../src/timeline/minimap/draw.ts'
+import type { AxisView } from '../../src/drawing/timeline/axis/axis.ts'
+import { MIN_VIEW_SPAN } from '../../src/drawing/timeline/axis/view.ts'
+import { bandsOf } from '../../src/drawing/timeline/minimap/draw.ts'
 import {
   type Box,
   centerViewOn,
@@ -15,7 +15,7 @@ import {
   viewBoxOf,
   viewBoxPartAt,
   zoomView,
-} from '../../src/timeline/minimap/viewBox.ts'
+} from '../../src/drawing/timeline/minimap/viewBox.ts'
 
 /** A pixel is 100 ms. */
 const strip = { until: 60_000, width: 600 }

@@ -1,8 +1,13 @@
 // Snapping a dragged edge.
 
 import { describe, expect, test } from 'vitest'
-import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
-import { nearestSnapTarget, roundInstant, roundingStepAt, type SnapTarget } from '../../src/timeline/axis/snap.ts'
+import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
+import {
+  nearestSnapTarget,
+  roundInstant,
+  roundingStepAt,
+  type SnapTarget,
+} from '../../src/drawing/timeline/axis/snap.ts'
 
 /** A linear axis, 1000 pixels wide. */
 const axis = (until: number, from = 0, to = until) => axisOf(axisLayoutOf([], until), { from, to }, 1000)

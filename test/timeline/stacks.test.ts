@@ -1,9 +1,9 @@
 // Stacks of concurrent marks: what each pixel shows, and which mark is under a point.
 
 import { describe, expect, test } from 'vitest'
-import { type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
-import { type Axis, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
-import { meanCountsOf, stackedMarkAt, stackOf } from '../../src/timeline/marks/stacks.ts'
+import { type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
+import { type Axis, axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
+import { meanCountsOf, stackedMarkAt, stackOf } from '../../src/drawing/timeline/marks/stacks.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const UNTIL = 100

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type AxisView, axisLayoutOf, axisOf, type Fold } from '../../src/timeline/axis/axis.ts'
-import { type AxisLabels, axisLabelsOf, type CoveredRange, unitOf } from '../../src/timeline/axis/ticks.ts'
+import { type AxisView, axisLayoutOf, axisOf, type Fold } from '../../src/drawing/timeline/axis/axis.ts'
+import { type AxisLabels, axisLabelsOf, type CoveredRange, unitOf } from '../../src/drawing/timeline/axis/ticks.ts'
 
 const widthOf = (text: string): number => text.length * 6.3
 const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, ' ')

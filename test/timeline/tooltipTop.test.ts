@@ -1,7 +1,7 @@
 // A tooltip stays near its mark, within the window, and clear of the fault toolbar.
 
 import { expect, test } from 'vitest'
-import { tooltipTop } from '../../src/timeline/overlay/overlay.ts'
+import { tooltipTop } from '../../src/drawing/timeline/overlay/overlay.ts'
 
 const WINDOW = 800
 const HEIGHT = 100

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, type AxisView, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { type Axis, type AxisView, axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
 import {
   clampView,
   MIN_VIEW_SPAN,
@@ -11,7 +11,7 @@ import {
   panToInstant,
   wholeRunView as whole,
   zoomAt,
-} from '../../src/timeline/axis/view.ts'
+} from '../../src/drawing/timeline/axis/view.ts'
 
 const RUN = 133_000
 const folds = [

@@ -2,15 +2,15 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Track, tones } from '../../src/core/lanes/lane.ts'
-import { type AxisView, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { type Track, tones } from '../../src/base/core/lanes/lane.ts'
+import { type AxisView, axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
 import {
   anyLost,
   forEachVisibleMark,
   isDense,
   marksEndingAfter,
   topPriorityTone,
-} from '../../src/timeline/marks/visibleMarks.ts'
+} from '../../src/drawing/timeline/marks/visibleMarks.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 10_000

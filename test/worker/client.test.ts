@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { createWorkerClient, type WorkerPort, type WorkerRequest } from '../../src/worker/client.ts'
+import { createWorkerClient, type WorkerPort, type WorkerRequest } from '../../src/analysis/workers/client.ts'
 
 test('after repeated failures, 2 quick requests share 1 new worker', () => {
   const running = new Set<WorkerPort>()

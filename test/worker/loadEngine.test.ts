@@ -1,9 +1,9 @@
 // A worker has one engine and nothing else of any lab.
 
 import { afterAll, expect, test, vi } from 'vitest'
-import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { endOf } from '../../src/scenario/scenario.ts'
+import { runToEnd } from '../../src/base/core/engine/simulation.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { endOf } from '../../src/base/scenario/scenario.ts'
 import { labs } from '../support/labs.ts'
 import { engineFor, runInputsOf } from '../support/run.ts'
 
@@ -14,7 +14,7 @@ afterAll(() => void vi.resetModules())
 test.each(labs)('the engine of $name alone gives the same digests, and builds lanes', async ({ name, presets }) => {
   vi.resetModules()
   await import('../../src/labs/forWorker.ts')
-  const engine = await (await import('../../src/scenario/labs.ts')).loadPart(name, 'engine')
+  const engine = await (await import('../../src/base/scenario/labs.ts')).loadPart(name, 'engine')
   for (const { id, scenario } of presets)
     for (const input of runInputsOf(scenario, ROW_LIMIT)) {
       const [alone, usual] = [engine, engineFor(input)].map(

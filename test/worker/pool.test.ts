@@ -1,14 +1,14 @@
 // The pool, with workers that run in the thread of the test.
 
 import { expect, test, vi } from 'vitest'
-import { analysisOf } from '../../src/analysis/analyze.ts'
-import { reportOf } from '../../src/export/report.ts'
-import { comparedOf } from '../../src/results/measures.ts'
-import { runScenario, runTrialsHere } from '../../src/results/runScenario.ts'
-import { performWith } from '../../src/runs/trial.ts'
-import { trialOf, variantAlone } from '../../src/trials/tester.ts'
-import { createJobHost } from '../../src/worker/jobHost.ts'
-import { Pool } from '../../src/worker/pool.ts'
+import { analysisOf } from '../../src/analysis/causes/analyze.ts'
+import { reportOf } from '../../src/analysis/export/report.ts'
+import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { runScenario, runTrialsHere } from '../../src/analysis/results/runScenario.ts'
+import { trialOf, variantAlone } from '../../src/analysis/trials/tester.ts'
+import { createJobHost } from '../../src/analysis/workers/jobHost.ts'
+import { Pool } from '../../src/analysis/workers/pool.ts'
+import { performWith } from '../../src/base/runs/trial.ts'
 import { analyzed } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
 

@@ -1,10 +1,10 @@
 // Draws the cluster of a variant at an instant, at most once per frame and without a React render.
 
 import { useLayoutEffect, useRef } from 'react'
-import { drawCluster } from '../../cluster/picture.ts'
-import type { Target } from '../../cluster/shapes.ts'
-import type { ClusterState } from '../../cluster/state.ts'
-import { stateReader } from '../../cluster/state.ts'
+import { drawCluster } from '../../drawing/cluster/picture.ts'
+import type { Target } from '../../drawing/cluster/shapes.ts'
+import type { ClusterState } from '../../drawing/cluster/state.ts'
+import { stateReader } from '../../drawing/cluster/state.ts'
 import { fontScaleOf, joinShapes, palette } from '../controls/shapes.ts'
 import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'

@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react'
-import type { Target } from '../../cluster/shapes.ts'
-import { variantName } from '../../results/variantNames.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import type { Target } from '../../drawing/cluster/shapes.ts'
 import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { appState, setAppState, useAppState } from '../state/state.ts'

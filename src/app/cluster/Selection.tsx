@@ -1,11 +1,11 @@
 // The details of the node, link or message that was clicked, and the edits that it offers.
 
 import { useEffect, useRef } from 'react'
-import type { Action } from '../../cluster/cluster.ts'
-import { describeLink, describeMessage, describeNode, messageFields } from '../../cluster/describe.ts'
-import type { Target } from '../../cluster/shapes.ts'
-import { formatExactInstant, isStepBased } from '../../results/instantText.ts'
-import { limits } from '../../scenario/limits.ts'
+import { formatExactInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Action } from '../../drawing/cluster/cluster.ts'
+import { describeLink, describeMessage, describeNode, messageFields } from '../../drawing/cluster/describe.ts'
+import type { Target } from '../../drawing/cluster/shapes.ts'
 import { edit } from '../state/edits.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { errorMessage } from '../../core/errorMessage.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
 
 type Props = { readonly children: ReactNode }
 type State = { readonly lost?: string }

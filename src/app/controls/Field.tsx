@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
-import { parseTypedNumber } from '../../core/text/typedNumber.ts'
+import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { focusField } from './focus.ts'

@@ -1,5 +1,5 @@
-import type { Input } from '../../scenario/inputs/input.ts'
-import { formatInputValue } from '../../scenario/inputs/input.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { applyNamedInput } from '../state/typing.ts'

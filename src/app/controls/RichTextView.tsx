@@ -1,5 +1,5 @@
 import { Fragment, type KeyboardEvent } from 'react'
-import type { RichTextPart, RichTextParts } from '../../core/text/richText.ts'
+import type { RichTextPart, RichTextParts } from '../../base/core/text/richText.ts'
 
 type Props = {
   readonly richText: RichTextParts

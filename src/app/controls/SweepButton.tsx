@@ -1,5 +1,5 @@
-import { setQuestion } from '../../scenario/edit/edit.ts'
-import { inputsOf } from '../../scenario/inputs/inputs.ts'
+import { setQuestion } from '../../base/scenario/edit/edit.ts'
+import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { edit } from '../state/edits.ts'
 import { usePanels } from '../state/panels.ts'
 import { setAppState, useAppState } from '../state/state.ts'

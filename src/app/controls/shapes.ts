@@ -1,9 +1,9 @@
 // Shows shapes in an SVG element, without a React render.
 
 import { select } from 'd3'
-import type { Palette } from '../../svg/palette.ts'
-import { palettes } from '../../svg/palette.ts'
-import type { Shape } from '../../svg/shapes.ts'
+import type { Palette } from '../../drawing/svg/palette.ts'
+import { palettes } from '../../drawing/svg/palette.ts'
+import type { Shape } from '../../drawing/svg/shapes.ts'
 
 /** The page's own colors, which follow its theme. */
 export const palette = Object.fromEntries(

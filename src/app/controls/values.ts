@@ -1,8 +1,8 @@
 // Formats field values and maps them to slider positions.
 
 import type { CSSProperties } from 'react'
-import { formatNumber } from '../../core/text/number.ts'
-import type { Value } from '../../kafka/settings/types.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 
 /** Formats a value for a field that is not being edited, with thousands separators. */
 export const formatFieldValue = (value: Value): string =>

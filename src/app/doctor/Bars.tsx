@@ -1,8 +1,8 @@
 // A configuration's timeouts as nested bars on one logarithmic scale.
 
 import type { ReactElement } from 'react'
-import { formatLimit } from '../../doctor/bars/parts.ts'
-import type { Bar, BarGroup } from '../../doctor/report.ts'
+import { formatLimit } from '../../analysis/doctor/bars/parts.ts'
+import type { Bar, BarGroup } from '../../analysis/doctor/report.ts'
 import './bars.css'
 
 const ticks = [

@@ -1,10 +1,9 @@
 // Who reads the text, with the evidence and a way to override it, and what the text does not tell.
 
 import { useId, useState } from 'react'
-import { capitalize } from '../../core/text/grammar.ts'
-import { type Assumptions, defaultAssumptions, MAX_ASSUMED_MS } from '../../doctor/check.ts'
-import { componentNames } from '../../doctor/headline.ts'
-import type { Fact } from '../../doctor/input/context.ts'
+import { type Assumptions, defaultAssumptions, MAX_ASSUMED_MS } from '../../analysis/doctor/check.ts'
+import { componentNames } from '../../analysis/doctor/headline.ts'
+import type { Fact } from '../../analysis/doctor/input/context.ts'
 import {
   frameworkIds,
   frameworkNames,
@@ -12,12 +11,13 @@ import {
   libraryNames,
   syntaxes,
   syntaxNames,
-} from '../../doctor/input/context.ts'
-import { isNewer } from '../../doctor/upgrade/releases.ts'
-import { librdkafkaVersions, newestLibrdkafka } from '../../kafka/librdkafka/versions.ts'
-import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
-import { exactVersions, minorOf } from '../../kafka/versions.ts'
-import { parseField } from '../../scenario/parse/bounds.ts'
+} from '../../analysis/doctor/input/context.ts'
+import { isNewer } from '../../analysis/doctor/upgrade/releases.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { librdkafkaVersions, newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
+import { type ConfigComponent, configComponents } from '../../base/kafka/verdicts/types.ts'
+import { exactVersions, minorOf } from '../../base/kafka/versions.ts'
+import { parseField } from '../../base/scenario/parse/bounds.ts'
 import { Choice } from '../controls/Choice.tsx'
 import { Row } from '../controls/Row.tsx'
 import { formatFieldDuration } from '../controls/values.ts'

@@ -6,9 +6,9 @@ import {
   describeCount,
   type ListedCause,
   type Match,
-} from '../../diagnose/diagnosis.ts'
-import { toMarkdown } from '../../diagnose/formats.ts'
-import { hasKnownSettings, type Report } from '../../doctor/report.ts'
+} from '../../analysis/diagnose/diagnosis.ts'
+import { toMarkdown } from '../../analysis/diagnose/formats.ts'
+import { hasKnownSettings, type Report } from '../../analysis/doctor/report.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { pageAddress } from '../share/pageAddress.ts'
 import { CopyButton } from './CopyButton.tsx'

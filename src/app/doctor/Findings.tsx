@@ -1,11 +1,11 @@
 // Findings and upgrade changes, each with its severity and its run.
 
 import { useEffect, useRef } from 'react'
-import { formatCount } from '../../core/text/grammar.ts'
-import type { Fix, Severity } from '../../doctor/check.ts'
-import { nameOf } from '../../doctor/names.ts'
-import type { ReportedFinding, UpgradeChange } from '../../doctor/report.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Fix, Severity } from '../../analysis/doctor/check.ts'
+import { nameOf } from '../../analysis/doctor/names.ts'
+import type { ReportedFinding, UpgradeChange } from '../../analysis/doctor/report.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { revealAndFocus } from '../controls/focus.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { navigateFromCheck } from '../state/addressBar.ts'

@@ -1,4 +1,4 @@
-import type { SectionReport } from '../../doctor/report.ts'
+import type { SectionReport } from '../../analysis/doctor/report.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { LineLink } from './TextBox.tsx'
 

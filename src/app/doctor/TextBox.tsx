@@ -1,7 +1,7 @@
 // The text of the configuration, and links to its lines.
 
 import type { ClipboardEvent } from 'react'
-import { formatNumber } from '../../core/text/number.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
 import { focusUnlessTouch } from '../controls/focus.ts'
 import { editCheck, useDoctor } from '../state/doctor.ts'
 

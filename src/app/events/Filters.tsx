@@ -1,8 +1,8 @@
 // The filter controls above the event list.
 
 import { useMemo } from 'react'
-import { capitalize } from '../../core/text/grammar.ts'
-import { variantNamesOf } from '../../results/variantNames.ts'
+import { variantNamesOf } from '../../analysis/results/variantNames.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { type EventFilter, noFilter, subjectNames } from './eventList.ts'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef } from 'react'
-import { formatNumber } from '../../core/text/number.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
 import { MAX_SEARCHED_LINES } from './eventList.ts'
 import { onSearchMounted } from './focusSearch.ts'
 

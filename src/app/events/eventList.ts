@@ -1,9 +1,9 @@
 // Merges the events of all variants into one list in time order, and filters and searches it.
 
-import type { Range } from '../../core/range.ts'
-import { isQuiet } from '../../core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import type { LabEvents } from '../../results/labModel.ts'
+import type { LabEvents } from '../../analysis/results/labModel.ts'
+import type { Range } from '../../base/core/range.ts'
+import { isQuiet } from '../../base/core/trace/eventKinds.ts'
+import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Run } from '../state/state.ts'
 
 export type EventFilter = {

@@ -1,5 +1,5 @@
 import { lazy } from 'react'
-import { loadAll } from '../../scenario/labs.ts'
+import { loadAll } from '../../base/scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'

@@ -1,4 +1,4 @@
-import { faultKindsIn } from '../../scenario/faultFields.ts'
+import { faultKindsIn } from '../../base/scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import type { KeyGroup } from '../labPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'

@@ -1,4 +1,4 @@
-import { labSummaries } from '../../scenario/labs.ts'
+import { labSummaries } from '../../base/scenario/labs.ts'
 import { navigateToCourse } from '../state/addressBar.ts'
 import { usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'

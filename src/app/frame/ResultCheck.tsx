@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { compareCheck } from '../../export/compareCheck.ts'
+import { compareCheck } from '../../analysis/export/compareCheck.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { type ReceivedCheck, type Run, setAppState } from '../state/state.ts'
 import './resultCheck.css'

@@ -1,5 +1,5 @@
 import { lazy, useEffect, useState } from 'react'
-import { loadAll } from '../../scenario/labs.ts'
+import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import type { Status } from '../share/ShareMenu.tsx'

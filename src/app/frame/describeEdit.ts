@@ -1,7 +1,7 @@
 // Describes the effect of undo and redo for screen readers.
 
-import { accessibleFaultLabel } from '../../scenario/faultTexts.ts'
-import type { Scenario, Variant } from '../../scenario/scenario.ts'
+import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 
 /**
  * Describes what changed between two scenarios: `removed Kafka 3.9`, `Kafka 2.7:

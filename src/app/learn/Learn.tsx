@@ -1,4 +1,4 @@
-import { placeOf } from '../../learn/course.ts'
+import { placeOf } from '../../analysis/learn/course.ts'
 import { LessonView } from './LessonView.tsx'
 import { Overview } from './Overview.tsx'
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
-import type { ViewStateSource } from '../../timeline/renderer.ts'
-import { Timeline, type TimelineHandle } from '../../timeline/Timeline.tsx'
+import type { ViewStateSource } from '../../drawing/timeline/renderer.ts'
+import { Timeline, type TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { Run } from '../state/state.ts'

@@ -1,6 +1,6 @@
-import { colorsOf } from '../../cluster/shapes.ts'
-import { partsOf } from '../../learn/lesson.ts'
-import type { Source } from '../../learn/values.ts'
+import { partsOf } from '../../analysis/learn/lesson.ts'
+import type { Source } from '../../analysis/learn/values.ts'
+import { colorsOf } from '../../drawing/cluster/shapes.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { palette } from '../controls/shapes.ts'
 

@@ -1,6 +1,6 @@
-import type { Prediction } from '../../learn/lesson.ts'
-import { rightChoiceOf } from '../../learn/lesson.ts'
-import type { Source } from '../../learn/values.ts'
+import type { Prediction } from '../../analysis/learn/lesson.ts'
+import { rightChoiceOf } from '../../analysis/learn/lesson.ts'
+import type { Source } from '../../analysis/learn/values.ts'
 import { LessonText } from './LessonText.tsx'
 
 /** The answer of a learner who wants to see the result without guessing. */

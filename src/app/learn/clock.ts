@@ -1,8 +1,8 @@
 // The instant that the picture of a lesson shows. It changes in each frame, without a React render.
 
-import type { ClusterMessage } from '../../cluster/cluster.ts'
-import { advance, scheduleOf } from '../../cluster/pace.ts'
-import type { Range } from '../../core/range.ts'
+import type { Range } from '../../base/core/range.ts'
+import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
+import { advance, scheduleOf } from '../../drawing/cluster/pace.ts'
 import { prefersReducedMotion } from '../state/view/playback.ts'
 
 /** In real ms: the shortest and the longest play, and what each message adds. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { errorMessage } from '../../core/errorMessage.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { runForCourse } from '../state/course.ts'
 import type { Run } from '../state/state.ts'
 

@@ -1,6 +1,6 @@
-import { formatCount } from '../../core/text/grammar.ts'
-import { formatNumber } from '../../core/text/number.ts'
-import type { EvidenceKind } from '../../results/modeled.ts'
+import type { EvidenceKind } from '../../analysis/results/modeled.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
 import {
   brokerCases,
   callerCases,

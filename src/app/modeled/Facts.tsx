@@ -1,5 +1,5 @@
-import type { ModeledFact } from '../../results/modeled.ts'
-import type { Lab } from '../../scenario/lab.ts'
+import type { ModeledFact } from '../../analysis/results/modeled.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { describeEvidence } from './Evidence.tsx'
 

@@ -1,4 +1,4 @@
-import { allOf } from '../../scenario/labs.ts'
+import { allOf } from '../../base/scenario/labs.ts'
 import type { Modeled } from '../labPage.ts'
 
 /** The texts of all labs' behavior switches, by name. */

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { formatClockInstant } from '../../results/instantText.ts'
-import { shownTitle } from '../../scenario/findPreset.ts'
+import { formatClockInstant } from '../../analysis/results/instantText.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { measureRoom } from '../frame/screenSize.ts'

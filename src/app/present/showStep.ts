@@ -1,7 +1,7 @@
 // Turns the current view into a step, and shows a step.
 
-import { timeOfRow } from '../../core/trace/trace.ts'
-import type { PresentedStep, View } from '../../scenario/declared/view.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
+import type { PresentedStep, View } from '../../base/scenario/declared/view.ts'
 import type { AppState, Run } from '../state/state.ts'
 import { appState, setAppState } from '../state/state.ts'
 import { applyView, viewOf } from '../state/view/storedView.ts'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { labNames } from '../../scenario/labs.ts'
+import { labNames } from '../../base/scenario/labs.ts'
 import { loadPage } from '../state/loadPage.ts'
 import type { Pages } from './search.ts'
 import { errorEntries, openCheck, searchGroups } from './search.ts'

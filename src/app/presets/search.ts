@@ -1,11 +1,11 @@
 // Finds presets and parts of the page by words, settings and pasted error messages.
 
-import { readLog } from '../../diagnose/readLog.ts'
-import { examples } from '../../doctor/examples.ts'
-import { settingKeysIn } from '../../kafka/settings/form.ts'
-import { allPresets } from '../../scenario/findPreset.ts'
-import type { Lab } from '../../scenario/lab.ts'
-import { allOf, loadAll } from '../../scenario/labs.ts'
+import { readLog } from '../../analysis/diagnose/readLog.ts'
+import { examples } from '../../analysis/doctor/examples.ts'
+import { settingKeysIn } from '../../base/kafka/settings/form.ts'
+import { allPresets } from '../../base/scenario/findPreset.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
+import { allOf, loadAll } from '../../base/scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 import { clusterDestination, destinationsOf } from '../sections/list.ts'
 import { navigateToScenario } from '../state/addressBar.ts'

@@ -1,4 +1,4 @@
-import type { Headline } from '../../results/result.ts'
+import type { Headline } from '../../analysis/results/result.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 
 export const HeadlineView = ({ sentence }: Headline) => (

@@ -1,4 +1,4 @@
-import { howTestedOf } from '../../results/tableText.ts'
+import { howTestedOf } from '../../analysis/results/tableText.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'

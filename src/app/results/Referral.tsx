@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { referralOf } from '../../results/caveats.ts'
-import { labOf } from '../../scenario/labs.ts'
+import { referralOf } from '../../analysis/results/caveats.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { comparedIn } from '../state/results.ts'

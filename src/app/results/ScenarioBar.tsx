@@ -1,5 +1,5 @@
-import { formatCount } from '../../core/text/grammar.ts'
-import { shownTitle } from '../../scenario/findPreset.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { openDialog, startPresenting } from '../state/panels.ts'

@@ -1,9 +1,9 @@
 // Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
 
-import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
-import { figureOf, measureOf } from '../../results/measures.ts'
-import { variantName } from '../../results/variantNames.ts'
-import { accessibleFaultLabel } from '../../scenario/faultTexts.ts'
+import { sameEvents, wasFaultEncountered } from '../../analysis/results/faultEffect.ts'
+import { figureOf, measureOf } from '../../analysis/results/measures.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
 import { bandResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 

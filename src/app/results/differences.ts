@@ -1,9 +1,9 @@
 // Differences between the events of the compared variants, for the event list and for navigation.
 
 import { useEffect, useMemo, useState } from 'react'
-import { type RichTextParts, toPlainText } from '../../core/text/richText.ts'
-import { describeFirstDifference } from '../../results/firstDifference.ts'
-import { isStepBased } from '../../results/instantText.ts'
+import { describeFirstDifference } from '../../analysis/results/firstDifference.ts'
+import { isStepBased } from '../../analysis/results/instantText.ts'
+import { type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
 import { comparisonOf, EVENTS_PER_SLICE, type PairComparison } from '../state/comparisons.ts'
 import { useFoundDifference } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'

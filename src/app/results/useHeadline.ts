@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { headlineOf } from '../../results/headline.ts'
-import type { Headline } from '../../results/result.ts'
+import { headlineOf } from '../../analysis/results/headline.ts'
+import type { Headline } from '../../analysis/results/result.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 

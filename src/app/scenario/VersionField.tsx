@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
-import type { Problem } from '../../core/problem.ts'
-import type { Parsed } from '../../scenario/parse/bounds.ts'
+import type { Problem } from '../../base/core/problem.ts'
+import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 
 type Props = {
   /** The accessible name. */

@@ -1,4 +1,4 @@
-import { basePresetOf, keepsPremise, presetOf } from '../../scenario/findPreset.ts'
+import { basePresetOf, keepsPremise, presetOf } from '../../base/scenario/findPreset.ts'
 import { useAppState } from '../state/state.ts'
 import { ThingsToTry } from './ThingsToTry.tsx'
 

@@ -1,7 +1,7 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
-import { loadAll } from '../../scenario/labs.ts'
+import { loadAll } from '../../base/scenario/labs.ts'
 import type { Section } from '../labPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'

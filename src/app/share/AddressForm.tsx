@@ -1,5 +1,5 @@
 import { type FormEvent, useId, useState } from 'react'
-import { ADDRESS_RULE, parseAddress } from '../../scenario/link/address.ts'
+import { ADDRESS_RULE, parseAddress } from '../../base/scenario/link/address.ts'
 import { focusOnMount } from './focusOnMount.ts'
 import { chooseAddress, chosenAddress, defaultAddress } from './pageAddress.ts'
 

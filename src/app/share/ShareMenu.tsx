@@ -1,5 +1,5 @@
 import { type Ref, useId, useState } from 'react'
-import { errorMessage } from '../../core/errorMessage.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { type AppState, appState, useAppState, useIsSweep } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'

@@ -1,10 +1,10 @@
 // The entries of the Share menu that copy. Safari allows that only during the click, so nothing is awaited before.
 
-import { formatNumber } from '../../core/text/number.ts'
-import { toMarkdownCard } from '../../export/markdown.ts'
-import { toMermaid } from '../../export/mermaid.ts'
-import type { SvgImage } from '../../image/svg.ts'
-import { limits } from '../../scenario/limits.ts'
+import { toMarkdownCard } from '../../analysis/export/markdown.ts'
+import { toMermaid } from '../../analysis/export/mermaid.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { SvgImage } from '../../drawing/image/svg.ts'
 import { copyToClipboard } from '../controls/clipboard.ts'
 import { appState } from '../state/state.ts'
 import { fitsLink } from '../state/view/storedView.ts'

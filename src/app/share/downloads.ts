@@ -1,8 +1,8 @@
 // The entries of the Share menu that download a file.
 
-import { toCsv } from '../../export/csv.ts'
-import { toJson } from '../../export/json.ts'
-import { type SvgImage, toSvg } from '../../image/svg.ts'
+import { toCsv } from '../../analysis/export/csv.ts'
+import { toJson } from '../../analysis/export/json.ts'
+import { type SvgImage, toSvg } from '../../drawing/image/svg.ts'
 import { fileText } from '../state/files.ts'
 import { appState } from '../state/state.ts'
 import { htmlFileOf } from './htmlFile.ts'

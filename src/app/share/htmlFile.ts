@@ -1,7 +1,7 @@
-import { packApplication } from '../../htmlFile/application.ts'
-import { toHtmlFile } from '../../htmlFile/htmlFile.ts'
-import type { SvgImage } from '../../image/svg.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { packApplication } from '../../drawing/htmlFile/application.ts'
+import { toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
+import type { SvgImage } from '../../drawing/image/svg.ts'
 import { savedApplication } from '../state/savedPage.ts'
 import { teamAddress } from './pageAddress.ts'
 

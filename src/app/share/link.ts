@@ -1,7 +1,7 @@
 // The link that the Share menu hands out.
 
-import { formatNumber } from '../../core/text/number.ts'
-import { checkedLink } from '../../export/resultCheck.ts'
+import { checkedLink } from '../../analysis/export/resultCheck.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
 import type { AppState } from '../state/state.ts'
 import { fitsLink, linkOf, scenarioWithView } from '../state/view/storedView.ts'
 import { pageAddress, teamAddress } from './pageAddress.ts'

@@ -1,6 +1,6 @@
 // The address that the page puts into links.
 
-import { ADDRESS_COOKIE, isLocalAddress, parseAddress } from '../../scenario/link/address.ts'
+import { ADDRESS_COOKIE, isLocalAddress, parseAddress } from '../../base/scenario/link/address.ts'
 import { readStored, writeStored } from '../state/localStorage.ts'
 import { savedAddress } from '../state/savedPage.ts'
 

@@ -1,7 +1,7 @@
 // Converts an SVG image to PNG in the browser.
 
-import type { SvgImage } from '../../image/svg.ts'
-import { densityWithinLimit } from '../../timeline/canvas.ts'
+import type { SvgImage } from '../../drawing/image/svg.ts'
+import { densityWithinLimit } from '../../drawing/timeline/canvas.ts'
 
 const DENSITY = 2
 

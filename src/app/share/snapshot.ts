@@ -1,5 +1,5 @@
-import { assert } from '../../core/assert.ts'
-import type { Snapshot } from '../../export/snapshot.ts'
+import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import { assert } from '../../base/core/assert.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { allLanesOf, comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'

@@ -1,11 +1,11 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
-import type { CheckSource } from '../../export/compareCheck.ts'
-import { labNames, labOf } from '../../scenario/labs.ts'
-import { checkIn, parseCheck } from '../../scenario/link/check.ts'
-import { type Decoded, decode, encode } from '../../scenario/link/link.ts'
-import { hasLink } from '../../scenario/link/pasted.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { CheckSource } from '../../analysis/export/compareCheck.ts'
+import { labNames, labOf } from '../../base/scenario/labs.ts'
+import { checkIn, parseCheck } from '../../base/scenario/link/check.ts'
+import { type Decoded, decode, encode } from '../../base/scenario/link/link.ts'
+import { hasLink } from '../../base/scenario/link/pasted.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './dialogHistory.ts'
 import { reportLoadError } from './loadError.ts'

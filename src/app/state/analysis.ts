@@ -1,13 +1,13 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it.
 
 import { create } from 'zustand'
-import { testTable } from '../../analysis/testTable.ts'
-import { errorMessage } from '../../core/errorMessage.ts'
-import type { Analysis } from '../../results/analysis.ts'
-import type { Compared } from '../../results/result.ts'
-import type { Experiment, Trial, TrialResult } from '../../runs/trial.ts'
-import { performWith } from '../../runs/trial.ts'
-import { pool } from '../../worker/pagePool.ts'
+import { testTable } from '../../analysis/causes/testTable.ts'
+import type { Analysis } from '../../analysis/results/analysis.ts'
+import type { Compared } from '../../analysis/results/result.ts'
+import { pool } from '../../analysis/workers/pagePool.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
+import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
+import { performWith } from '../../base/runs/trial.ts'
 import { comparedIn } from './results.ts'
 import type { Run } from './state.ts'
 import { useAppState } from './state.ts'
@@ -67,7 +67,7 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promi
   try {
     const tested = await performWith(testTable(run, compared, show), runTrials)
     show(tested.table)
-    const { withAdvice } = await import('../../analysis/analyze.ts')
+    const { withAdvice } = await import('../../analysis/causes/analyze.ts')
     signal.throwIfAborted()
     const analysis = await performWith(withAdvice(run, tested), runTrials)
     useAnalysis.setState({ analysis, isTesting: false })

@@ -1,8 +1,8 @@
 // The clusters of a run's variants. Each is built when it is first needed.
 
-import { buildCluster } from '../../cluster/build.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
-import { memoize } from '../../core/memoize.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { buildCluster } from '../../drawing/cluster/build.ts'
+import type { Cluster } from '../../drawing/cluster/cluster.ts'
 import type { Run } from './state.ts'
 
 const built = memoize(() => new Map<number, Cluster>())

@@ -1,9 +1,9 @@
 // Compares the events of two variants on demand. Typical runs are compared at once. Long runs continue in slices, so
 // that the page stays responsive.
 
-import { memoize } from '../../core/memoize.ts'
-import { Comparison } from '../../results/firstDifference.ts'
-import type { Compared } from '../../results/result.ts'
+import { Comparison } from '../../analysis/results/firstDifference.ts'
+import type { Compared } from '../../analysis/results/result.ts'
+import { memoize } from '../../base/core/memoize.ts'
 import type { Run } from './state.ts'
 
 /** The number of events compared before yielding to the browser. This takes a few milliseconds. */

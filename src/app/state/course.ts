@@ -1,9 +1,9 @@
 // The runs of the course, and the learner's progress. A lesson has its own worker, so the open lab stays as it is.
 
-import { planOf } from '../../runs/plan.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import type { WorkerClient, WorkerResponse } from '../../worker/client.ts'
-import { createWorkerClient } from '../../worker/client.ts'
+import type { WorkerClient, WorkerResponse } from '../../analysis/workers/client.ts'
+import { createWorkerClient } from '../../analysis/workers/client.ts'
+import { planOf } from '../../base/runs/plan.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { loadPage } from './loadPage.ts'
 import { readStored, writeStored } from './localStorage.ts'
 import type { Run } from './state.ts'

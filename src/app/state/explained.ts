@@ -1,9 +1,9 @@
 // The cell of the answer's table that Why explains.
 
 import { create } from 'zustand'
-import type { EventRef } from '../../results/result.ts'
-import { explainedIn } from '../../results/table.ts'
-import { keyRowOf } from '../../results/view.ts'
+import type { EventRef } from '../../analysis/results/result.ts'
+import { explainedIn } from '../../analysis/results/table.ts'
+import { keyRowOf } from '../../analysis/results/view.ts'
 import { showTab } from './panels.ts'
 import type { Run } from './state.ts'
 import { selectEvent } from './view/view.ts'

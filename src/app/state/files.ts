@@ -1,8 +1,8 @@
 // Scenario files, for scenarios that are too long for a link.
 
-import { toFile } from '../../scenario/file/write.ts'
-import { loadAll } from '../../scenario/labs.ts'
-import { limits } from '../../scenario/limits.ts'
+import { toFile } from '../../base/scenario/file/write.ts'
+import { loadAll } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import { navigateToScenario } from './addressBar.ts'
 import { reportLoadError } from './loadError.ts'
 import { openDialog, usePanels } from './panels.ts'
@@ -17,7 +17,7 @@ const refuse = (what: string, hint: string): void =>
 /** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
   const loaded = await loadAll('lab')
-    .then(() => import('../../export/reopen.ts'))
+    .then(() => import('../../analysis/export/reopen.ts'))
     .catch(reportLoadError)
   if (!loaded) return
   const start = file.slice(0, limits.fileBytes)

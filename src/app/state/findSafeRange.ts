@@ -1,5 +1,5 @@
-import type { Advice } from '../../results/analysis.ts'
-import { variantAlone } from '../../trials/tester.ts'
+import type { Advice } from '../../analysis/results/analysis.ts'
+import { variantAlone } from '../../analysis/trials/tester.ts'
 import { navigateToScenario } from './addressBar.ts'
 import type { Run } from './state.ts'
 

@@ -1,6 +1,6 @@
 // Keeps half-typed and invalid values over a reload. Valid values are in the URL.
 
-import { encode } from '../../scenario/link/link.ts'
+import { encode } from '../../base/scenario/link/link.ts'
 import { readStored, writeStored } from './localStorage.ts'
 import { appState, type Draft, type InvalidInput, setAppState, useAppState } from './state.ts'
 

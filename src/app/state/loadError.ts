@@ -1,4 +1,4 @@
-import { errorMessage } from '../../core/errorMessage.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
 import { setAppState } from './state.ts'
 
 /** Reports that a lazily loaded script failed to load. */

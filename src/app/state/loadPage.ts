@@ -1,6 +1,6 @@
 // Loads what the page needs to show a scenario of a lab.
 
-import { loadPart, NotLoadedError, relatedLabNames } from '../../scenario/labs.ts'
+import { loadPart, NotLoadedError, relatedLabNames } from '../../base/scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 
 /** Rejects if a script cannot be fetched. */
@@ -9,7 +9,7 @@ export async function loadPage(lab: string): Promise<LabPage> {
     loadPart(lab, 'page'),
     ...relatedLabNames(lab).map((name) => loadPart(name, 'lab')),
   ])
-  return page.model.realRuns ? { ...page, evidence: await import('../../results/realRun.ts') } : page
+  return page.model.realRuns ? { ...page, evidence: await import('../../analysis/results/realRun.ts') } : page
 }
 
 /**

@@ -1,11 +1,11 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
-import type { LaneGroup } from '../../core/lanes/lane.ts'
-import { memoize } from '../../core/memoize.ts'
-import { timeOfRow } from '../../core/trace/trace.ts'
-import { chooseCompared, shortResultsOf } from '../../results/measures.ts'
-import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
-import { withWaitLane } from '../../results/waitLane.ts'
+import { chooseCompared, shortResultsOf } from '../../analysis/results/measures.ts'
+import type { Compared, ShortResult, VariantResult } from '../../analysis/results/result.ts'
+import { withWaitLane } from '../../analysis/results/waitLane.ts'
+import type { LaneGroup } from '../../base/core/lanes/lane.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Run } from './state.ts'
 
 /** The result of each variant. */

@@ -1,9 +1,9 @@
 // What the page reads from the HTML file that it runs in. A served page has none of it.
 
-import { APPLICATION_ID, SCENARIO_ID } from '../../export/htmlIds.ts'
-import { fromStored } from '../../scenario/currentWording.ts'
-import { parse } from '../../scenario/parse/parse.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { APPLICATION_ID, SCENARIO_ID } from '../../analysis/export/htmlIds.ts'
+import { fromStored } from '../../base/scenario/currentWording.ts'
+import { parse } from '../../base/scenario/parse/parse.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 export const savedApplication = (): HTMLElement | null => document.getElementById(APPLICATION_ID)
 

@@ -1,15 +1,15 @@
 // The app state. It holds only what cannot be derived. See results.ts and view.ts for derived values.
 
 import { create } from 'zustand'
-import type { Problem } from '../../core/problem.ts'
-import type { Range } from '../../core/range.ts'
-import type { CheckSource } from '../../export/compareCheck.ts'
-import type { Compared, EventRef } from '../../results/result.ts'
-import type { Run as ResultRun } from '../../results/run.ts'
-import type { ExpandedLane, Revealed } from '../../results/shownLanes.ts'
-import type { View } from '../../scenario/declared/view.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import type { VariantOutput } from '../../worker/client.ts'
+import type { CheckSource } from '../../analysis/export/compareCheck.ts'
+import type { Compared, EventRef } from '../../analysis/results/result.ts'
+import type { Run as ResultRun } from '../../analysis/results/run.ts'
+import type { ExpandedLane, Revealed } from '../../analysis/results/shownLanes.ts'
+import type { VariantOutput } from '../../analysis/workers/client.ts'
+import type { Problem } from '../../base/core/problem.ts'
+import type { Range } from '../../base/core/range.ts'
+import type { View } from '../../base/scenario/declared/view.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 
 /** Field text that is not a valid value. It is kept as typed, while the value from before remains in effect. */

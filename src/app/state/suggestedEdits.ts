@@ -1,10 +1,10 @@
 // The edits that an analysis suggests.
 
-import type { Advice, ShownCase } from '../../results/analysis.ts'
-import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
-import { inputOf } from '../../scenario/inputs/inputs.ts'
-import { limits } from '../../scenario/limits.ts'
-import { type Scenario } from '../../scenario/scenario.ts'
+import type { Advice, ShownCase } from '../../analysis/results/analysis.ts'
+import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from './edits.ts'
 import { comparedIn } from './results.ts'
 import { appState, type Run, setAppState } from './state.ts'

@@ -1,8 +1,8 @@
 // Switches between labs. Each lab keeps its last scenario.
 
-import { setUntil } from '../../scenario/edit/edit.ts'
-import { labOf } from '../../scenario/labs.ts'
-import { type Scenario, withWorld } from '../../scenario/scenario.ts'
+import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { navigateToScenario, withLab } from './addressBar.ts'
 import type { ScenarioEdit } from './edits.ts'
 import { reportLoadError } from './loadError.ts'

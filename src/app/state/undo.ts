@@ -1,6 +1,6 @@
 // The undo history. Every change of the scenario starts a run.
 
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'

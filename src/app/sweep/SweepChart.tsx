@@ -1,6 +1,6 @@
 import { type MouseEvent, useLayoutEffect, useRef, useState } from 'react'
-import type { Chart, ChartPoint } from '../../chart/frame.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Chart, ChartPoint } from '../../drawing/chart/frame.ts'
 import { joinShapes } from '../controls/shapes.ts'
 
 /** The pointer finds a point that is at most this many pixels away. */

@@ -1,12 +1,12 @@
-import type { Scenario } from '../../scenario/scenario.ts'
-import { formatPosition } from '../../sweep/axis.ts'
-import { verdictOf } from '../../sweep/points.ts'
-import type { Question } from '../../sweep/question.ts'
-import { scenarioOfRun } from '../../sweep/runs.ts'
-import type { Sweep } from '../../sweep/sweep.ts'
-import type { Row } from '../../sweep/table.ts'
-import { formatCell, lineRowsOf, mapRowsOf, verdictTexts } from '../../sweep/table.ts'
-import { formatRequirement } from '../../trials/requirement.ts'
+import { formatPosition } from '../../analysis/sweep/axis.ts'
+import { verdictOf } from '../../analysis/sweep/points.ts'
+import type { Question } from '../../analysis/sweep/question.ts'
+import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
+import type { Sweep } from '../../analysis/sweep/sweep.ts'
+import type { Row } from '../../analysis/sweep/table.ts'
+import { formatCell, lineRowsOf, mapRowsOf, verdictTexts } from '../../analysis/sweep/table.ts'
+import { formatRequirement } from '../../analysis/trials/requirement.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 type Opener = { readonly onOpen: ((scenario: Scenario) => void) | undefined }
 

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { chartsOf } from '../../chart/charts.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { chartsOf } from '../../drawing/chart/charts.ts'
 import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { reportDrawn } from '../state/run.ts'

@@ -1,5 +1,5 @@
 import { lazy, type RefObject, startTransition, useLayoutEffect, useState } from 'react'
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
+import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { markedRange, showsMinimap } from '../state/view/view.ts'

@@ -1,5 +1,5 @@
-import { innerPageStart, MAX_INNER_LANES } from '../../core/lanes/innerLanes.ts'
-import type { Lane } from '../../core/lanes/lane.ts'
+import { innerPageStart, MAX_INNER_LANES } from '../../base/core/lanes/innerLanes.ts'
+import type { Lane } from '../../base/core/lanes/lane.ts'
 import { useAppState } from '../state/state.ts'
 import { pageInnerLanes, toggleLane } from '../state/view/openLane.ts'
 import './laneOpener.css'

@@ -1,8 +1,8 @@
 // The state that the timeline reads in each frame, without a React render.
 
-import { memoize } from '../../core/memoize.ts'
-import { chainOf } from '../../results/view.ts'
-import type { TimelineViewState, ViewStateSource } from '../../timeline/renderer.ts'
+import { chainOf } from '../../analysis/results/view.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import type { TimelineViewState, ViewStateSource } from '../../drawing/timeline/renderer.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
 import { cursorTime, markedRange, selectedEvent, visibleRange } from '../state/view/view.ts'
 

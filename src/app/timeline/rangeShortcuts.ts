@@ -1,6 +1,6 @@
 // The keys for the marked range.
 
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
+import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import type { ConditionalShortcuts } from '../frame/shortcuts.ts'
 import { appState } from '../state/state.ts'
 import { canZoomIn, markFromCursor, markToCursor, setMarkedRange, zoomIntoMarked } from '../state/view/markedRange.ts'

@@ -1,9 +1,9 @@
 // The lanes of the strip below a cluster: 1 row each, under the name of the variant.
 
-import type { Lane } from '../../core/lanes/lane.ts'
-import { asOneRow } from '../../results/shownLanes.ts'
-import { variantName } from '../../results/variantNames.ts'
-import type { TimelineGroup } from '../../timeline/Timeline.tsx'
+import { asOneRow } from '../../analysis/results/shownLanes.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import type { Lane } from '../../base/core/lanes/lane.ts'
+import type { TimelineGroup } from '../../drawing/timeline/Timeline.tsx'
 import type { Run } from '../state/state.ts'
 
 export const stripGroupsOf = (

@@ -1,11 +1,11 @@
 // The text of a tooltip: the event, its time, and the time since the previous event and the last fault.
 
-import { memoize } from '../../core/memoize.ts'
-import { formatNumber } from '../../core/text/number.ts'
-import { FAULT } from '../../core/trace/eventKinds.ts'
-import { rowsOfKind, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { formatExactInstant, isStepBased } from '../../results/instantText.ts'
-import type { TooltipContent } from '../../timeline/overlay/overlay.ts'
+import { formatExactInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { FAULT } from '../../base/core/trace/eventKinds.ts'
+import { rowsOfKind, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import type { TooltipContent } from '../../drawing/timeline/overlay/overlay.ts'
 import { appState, type Run } from '../state/state.ts'
 import { lastEvent } from '../state/view/view.ts'
 

@@ -1,7 +1,7 @@
 // Zoom, pan, fit and center actions for buttons and shortcuts. They use the timeline's axis, so they respect its folds.
 
-import { pan, panToCenter, zoomAt } from '../../timeline/axis/view.ts'
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
+import { pan, panToCenter, zoomAt } from '../../drawing/timeline/axis/view.ts'
+import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import { appState } from '../state/state.ts'
 import { cursorTime, setVisibleRange } from '../state/view/view.ts'
 

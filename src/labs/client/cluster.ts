@@ -1,5 +1,14 @@
 // The cluster of a client: its application, its brokers, and its connection to each.
 
+import type { SequenceMessage } from '../../analysis/results/sequence.ts'
+import type { Lane, Mark, Tone } from '../../base/core/lanes/lane.ts'
+import { tones } from '../../base/core/lanes/lane.ts'
+import type { LastRow } from '../../base/core/trace/lastRows.ts'
+import { indexLastRows } from '../../base/core/trace/lastRows.ts'
+import { causeOf, fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { isReadyState } from '../../base/core/trace/words.ts'
+import { faultLabel } from '../../base/scenario/faultFields.ts'
+import { switchValue } from '../../base/scenario/switches.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -9,22 +18,13 @@ import type {
   Diagram,
   MachineState,
   NodeState,
-} from '../../cluster/cluster.ts'
-import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../cluster/faults.ts'
-import type { Lane, Mark, Tone } from '../../core/lanes/lane.ts'
-import { tones } from '../../core/lanes/lane.ts'
-import type { LastRow } from '../../core/trace/lastRows.ts'
-import { indexLastRows } from '../../core/trace/lastRows.ts'
-import { causeOf, fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import { isReadyState } from '../../core/trace/words.ts'
+} from '../../drawing/cluster/cluster.ts'
+import type { Offer } from '../../drawing/cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../drawing/cluster/faults.ts'
 import { armedTimersInVariant } from '../../models/client/explain/timers.ts'
 import { faultTargetOf } from '../../models/client/faults.ts'
 import * as kind from '../../models/client/trace/events.ts'
 import { APPENDED } from '../../models/client/trace/producerEvents.ts'
-import type { SequenceMessage } from '../../results/sequence.ts'
-import { faultLabel } from '../../scenario/faultFields.ts'
-import { switchValue } from '../../scenario/switches.ts'
 
 const CLIENT = 'client'
 /** In ms. A poll timeout is listed only if it is this long, and can delay the check of an earlier timer. */

@@ -1,11 +1,11 @@
 // The worker's entry point for simulating a client and building the lanes of its runs.
 
-import { seededRandomSource } from '../../core/engine/randomSource.ts'
-import { instant } from '../../core/time.ts'
-import type { Trace } from '../../core/trace/trace.ts'
+import { seededRandomSource } from '../../base/core/engine/randomSource.ts'
+import { instant } from '../../base/core/time.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { ClientInput, ClientWorld } from '../../models/client/compile/world.ts'
 import { simulate } from '../../models/client/simulation/simulation.ts'
-import type { LabEngine } from '../../runs/labEngine.ts'
 import type { Network } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'

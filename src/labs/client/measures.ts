@@ -1,6 +1,6 @@
 // What can be measured in the runs of a client. results/readings.ts and requests/headline/readings.ts read it.
 
-import type { Measure, Measures } from '../../core/measure.ts'
+import type { Measure, Measures } from '../../base/core/measure.ts'
 
 const time = (label: string, column: string, place?: number): Measure => ({
   label,

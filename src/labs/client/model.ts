@@ -1,6 +1,7 @@
 // Prepares the runs of the `client` lab and puts them into words.
 
-import { ruleOf } from '../../core/trace/trace.ts'
+import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
+import { ruleOf } from '../../base/core/trace/trace.ts'
 import { compileConnections } from '../../models/client/compile/compile.ts'
 import { causeChainOf } from '../../models/client/explain/causes.ts'
 import { decidingSettingOf } from '../../models/client/explain/decidingSetting.ts'
@@ -10,7 +11,6 @@ import { snapText } from '../../models/client/explain/snapText.ts'
 import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
-import type { LabEvents, LabModel } from '../../results/labModel.ts'
 import { remedies } from './remedies.ts'
 import { analyzeRun } from './results/analysis.ts'
 import { connectionResult } from './results/connections.ts'

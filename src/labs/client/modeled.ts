@@ -1,8 +1,8 @@
 // Describes how each user input is modeled and what the model leaves out, for the page "What is modeled". The types
 // require an entry for every sysctl and fault.
 
-import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
-import type { ModeledFact } from '../../results/modeled.ts'
+import type { ModeledFact } from '../../analysis/results/modeled.ts'
+import type { Sysctl } from '../../base/kafka/kernel/sysctls.ts'
 
 /** How the client's simulated kernel uses each sysctl or socket option. */
 export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {

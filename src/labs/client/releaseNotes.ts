@@ -1,6 +1,6 @@
 // What changed in each release.
 
-import type { ClientReleaseId } from '../../kafka/releases.ts'
+import type { ClientReleaseId } from '../../base/kafka/releases.ts'
 
 /** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in ClientReleaseId]: string } = {

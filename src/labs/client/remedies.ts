@@ -1,10 +1,10 @@
 // What an operator can set in the Connections and Requests labs.
 
+import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../analysis/results/remedy.ts'
+import { DEFAULT_IDLE_LIMIT } from '../../base/scenario/faults.ts'
+import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
-import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../results/remedy.ts'
-import { DEFAULT_IDLE_LIMIT } from '../../scenario/faults.ts'
-import { inputsOf } from '../../scenario/inputs/inputs.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const ofCalls = inputsOf(scenario).filter(({ id }) => /^call\.(\d+\.)?timeout$/.test(id))

@@ -1,7 +1,7 @@
 // The things to try of the presets about connections.
 
-import { all, changeFault, release, seed, set, type ThingsToTry, untilKnown } from '../../learn/thingToTry.ts'
-import { addFault } from '../../scenario/edit/edit.ts'
+import { all, changeFault, release, seed, set, type ThingsToTry, untilKnown } from '../../analysis/learn/thingToTry.ts'
+import { addFault } from '../../base/scenario/edit/edit.ts'
 import { SETUP } from './presets/world.ts'
 
 export const thingsToTry: ThingsToTry = {

@@ -1,13 +1,19 @@
 // The cluster of a failover: the producer, the controller, and the brokers with the ends of their logs.
 
-import type { ClusterBuilder, ClusterLink, ClusterNode, ClusterSource, NodeState } from '../../cluster/cluster.ts'
-import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../cluster/faults.ts'
-import { countUpTo } from '../../core/binarySearch.ts'
-import { formatCount } from '../../core/text/grammar.ts'
-import { indexLastRows, type LastRow } from '../../core/trace/lastRows.ts'
-import { fieldOf, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../core/trace/trace.ts'
+import type { ArmedTimer } from '../../analysis/results/result.ts'
+import { countUpTo } from '../../base/core/binarySearch.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
+import { fieldOf, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import type {
+  ClusterBuilder,
+  ClusterLink,
+  ClusterNode,
+  ClusterSource,
+  NodeState,
+} from '../../drawing/cluster/cluster.ts'
+import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
-import type { ArmedTimer } from '../../results/result.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { indexLogs, tailOf } from './results/logs.ts'

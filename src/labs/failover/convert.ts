@@ -1,12 +1,12 @@
 // Converts the scenario of a producer without a cluster into a failover.
 
+import { removeFault } from '../../base/scenario/edit/edit.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { parse } from '../../base/scenario/parse/parse.ts'
+import type { Scenario, Variant, World } from '../../base/scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import type { ProduceWorkload } from '../../models/client/scenario/types.ts'
-import { removeFault } from '../../scenario/edit/edit.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { limits } from '../../scenario/limits.ts'
-import { parse } from '../../scenario/parse/parse.ts'
-import { type Scenario, type Variant, type World } from '../../scenario/scenario.ts'
-import { isFaultEnabledIn } from '../../scenario/variantWorld.ts'
 import { failoverFaults, isClusterFault } from './faults.ts'
 import { defaultFailover, type Failover, failoverFields } from './scenario/types.ts'
 

@@ -1,6 +1,6 @@
 // The worker's entry point: simulates a failover, measures a run and builds its lanes.
 
-import type { LabEngine } from '../../runs/labEngine.ts'
+import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { failoverLanes, initialViewOf } from './lanes.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'

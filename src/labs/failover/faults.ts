@@ -1,8 +1,8 @@
 // The faults of a broker, and those of the producer's connections to it.
 
+import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
+import { restartWording } from '../../base/scenario/faultKind.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
-import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
-import { restartWording } from '../../scenario/faultKind.ts'
 
 const clusterFaults = {
   kill: {

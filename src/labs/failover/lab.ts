@@ -1,9 +1,9 @@
 // The `failover` lab: how long writes stop when a broker fails, and what is lost.
 
-import { clusterReleases } from '../../kafka/releases.ts'
+import { clusterReleases } from '../../base/kafka/releases.ts'
+import { brokerList } from '../../base/scenario/declared/nodes.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
-import { brokerList } from '../../scenario/declared/nodes.ts'
-import type { Lab } from '../../scenario/lab.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { failoverFaults } from './faults.ts'

@@ -1,11 +1,11 @@
 // Builds the lanes of a failover: the writes, the leader, the records and the brokers.
 
-import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
-import type { Lane, LaneGroup } from '../../core/lanes/lane.ts'
-import { formatDuration } from '../../core/text/duration.ts'
-import { capitalize, formatCount } from '../../core/text/grammar.ts'
-import { timeOfRow, wordAt } from '../../core/trace/trace.ts'
-import type { InitialView } from '../../runs/labEngine.ts'
+import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
+import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import type { InitialView } from '../../base/runs/labEngine.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { expiredRequestsOf } from './results/failoverRun.ts'

@@ -1,6 +1,6 @@
 // What can be measured in a failover. results/readings.ts reads it.
 
-import type { Measures } from '../../core/measure.ts'
+import type { Measures } from '../../base/core/measure.ts'
 
 export const failoverMeasures = {
   lost: { label: 'Acknowledged records that are lost', column: 'Lost', place: 3, unit: 'count', better: 'less' },

@@ -1,9 +1,9 @@
 // Prepares the runs of the `failover` lab and puts them into words.
 
-import type { Trace } from '../../core/trace/trace.ts'
-import type { LabModel } from '../../results/labModel.ts'
-import { lasting } from '../../results/remedy.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { LabModel } from '../../analysis/results/labModel.ts'
+import { lasting } from '../../analysis/results/remedy.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { events } from './explain/events.ts'
 import { realRuns } from './realRuns.ts'
 import { remedies } from './remedies.ts'

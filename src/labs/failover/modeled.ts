@@ -1,6 +1,6 @@
 // The texts that tell the user what the failover model covers and what it leaves out.
 
-import type { ModeledFact } from '../../results/modeled.ts'
+import type { ModeledFact } from '../../analysis/results/modeled.ts'
 
 export const modeledFailover: readonly ModeledFact[] = [
   {

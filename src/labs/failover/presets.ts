@@ -1,10 +1,10 @@
 // The preset scenarios of the failover lab.
 
-import type { Value } from '../../kafka/settings/types.ts'
-import { defaultBrokerNode } from '../../scenario/declared/nodes.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { type Preset, preset, WHICH_VALUE, withRevisions } from '../../scenario/preset.ts'
-import { noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { defaultBrokerNode } from '../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { type Preset, preset, WHICH_VALUE, withRevisions } from '../../base/scenario/preset.ts'
+import { noClientDefaults, type Variant, type World } from '../../base/scenario/scenario.ts'
 import type { ClusterFaultKind } from './faults.ts'
 import { keys } from './scenario/settingKeys.ts'
 import { defaultFailover, type Failover } from './scenario/types.ts'

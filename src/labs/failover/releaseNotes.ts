@@ -1,6 +1,6 @@
 // What changed for a failover in each release.
 
-import { clusterReleases, notesOf } from '../../kafka/releases.ts'
+import { clusterReleases, notesOf } from '../../base/kafka/releases.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
   '2.5': 'Brokers have ZooKeeper sessions of 18 s (KIP-537). The producer’s default is acks=1.',

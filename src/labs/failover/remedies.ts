@@ -1,8 +1,8 @@
 // What an operator can set for a failover.
 
+import { atLeast, atMost, lasting, longer, type Present, type Remedy, shorter } from '../../analysis/results/remedy.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
-import { atLeast, atMost, lasting, longer, type Present, type Remedy, shorter } from '../../results/remedy.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
 import { modeOf } from './behavior/releases.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
 

@@ -1,6 +1,6 @@
 // The things to try of the presets about broker failover.
 
-import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../learn/thingToTry.ts'
+import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../analysis/learn/thingToTry.ts'
 import { keys } from './scenario/settingKeys.ts'
 
 const REQUEST = 'request.timeout.ms'

@@ -1,5 +1,11 @@
 // The cluster of a consumer group: its coordinator, and its consumers with the partitions that they read.
 
+import type { SequenceMessage } from '../../analysis/results/sequence.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import type { LastRow } from '../../base/core/trace/lastRows.ts'
+import { indexLastRows } from '../../base/core/trace/lastRows.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, rowsOfKind, subjectOf, wordAt } from '../../base/core/trace/trace.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -9,15 +15,9 @@ import type {
   Diagram,
   MachineState,
   NodeState,
-} from '../../cluster/cluster.ts'
-import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault, linkOffers } from '../../cluster/faults.ts'
-import { formatCount } from '../../core/text/grammar.ts'
-import type { LastRow } from '../../core/trace/lastRows.ts'
-import { indexLastRows } from '../../core/trace/lastRows.ts'
-import type { Trace } from '../../core/trace/trace.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, rowsOfKind, subjectOf, wordAt } from '../../core/trace/trace.ts'
-import type { SequenceMessage } from '../../results/sequence.ts'
+} from '../../drawing/cluster/cluster.ts'
+import type { Offer } from '../../drawing/cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers } from '../../drawing/cluster/faults.ts'
 import { timersAt } from './explain/timers.ts'
 import { activityStyles } from './lanes/consumer.ts'
 import { involvedConsumers } from './lanes/group.ts'

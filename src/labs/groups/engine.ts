@@ -1,6 +1,6 @@
 // The worker's entry point: simulates a consumer group, measures a run and builds its lanes.
 
-import type { LabEngine } from '../../runs/labEngine.ts'
+import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { groupLanes } from './lanes/group.ts'
 import { measureGroup } from './results/groupRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'

@@ -1,8 +1,8 @@
 // The faults of a group's consumers and of its coordinator.
 
-import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
-import { formatExtraLatency, restartWording } from '../../scenario/faultKind.ts'
-import { linkFields } from '../../scenario/faults.ts'
+import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
+import { formatExtraLatency, restartWording } from '../../base/scenario/faultKind.ts'
+import { linkFields } from '../../base/scenario/faults.ts'
 
 const kinds = {
   crash: {

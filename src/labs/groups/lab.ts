@@ -1,9 +1,9 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
-import { numberedNodes } from '../../scenario/declared/nodes.ts'
-import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
-import type { Lab } from '../../scenario/lab.ts'
-import { withRevisions } from '../../scenario/preset.ts'
+import { numberedNodes } from '../../base/scenario/declared/nodes.ts'
+import { workloadInputs } from '../../base/scenario/inputs/fieldInputs.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
+import { withRevisions } from '../../base/scenario/preset.ts'
 import { behaviorOf, groupReleases, newestRelease } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { groupFaults } from './faults.ts'

@@ -1,6 +1,6 @@
 // What can be measured in a run of a consumer group. results/readings.ts reads it.
 
-import type { Measures } from '../../core/measure.ts'
+import type { Measures } from '../../base/core/measure.ts'
 
 export const groupMeasures = {
   lagGrowth: { label: 'Growth of the lag per minute', column: 'Lag per minute', unit: 'count', better: 'less' },

@@ -1,7 +1,7 @@
 // Prepares the runs of the `groups` lab and puts them into words.
 
-import { buildLanes } from '../../core/lanes/laneBuilder.ts'
-import type { LabModel } from '../../results/labModel.ts'
+import type { LabModel } from '../../analysis/results/labModel.ts'
+import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { describeMissingMargin } from './advice/batches.ts'
 import { faultRemarks } from './advice/faultRemarks.ts'
 import { settingMarks } from './advice/marks.ts'

@@ -1,9 +1,9 @@
 // The preset scenarios of the consumer groups lab.
 
-import type { Value } from '../../kafka/settings/types.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { type Preset, preset, type Revisions, WHICH_VALUE } from '../../scenario/preset.ts'
-import type { Variant } from '../../scenario/scenario.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { type Preset, preset, type Revisions, WHICH_VALUE } from '../../base/scenario/preset.ts'
+import type { Variant } from '../../base/scenario/scenario.ts'
 import type { GroupFaultKind } from './faults.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { settingKeys as keys } from './scenario/settingKeys.ts'

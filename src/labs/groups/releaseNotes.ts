@@ -1,6 +1,6 @@
 // What changed for consumer groups in each release.
 
-import { type ClientReleaseId, notesOf } from '../../kafka/releases.ts'
+import { type ClientReleaseId, notesOf } from '../../base/kafka/releases.ts'
 import { groupReleases } from './behavior/releases.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {

@@ -1,6 +1,6 @@
 // The things to try of the presets about consumer groups.
 
-import { all, changeFault, set, type ThingsToTry, untilKnown } from '../../learn/thingToTry.ts'
+import { all, changeFault, set, type ThingsToTry, untilKnown } from '../../analysis/learn/thingToTry.ts'
 import { settingKeys as keys } from './scenario/settingKeys.ts'
 
 export const thingsToTry: ThingsToTry = {

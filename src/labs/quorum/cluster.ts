@@ -1,5 +1,11 @@
 // The cluster of a quorum: its nodes in a ring, with a link between each 2 of them.
 
+import type { SequenceMessage } from '../../analysis/results/sequence.ts'
+import { NONE } from '../../base/core/trace/eventKinds.ts'
+import type { LastRow } from '../../base/core/trace/lastRows.ts'
+import { indexLastRows } from '../../base/core/trace/lastRows.ts'
+import { fieldOf, kindOf, wordAt } from '../../base/core/trace/trace.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -9,15 +15,9 @@ import type {
   Diagram,
   MachineState,
   NodeState,
-} from '../../cluster/cluster.ts'
-import type { Offer } from '../../cluster/faults.ts'
-import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../cluster/faults.ts'
-import { NONE } from '../../core/trace/eventKinds.ts'
-import type { LastRow } from '../../core/trace/lastRows.ts'
-import { indexLastRows } from '../../core/trace/lastRows.ts'
-import { fieldOf, kindOf, wordAt } from '../../core/trace/trace.ts'
-import type { SequenceMessage } from '../../results/sequence.ts'
-import type { Fault } from '../../scenario/faults.ts'
+} from '../../drawing/cluster/cluster.ts'
+import type { Offer } from '../../drawing/cluster/faults.ts'
+import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../drawing/cluster/faults.ts'
 import type { QuorumBehavior } from './behavior/behavior.ts'
 import { quorumTimersAt } from './explain/timers.ts'
 import { roleTones } from './lanes/node.ts'

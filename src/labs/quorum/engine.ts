@@ -1,9 +1,9 @@
 // The worker's entry point: simulates a quorum, measures a run and builds its lanes.
 
-import { seededRandomSource } from '../../core/engine/randomSource.ts'
-import { instant } from '../../core/time.ts'
-import type { Trace } from '../../core/trace/trace.ts'
-import type { LabEngine } from '../../runs/labEngine.ts'
+import { seededRandomSource } from '../../base/core/engine/randomSource.ts'
+import { instant } from '../../base/core/time.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { quorumLanes } from './lanes/quorum.ts'
 import { analyzeRun } from './results/analysis.ts'
 import { progressOf, readingsOf } from './results/readings.ts'

@@ -1,14 +1,14 @@
 // The faults of a quorum's nodes and links.
 
-import { formatDuration } from '../../core/text/duration.ts'
-import { formatOrdinal } from '../../core/text/grammar.ts'
-import type { FaultKindRecord, FaultKinds } from '../../scenario/faultKind.ts'
-import { formatExtraLatency } from '../../scenario/faultKind.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
-import type { Field, FieldValues, ValuesOf } from '../../scenario/fields/field.ts'
-import { refuse } from '../../scenario/fields/field.ts'
-import { choice, duration } from '../../scenario/fields/scalars.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { formatOrdinal } from '../../base/core/text/grammar.ts'
+import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
+import { formatExtraLatency } from '../../base/scenario/faultKind.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { linkFields, lostMessageField, messageLabel } from '../../base/scenario/faults.ts'
+import type { Field, FieldValues, ValuesOf } from '../../base/scenario/fields/field.ts'
+import { refuse } from '../../base/scenario/fields/field.ts'
+import { choice, duration } from '../../base/scenario/fields/scalars.ts'
 import { messageKinds } from './scenario/world.ts'
 
 const isRequest = ({ message }: FieldValues): boolean => !String(message).endsWith(' answer')
@@ -39,7 +39,7 @@ const ownFields = {
   }),
 }
 
-declare module '../../scenario/faults.ts' {
+declare module '../../base/scenario/faults.ts' {
   interface FaultValues extends ValuesOf<typeof ownFields> {}
 }
 

@@ -1,8 +1,8 @@
 // The `quorum` lab: leader election in a KRaft quorum.
 
-import { controllerReleases, type Release } from '../../kafka/releases.ts'
-import type { Lab } from '../../scenario/lab.ts'
-import { withRevisions } from '../../scenario/preset.ts'
+import { controllerReleases, type Release } from '../../base/kafka/releases.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
+import { withRevisions } from '../../base/scenario/preset.ts'
 import { behaviorOf } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { quorumFaults } from './faults.ts'

@@ -1,6 +1,6 @@
 // What can be measured in a run of a quorum. results/readings.ts reads it.
 
-import type { Measures } from '../../core/measure.ts'
+import type { Measures } from '../../base/core/measure.ts'
 
 export const quorumMeasures = {
   elections: { label: 'Elections', column: 'Elections', place: 2, unit: 'count', better: 'less' },

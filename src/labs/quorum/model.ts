@@ -1,10 +1,10 @@
 // Prepares the runs of the `quorum` lab and puts them into words.
 
-import { FAULT } from '../../core/trace/eventKinds.ts'
-import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import type { LabEvents, LabModel } from '../../results/labModel.ts'
-import { notableRows } from '../../results/notableEvents.ts'
+import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
+import { notableRows } from '../../analysis/results/notableEvents.ts'
+import { FAULT } from '../../base/core/trace/eventKinds.ts'
+import { rules } from '../../base/core/trace/rules.ts'
+import { kindOf, restFieldsOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
 import { fullText, sentence } from './explain/sentences.ts'

@@ -1,6 +1,6 @@
 // What changed in each release, and why some releases are not supported.
 
-import type { ControllerReleaseId } from '../../kafka/releases.ts'
+import type { ControllerReleaseId } from '../../base/kafka/releases.ts'
 
 /** The changes since the previous release in the list. */
 export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {

@@ -1,7 +1,7 @@
 // What an operator can set for a quorum. The formula for a lost Fetch gives some of the values.
 
-import { atMost, lasting, longer, type Present, type Remedy, shorter } from '../../results/remedy.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { atMost, lasting, longer, type Present, type Remedy, shorter } from '../../analysis/results/remedy.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
 

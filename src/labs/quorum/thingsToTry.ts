@@ -1,8 +1,17 @@
 // The things to try of the presets about the KRaft quorum.
 
-import { all, behavior, changeFault, release, seed, set, type ThingsToTry, untilKnown } from '../../learn/thingToTry.ts'
-import { addFault, setVariantFault } from '../../scenario/edit/edit.ts'
-import { setFaultInAllVariants } from '../../scenario/edit/variantOverrides.ts'
+import {
+  all,
+  behavior,
+  changeFault,
+  release,
+  seed,
+  set,
+  type ThingsToTry,
+  untilKnown,
+} from '../../analysis/learn/thingToTry.ts'
+import { addFault, setVariantFault } from '../../base/scenario/edit/edit.ts'
+import { setFaultInAllVariants } from '../../base/scenario/edit/variantOverrides.ts'
 import { FETCH, REQUEST } from './scenario/settingKeys.ts'
 
 export const thingsToTry: ThingsToTry = {

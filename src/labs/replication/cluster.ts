@@ -1,5 +1,7 @@
 // The cluster of a partition: the producer, the controller, and 3 replicas with their logs.
 
+import type { Tone } from '../../base/core/lanes/lane.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import type {
   Action,
   ClusterBuilder,
@@ -7,9 +9,7 @@ import type {
   ClusterMessage,
   ClusterNode,
   NodeState,
-} from '../../cluster/cluster.ts'
-import type { Tone } from '../../core/lanes/lane.ts'
-import { limits } from '../../scenario/limits.ts'
+} from '../../drawing/cluster/cluster.ts'
 import { outcomesAt } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { scheduleOf, setReplication } from './scenario/edit.ts'

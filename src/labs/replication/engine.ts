@@ -1,6 +1,6 @@
 // The part of the replication lab that runs in a worker: the simulation, its measures and its lanes.
 
-import type { LabEngine } from '../../runs/labEngine.ts'
+import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { readingsOf } from './headline/readings.ts'
 import { partitionLanes } from './lanes.ts'
 import type { PartitionInput } from './scenario/world.ts'

@@ -4,7 +4,7 @@ import type { PromiseInput, PromiseResult } from './promises/promise.ts'
 import { checkPromise } from './promises/promise.ts'
 import type { CheckProgress } from './promises/search.ts'
 
-declare module '../../worker/jobs.ts' {
+declare module '../../analysis/workers/jobs.ts' {
   interface LabJobs {
     readonly replication: { input: PromiseInput; progress: CheckProgress; result: PromiseResult }
   }

@@ -1,10 +1,10 @@
 // The `replication` lab shows step by step what an acknowledgment guarantees. It has no faults: failures are steps.
 
-import { partitionReleases, type Release } from '../../kafka/releases.ts'
-import { workloadInputs } from '../../scenario/inputs/fieldInputs.ts'
-import type { Lab } from '../../scenario/lab.ts'
-import { withRevisions } from '../../scenario/preset.ts'
-import { noClientDefaults } from '../../scenario/scenario.ts'
+import { partitionReleases, type Release } from '../../base/kafka/releases.ts'
+import { workloadInputs } from '../../base/scenario/inputs/fieldInputs.ts'
+import type { Lab } from '../../base/scenario/lab.ts'
+import { withRevisions } from '../../base/scenario/preset.ts'
+import { noClientDefaults } from '../../base/scenario/scenario.ts'
 import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
 import { partitionMeasures } from './measures.ts'

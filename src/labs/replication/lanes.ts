@@ -2,13 +2,13 @@
 // controller's decisions, and one lane per replica. The time axis counts steps. Only the state at the end of each step
 // is shown.
 
-import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
-import type { Lane, LaneGroup, Tone } from '../../core/lanes/lane.ts'
-import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../core/lanes/laneBuilder.ts'
-import { letterOf } from '../../core/text/letter.ts'
-import { FOREVER } from '../../core/time.ts'
-import { NONE } from '../../core/trace/eventKinds.ts'
-import { fieldOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
+import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import type { Lane, LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../base/core/lanes/laneBuilder.ts'
+import { letterOf } from '../../base/core/text/letter.ts'
+import { FOREVER } from '../../base/core/time.ts'
+import { NONE } from '../../base/core/trace/eventKinds.ts'
+import { fieldOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../base/core/trace/trace.ts'
 import { isUncleanElection } from './results/history.ts'
 import { STEP_MS } from './scenario/world.ts'
 import { BROKERS } from './simulation/brokerSet.ts'

@@ -1,6 +1,6 @@
 // What can be measured in a run of a partition. headline/readings.ts reads it.
 
-import type { Measure, Measures } from '../../core/measure.ts'
+import type { Measure, Measures } from '../../base/core/measure.ts'
 
 const count = (label: string, column: string, place?: number): Measure => ({
   label,

@@ -1,10 +1,10 @@
 // Prepares the runs of the `replication` lab and puts them into words.
 
-import { RUN } from '../../core/trace/eventKinds.ts'
-import { kindOf, subjectAt, timeOfRow } from '../../core/trace/trace.ts'
-import type { LabEvents, LabModel } from '../../results/labModel.ts'
-import { withSetting } from '../../results/result.ts'
-import { settingValue } from '../../results/settingValue.ts'
+import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
+import { withSetting } from '../../analysis/results/result.ts'
+import { settingValue } from '../../analysis/results/settingValue.ts'
+import { RUN } from '../../base/core/trace/eventKinds.ts'
+import { kindOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'

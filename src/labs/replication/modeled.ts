@@ -1,6 +1,6 @@
 // What the replication model covers and leaves out, as shown on the page "What is modeled".
 
-import type { ModeledFact } from '../../results/modeled.ts'
+import type { ModeledFact } from '../../analysis/results/modeled.ts'
 
 /** One entry per topic. */
 export const modeledPartition: readonly ModeledFact[] = [

@@ -2,10 +2,10 @@
 // These names refer to the runs in realBrokers/recorded.ts. The schedules were run on real brokers. Some have a few
 // extra steps at the end to show more.
 
-import type { Config } from '../../kafka/settings/types.ts'
-import type { Preset, Revisions } from '../../scenario/preset.ts'
-import { preset, WHICH_VALUE } from '../../scenario/preset.ts'
-import { noClientDefaults, type Scenario, type Variant } from '../../scenario/scenario.ts'
+import type { Config } from '../../base/kafka/settings/types.ts'
+import type { Preset, Revisions } from '../../base/scenario/preset.ts'
+import { preset, WHICH_VALUE } from '../../base/scenario/preset.ts'
+import { noClientDefaults, type Scenario, type Variant } from '../../base/scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
 import type { Replication } from './scenario/types.ts'

@@ -1,6 +1,6 @@
 // What changed in each release, and why some releases are not offered.
 
-import type { PartitionReleaseId } from '../../kafka/releases.ts'
+import type { PartitionReleaseId } from '../../base/kafka/releases.ts'
 
 /** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {

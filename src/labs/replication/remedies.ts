@@ -1,9 +1,9 @@
 // What an operator can set for a partition with 3 replicas.
 
-import type { Present, Remedy } from '../../results/remedy.ts'
-import { atLeast } from '../../results/remedy.ts'
-import { labOf } from '../../scenario/labs.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import type { Present, Remedy } from '../../analysis/results/remedy.ts'
+import { atLeast } from '../../analysis/results/remedy.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 const MIN_ISR = 'min.insync.replicas'
 

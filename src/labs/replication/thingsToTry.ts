@@ -1,6 +1,6 @@
 // The things to try of the presets about replication.
 
-import { behavior, type Edit, set, type ThingsToTry } from '../../learn/thingToTry.ts'
+import { behavior, type Edit, set, type ThingsToTry } from '../../analysis/learn/thingToTry.ts'
 import { setReplication } from './scenario/edit.ts'
 
 const UNCLEAN = 'unclean.leader.election.enable'

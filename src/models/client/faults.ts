@@ -1,14 +1,14 @@
 // The faults of a client's broker.
 
-import { formatDuration } from '../../core/text/duration.ts'
-import type { FaultKindRecord, FaultWording } from '../../scenario/faultKind.ts'
-import { formatExtraLatency } from '../../scenario/faultKind.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { DEFAULT_IDLE_LIMIT, linkFields, lostMessageField, messageLabel } from '../../scenario/faults.ts'
-import type { ValuesOf } from '../../scenario/fields/field.ts'
-import { refuse } from '../../scenario/fields/field.ts'
-import { choice, count, duration, flag, withDashes } from '../../scenario/fields/scalars.ts'
-import { limits } from '../../scenario/limits.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import type { FaultKindRecord, FaultWording } from '../../base/scenario/faultKind.ts'
+import { formatExtraLatency } from '../../base/scenario/faultKind.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { DEFAULT_IDLE_LIMIT, linkFields, lostMessageField, messageLabel } from '../../base/scenario/faults.ts'
+import type { ValuesOf } from '../../base/scenario/fields/field.ts'
+import { refuse } from '../../base/scenario/fields/field.ts'
+import { choice, count, duration, flag, withDashes } from '../../base/scenario/fields/scalars.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import type { TcpMessage } from './scenario/types.ts'
 import { losableMessages } from './scenario/types.ts'
 
@@ -83,7 +83,7 @@ const ownFields = {
   }),
 }
 
-declare module '../../scenario/faults.ts' {
+declare module '../../base/scenario/faults.ts' {
   interface FaultValues extends ValuesOf<typeof ownFields> {}
 }
 

@@ -1,9 +1,17 @@
 // What an operator can set in a client. A measure that a lab does not have is ignored.
 
-import { INT_MAX } from '../../kafka/settings/settings.ts'
-import { atLeast, atMost, longer, type Present, type Remedy, shorter, type Values } from '../../results/remedy.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import { faultsOf } from '../../trials/faults.ts'
+import {
+  atLeast,
+  atMost,
+  longer,
+  type Present,
+  type Remedy,
+  shorter,
+  type Values,
+} from '../../analysis/results/remedy.ts'
+import { faultsOf } from '../../analysis/trials/faults.ts'
+import { INT_MAX } from '../../base/kafka/settings/settings.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'

@@ -12,7 +12,6 @@ import { runCurrentScenario } from '../../../src/app/state/run.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
-import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import {
   removeFault,
   setKafkaRelease,
@@ -20,8 +19,9 @@ import {
   setVariantName,
   setWorld,
   updateFault,
-} from '../../../src/scenario/edit/edit.ts'
-import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/scenario/findPreset.ts'
+} from '../../../src/base/scenario/edit/edit.ts'
+import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/base/scenario/findPreset.ts'
+import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import { loadForms } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'

@@ -5,8 +5,8 @@ import { VariantForms } from '../../../src/app/scenario/form/VariantForms.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
-import { removeFault } from '../../../src/scenario/edit/edit.ts'
-import { setSwitch } from '../../../src/scenario/switches.ts'
+import { removeFault } from '../../../src/base/scenario/edit/edit.ts'
+import { setSwitch } from '../../../src/base/scenario/switches.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 beforeEach(async () => {

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { snapTargetsOf } from '../../../src/app/timeline/tools/faultSnaps.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 const { scenario } = defaultPreset

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest'
 import { playheadFraction } from '../../../src/app/timeline/cursor/followPlayhead.ts'
-import { axisLayoutOf, axisOf } from '../../../src/timeline/axis/axis.ts'
+import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
 
 /** 1 pixel is 1 ms. */
 const axis = axisOf(axisLayoutOf([], 10_000), { from: 1000, to: 2000 }, 1000)

@@ -9,7 +9,7 @@ import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView
 import { setVisibleRange } from '../../../src/app/state/view/view.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
 import LaneOpener from '../../../src/app/timeline/LaneOpener.tsx'
-import type { Lane } from '../../../src/core/lanes/lane.ts'
+import type { Lane } from '../../../src/base/core/lanes/lane.ts'
 import { producerScenario, send } from '../../support/client/producer.ts'
 import { openLab, shown } from '../../support/page.ts'
 

@@ -15,11 +15,11 @@ import { followPlayhead } from '../../../src/app/timeline/cursor/followPlayhead.
 import { rangeShortcuts } from '../../../src/app/timeline/rangeShortcuts.ts'
 import TimelineTools from '../../../src/app/timeline/tools/TimelineTools.tsx'
 import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
-import { setUntil } from '../../../src/scenario/edit/edit.ts'
-import { axisLayoutOf, axisOf } from '../../../src/timeline/axis/axis.ts'
-import { layoutOf } from '../../../src/timeline/layout.ts'
-import type { Layer, LayerHost } from '../../../src/timeline/overlay/layer.ts'
-import type { TimelineHandle } from '../../../src/timeline/Timeline.tsx'
+import { setUntil } from '../../../src/base/scenario/edit/edit.ts'
+import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
+import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
+import type { Layer, LayerHost } from '../../../src/drawing/timeline/overlay/layer.ts'
+import type { TimelineHandle } from '../../../src/drawing/timeline/Timeline.tsx'
 import { openLab, shown } from '../../support/page.ts'
 
 let endKeys: () => void

@@ -6,10 +6,10 @@ import { explainCell } from '../../../src/app/state/explained.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { stepBy } from '../../../src/app/timeline/cursor/stepping.ts'
-import { isQuiet } from '../../../src/core/trace/eventKinds.ts'
-import { kindOf, subjectOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { isQuiet } from '../../../src/base/core/trace/eventKinds.ts'
+import { kindOf, subjectOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
 import { CHOSEN, POLL } from '../../../src/models/client/trace/events.ts'
-import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { openLab, shown } from '../../support/page.ts'
 
 beforeEach(() => {

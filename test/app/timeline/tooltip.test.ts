@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { tooltipOf } from '../../../src/app/timeline/tooltip.ts'
-import { FAULT } from '../../../src/core/trace/eventKinds.ts'
-import { rowsOfKind } from '../../../src/core/trace/trace.ts'
-import { setUntil, setWorld } from '../../../src/scenario/edit/edit.ts'
-import { labOf } from '../../../src/scenario/labs.ts'
+import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
+import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { setUntil, setWorld } from '../../../src/base/scenario/edit/edit.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
 import { openLab, shown } from '../../support/page.ts'
 
 test('a tooltip counts from the last fault, also late in a long run', () => {

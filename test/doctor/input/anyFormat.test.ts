@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { diffOf } from '../../../src/doctor/input/diff.ts'
-import { readInput } from '../../../src/doctor/input/read.ts'
+import { diffOf } from '../../../src/analysis/doctor/input/diff.ts'
+import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 
 const upper = (key: string) => key.toUpperCase().replaceAll('.', '_')
 type Writer = [name: string, header: string, line: (key: string, value: string) => string]

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have such placeholders
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { syntaxes } from '../../../src/doctor/input/context.ts'
+import { syntaxes } from '../../../src/analysis/doctor/input/context.ts'
 import { readText } from './pairs.ts'
 
 const SEED = 29_092

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have such placeholders
 import { describe, expect, test } from 'vitest'
-import type { ReadOptions } from '../../../src/doctor/input/context.ts'
-import { readInput } from '../../../src/doctor/input/read.ts'
+import type { ReadOptions } from '../../../src/analysis/doctor/input/context.ts'
+import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 
 /** The visible settings of each section, and the ignored ones after `!`. */
 const read = (text: string): string =>

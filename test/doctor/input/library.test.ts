@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { ReadOptions } from '../../../src/doctor/input/context.ts'
-import { readInput } from '../../../src/doctor/input/read.ts'
+import type { ReadOptions } from '../../../src/analysis/doctor/input/context.ts'
+import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 
 const map = `conf = {'bootstrap.servers': 'k:9092', 'linger.ms': 5}`
 

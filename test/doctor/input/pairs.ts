@@ -1,8 +1,8 @@
 // Shows what the readers of the syntaxes return.
 
-import { groupBy } from '../../../src/core/groupBy.ts'
-import type { ReadOptions } from '../../../src/doctor/input/context.ts'
-import { readPairs } from '../../../src/doctor/input/syntax/detect.ts'
+import type { ReadOptions } from '../../../src/analysis/doctor/input/context.ts'
+import { readPairs } from '../../../src/analysis/doctor/input/syntax/detect.ts'
+import { groupBy } from '../../../src/base/core/groupBy.ts'
 
 /** A note is its line, with `!` if it is about an unread part. */
 export function readText(text: string, options: ReadOptions = {}) {

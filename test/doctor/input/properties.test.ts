@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { readProperties } from '../../../src/doctor/input/syntax/properties.ts'
+import { readProperties } from '../../../src/analysis/doctor/input/syntax/properties.ts'
 
 const read = (text: string) => readProperties(text).entries.map(({ line, key, value }) => `${line} ${key}|${value}`)
 

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: configuration files have such placeholders
 import { describe, expect, test } from 'vitest'
-import { readInput } from '../../../src/doctor/input/read.ts'
+import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import { readText, summaryOf } from './pairs.ts'
 
 const table = (syntax: string, cases: readonly (readonly [string, string, string])[]) =>

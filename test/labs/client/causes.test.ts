@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
 import { armedTimersAt } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
-import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { causeText, chain, dark, rowOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { withChanges } from '../../../src/doctor/trial.ts'
+import { withChanges } from '../../../src/analysis/doctor/trial.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { SETUP, SETUP_MAX } from '../../../src/labs/client/presets/world.ts'
 import { configOf, examine } from '../../support/doctor.ts'
 

@@ -1,10 +1,10 @@
 // Headline figures and the sentences that say what decided them, derived from the run of any scenario.
 
 import { describe, expect, test } from 'vitest'
+import { describeDifference } from '../../../src/analysis/results/details.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
-import { describeDifference } from '../../../src/results/details.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { detailsText, headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf, traceOf } from '../../support/run.ts'

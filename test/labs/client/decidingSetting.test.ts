@@ -1,11 +1,11 @@
 // What decides a wait.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, type Trace, wordAt } from '../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, type Trace, wordAt } from '../../../src/base/core/trace/trace.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { dark, rowOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'

@@ -2,14 +2,14 @@
 // reason for a node choice.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, type Trace, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, type Trace, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
 import { previousPoll } from '../../../src/models/client/explain/previousPoll.ts'
 import { armedTimersAt } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
-import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { causeText } from '../../support/client/events.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { causesOf, detailsText, headlineTextsOf, sentence } from '../../support/results.ts'

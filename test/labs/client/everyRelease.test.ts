@@ -2,13 +2,13 @@
 
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { clientReleases } from '../../../src/kafka/releases.ts'
-import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
+import { clientReleases } from '../../../src/base/kafka/releases.ts'
+import { missingClientProblem, settingOf } from '../../../src/base/kafka/settings/settings.ts'
+import { componentOf } from '../../../src/base/scenario/labs.ts'
+import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { world } from '../../../src/labs/client/presets/world.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
 import type { ProduceCall } from '../../../src/models/client/scenario/types.ts'
-import { componentOf } from '../../../src/scenario/labs.ts'
-import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { fault } from '../../support/client/scenario.ts'
 import { expectCausalAndRepeatable } from '../../support/traceProperties.ts'
 

@@ -2,6 +2,8 @@
 // from the recording, adjusted for the preset's 1 ms one-way latency, its select that returns 1 ms late, and Linux 6.5.
 
 import { describe, expect, test } from 'vitest'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { connectionAttemptsIn } from '../../../src/models/client/results/connectionAttempts.ts'
 import { headlineOf } from '../../../src/models/client/results/headlineEvent.ts'
 import {
@@ -13,8 +15,6 @@ import {
   REFUSED,
   UNREACHABLE,
 } from '../../../src/models/client/trace/events.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
 
 /** When the first metadata arrives in each variant, in ms. Undefined if it does not arrive during the run. */

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { FAULT, kinds } from '../../../src/core/trace/eventKinds.ts'
+import { FAULT, kinds } from '../../../src/base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -12,8 +12,12 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
-} from '../../../src/core/trace/trace.ts'
-import { word } from '../../../src/core/trace/words.ts'
+} from '../../../src/base/core/trace/trace.ts'
+import { word } from '../../../src/base/core/trace/words.ts'
+import { normalizeFault } from '../../../src/base/scenario/faultFields.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
 import type { ClientWorld } from '../../../src/models/client/compile/world.ts'
 import { ATTEMPTED } from '../../../src/models/client/trace/callEvents.ts'
@@ -36,10 +40,6 @@ import {
   UNREACHABLE,
 } from '../../../src/models/client/trace/events.ts'
 import { SLEEP } from '../../../src/models/client/trace/producerEvents.ts'
-import { normalizeFault } from '../../../src/scenario/faultFields.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import { labOf } from '../../../src/scenario/labs.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { beginRun, run, runInputsOf } from '../../support/run.ts'
 

@@ -1,9 +1,9 @@
 // The sentence for each event of a run.
 
 import { describe, expect, test } from 'vitest'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { brokerFaults } from '../../../src/models/client/faults.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { sentence } from '../../support/results.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'

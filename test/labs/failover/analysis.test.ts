@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../src/library/index.ts'
+import { run } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 
 test('if only 2 shorter timeouts together end an outage sooner, the reason names both', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import type { Configuration } from '../../../src/doctor/check.ts'
+import type { Configuration } from '../../../src/analysis/doctor/check.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { testCheck } from '../../support/checkCases.ts'
 import { configOf, examine, withBrokers } from '../../support/doctor.ts'
 

@@ -1,9 +1,9 @@
 // What holds for any scenario. The scenarios are drawn from a seed.
 
 import { describe, expect, test } from 'vitest'
-import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
-import { uniform } from '../../../src/core/random.ts'
-import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
+import { uniform } from '../../../src/base/core/random.ts'
+import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { indexLogs, tailOf } from '../../../src/labs/failover/results/logs.ts'

@@ -1,10 +1,10 @@
-import { runToEnd } from '../../../src/core/engine/simulation.ts'
-import { rowsOfKind, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { fromValue } from '../../../src/base/scenario/file.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { failoverRun } from '../../../src/labs/failover/results/failoverRun.ts'
 import { compile } from '../../../src/labs/failover/scenario/compile.ts'
 import { SESSION } from '../../../src/labs/failover/trace/events.ts'
-import { fromValue } from '../../../src/scenario/file.ts'
 
 export const fault = (kind, node, at, until) => ({ kind, node, at, ...(until && { until }) })
 

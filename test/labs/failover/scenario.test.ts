@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
+import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { model } from '../../../src/labs/failover/model.ts'
-import { runScenario } from '../../../src/results/runScenario.ts'
-import { configRejectionsOf } from '../../../src/scenario/configRejections.ts'
-import { setNodeCount } from '../../../src/scenario/edit/edit.ts'
-import { inputOf } from '../../../src/scenario/inputs/inputs.ts'
-import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { fault, read } from './run.ts'
 
 test.each([

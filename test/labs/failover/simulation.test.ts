@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { armedByOf, rowsOfKind, timeOfRow, wordAt } from '../../../src/core/trace/trace.ts'
+import { armedByOf, rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { PROCESS, SESSION } from '../../../src/labs/failover/trace/events.ts'
 import { fault, run } from './run.ts'

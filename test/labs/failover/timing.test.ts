@@ -1,11 +1,11 @@
 // What depends on timing that a user cannot choose, and the limit of a run.
 
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../src/core/engine/simulation.ts'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { limits } from '../../../src/base/scenario/limits.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { compile } from '../../../src/labs/failover/scenario/compile.ts'
-import { limits } from '../../../src/scenario/limits.ts'
-import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { fault, read, run } from './run.ts'
 
 const overSeeds = (setup) => Array.from({ length: 12 }, (_, seed) => run({ until: 8000, ...setup, seed }))

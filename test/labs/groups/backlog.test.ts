@@ -1,8 +1,8 @@
 // The results of groups that start with a backlog.
 
 import { expect, test } from 'vitest'
+import * as library from '../../../src/entry/library/index.ts'
 import { statements } from '../../../src/labs/groups/results/reason.ts'
-import * as library from '../../../src/library/index.ts'
 import { runOf } from '../../support/run.ts'
 
 const groupWith = (workload: object, variant: object, faults: object[] = []) =>

@@ -1,8 +1,8 @@
 // What a consumer's application sees in every release and protocol, including the pairs that have no recording.
 
 import { describe, expect, test } from 'vitest'
-import { simulatedSteps } from '../../../src/cli/replay/group/layer.ts'
-import { runToEnd } from '../../../src/core/engine/simulation.ts'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { simulatedSteps } from '../../../src/entry/cli/replay/group/layer.ts'
 import { behaviorOf } from '../../../src/labs/groups/behavior/releases.ts'
 import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'

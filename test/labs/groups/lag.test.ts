@@ -1,7 +1,7 @@
 // The lag of groups that start with a backlog, and the advice for them.
 
 import { expect, test } from 'vitest'
-import { run, sweep } from '../../../src/library/index.ts'
+import { run, sweep } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 
 const groupWith = (until: string, workload: object) => ({

@@ -2,10 +2,10 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { parse } from '../../../src/entry/library/index.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from '../../../src/labs/quorum/scenario/advice.ts'
 import { quorumInputOf } from '../../../src/labs/quorum/scenario/compile.ts'
-import { parse } from '../../../src/library/index.ts'
 import { withTimeouts } from './timeouts.ts'
 
 const latency = fc.integer({ min: 0, max: 300 })

@@ -1,11 +1,11 @@
 // The causes of raft events in the presets: what mattered, what was lost, and what did not help.
 
 import { expect, it } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { wasFaultEncountered } from '../../../src/analysis/results/faultEffect.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
-import { wasFaultEncountered } from '../../../src/results/faultEffect.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
 import { modelOf } from '../../support/run.ts'

@@ -1,14 +1,14 @@
 // How a quorum scenario is compiled into the input of a run.
 
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../src/core/time.ts'
-import { controllerReleases } from '../../../src/kafka/releases.ts'
+import { NEVER } from '../../../src/base/core/time.ts'
+import { controllerReleases } from '../../../src/base/kafka/releases.ts'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { behaviorOf } from '../../../src/labs/quorum/behavior/releases.ts'
 import { setLinkLatency, setObserver } from '../../../src/labs/quorum/scenario/edit.ts'
 import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario, runInputOf } from '../../support/run.ts'
 
 const ELECTION = 'controller.quorum.election.timeout.ms'

@@ -1,8 +1,8 @@
 // Finding the timer that decided when a raft event happened, even if it expired several messages earlier.
 
 import { expect, it } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { MISSED, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { roleChangeRow, runPreset, variantRun } from '../../support/quorum/run.ts'
 import { decidedBy } from '../../support/results.ts'

@@ -1,18 +1,25 @@
 // The lanes of a quorum run: the leader, and each node's roles, timers, waiting Fetches and sent messages.
 
 import { describe, expect, test } from 'vitest'
-import { type Lane, type LaneGroup, laneBuffers, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
-import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
-import { LIMIT } from '../../../src/core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import {
+  type Lane,
+  type LaneGroup,
+  laneBuffers,
+  type Mark,
+  type Track,
+  tones,
+} from '../../../src/base/core/lanes/lane.ts'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
+import { LIMIT } from '../../../src/base/core/trace/eventKinds.ts'
+import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { quorumLanes } from '../../../src/labs/quorum/lanes/quorum.ts'
 import { quorumPresets } from '../../../src/labs/quorum/presets/quorum.ts'
 import { analyzeRun } from '../../../src/labs/quorum/results/analysis.ts'
 import { leaderlessTime } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { engineFor, presetScenario, run, runInputOf } from '../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }

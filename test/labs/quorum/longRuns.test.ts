@@ -1,8 +1,8 @@
 // A run with hours of elections is analyzed without rescanning the trace for each election or cursor move.
 
 import { expect, test } from 'vitest'
-import { instant, ms } from '../../../src/core/time.ts'
-import { CHUNK_SIZE } from '../../../src/core/trace/trace.ts'
+import { instant, ms } from '../../../src/base/core/time.ts'
+import { CHUNK_SIZE } from '../../../src/base/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'

@@ -2,13 +2,13 @@
 // numbers come from the recordings in test/golden/quorum.spec.jsonl.gz. Each preset lists its G number.
 
 import { describe, expect, test } from 'vitest'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import { setWorldOverrides } from '../../../src/base/scenario/edit/variantOverrides.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { setSwitch } from '../../../src/base/scenario/switches.ts'
 import { quorumPresets } from '../../../src/labs/quorum/presets/quorum.ts'
 import { proposedBoundMarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import { addNode, setLinkLatency, setQuorum } from '../../../src/labs/quorum/scenario/edit.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import { setWorldOverrides } from '../../../src/scenario/edit/variantOverrides.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { setSwitch } from '../../../src/scenario/switches.ts'
 import {
   fetchTimerMargin,
   finalRoles,

@@ -1,7 +1,10 @@
 // The remarks on the timeouts and faults of a quorum scenario before it runs.
 
 import { describe, expect, test } from 'vitest'
-import { controllerReleases } from '../../../src/kafka/releases.ts'
+import { controllerReleases } from '../../../src/base/kafka/releases.ts'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import {
   leastTimeoutsFor,
@@ -11,9 +14,6 @@ import {
 } from '../../../src/labs/quorum/scenario/advice.ts'
 import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario, run, runInputOf } from '../../support/run.ts'
 import { withTimeouts } from './timeouts.ts'
 

@@ -2,8 +2,15 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Problem } from '../../../src/core/problem.ts'
-import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
+import type { Problem } from '../../../src/base/core/problem.ts'
+import { settingKeysIn } from '../../../src/base/kafka/settings/form.ts'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import { presetOf } from '../../../src/base/scenario/findPreset.ts'
+import { limits } from '../../../src/base/scenario/limits.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
+import { parse, salvage } from '../../../src/base/scenario/parse/parse.ts'
+import { parseSetting } from '../../../src/base/scenario/parse/settingValues.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import {
   addNode,
@@ -14,13 +21,6 @@ import {
   setVoters,
 } from '../../../src/labs/quorum/scenario/edit.ts'
 import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/faultRemarks.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import { presetOf } from '../../../src/scenario/findPreset.ts'
-import { limits } from '../../../src/scenario/limits.ts'
-import { decode, encode } from '../../../src/scenario/link/link.ts'
-import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
-import { parseSetting } from '../../../src/scenario/parse/settingValues.ts'
-import { type Scenario } from '../../../src/scenario/scenario.ts'
 import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
 import { presetScenario, run, runInputOf } from '../../support/run.ts'
 

@@ -2,11 +2,11 @@
 // random draws are 0.
 
 import { describe, expect, it } from 'vitest'
-import type { RandomSource } from '../../../src/core/engine/randomSource.ts'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { instant, ms, NEVER } from '../../../src/core/time.ts'
-import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { words } from '../../../src/core/trace/words.ts'
+import type { RandomSource } from '../../../src/base/core/engine/randomSource.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
+import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { words } from '../../../src/base/core/trace/words.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../../src/labs/quorum/results/history.ts'

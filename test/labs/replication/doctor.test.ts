@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { testCheck } from '../../support/checkCases.ts'
 import { configOf, examine, formatChanges, withBrokers } from '../../support/doctor.ts'
 

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
+import { shortResultsOf } from '../../../src/analysis/results/measures.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
-import { shortResultsOf } from '../../../src/results/measures.ts'
 import { expectCompleteTexts, firstEventOf, headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf } from '../../support/run.ts'
 

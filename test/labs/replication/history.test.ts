@@ -1,7 +1,7 @@
 // Explanations that need more than the links in the trace.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lastRowOfKind } from '../../../src/labs/replication/results/history.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Lane, LaneGroup } from '../../../src/core/lanes/lane.ts'
-import { tones } from '../../../src/core/lanes/lane.ts'
-import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
+import type { Lane, LaneGroup } from '../../../src/base/core/lanes/lane.ts'
+import { tones } from '../../../src/base/core/lanes/lane.ts'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { partitionLanes } from '../../../src/labs/replication/lanes.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
 

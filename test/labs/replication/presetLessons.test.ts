@@ -2,13 +2,13 @@
 // step, and whether writes continue. The outcomes come from the replication specification. Each preset lists its G or W number.
 
 import { describe, expect, test } from 'vitest'
-import type { Trace } from '../../../src/core/trace/trace.ts'
+import type { Trace } from '../../../src/base/core/trace/trace.ts'
+import * as edit from '../../../src/base/scenario/edit/edit.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { setSwitch } from '../../../src/base/scenario/switches.ts'
 import { partitionPresets } from '../../../src/labs/replication/presets.ts'
 import { partitionOutcomes, stepAt } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
-import * as edit from '../../../src/scenario/edit/edit.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { setSwitch } from '../../../src/scenario/switches.ts'
 import { presetScenario as of, tracesOf } from '../../support/run.ts'
 
 /** `m0 lost at 5`, `m0 kept` or `nothing acknowledged`, followed by `, blocked from 4` if writes stay blocked. */

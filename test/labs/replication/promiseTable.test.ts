@@ -1,6 +1,8 @@
 // Each cell of the promise table is a valid scenario, and each counterexample replays to the outcome that it claims.
 
 import { expect, test } from 'vitest'
+import { parse } from '../../../src/base/scenario/parse/parse.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { replicationBehaviors } from '../../../src/labs/replication/behavior/behavior.ts'
 import { type Counterexample, PromiseCheck } from '../../../src/labs/replication/promises/promise.ts'
 import { counterexampleScenario } from '../../../src/labs/replication/promises/scenario.ts'
@@ -14,8 +16,6 @@ import {
 import type { PartitionInput } from '../../../src/labs/replication/scenario/world.ts'
 import { effectiveBehavior, historyClasses, type PartitionWorld } from '../../../src/labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
-import { parse } from '../../../src/scenario/parse/parse.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { runInputOf } from '../../support/run.ts'
 
 const cells = promiseRows.flatMap(cellsOf).filter(({ impossible }) => impossible === undefined)

@@ -1,11 +1,11 @@
 // The result, differences and causes of a replication run.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { Comparison, describeFirstDifference } from '../../../src/analysis/results/firstDifference.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
-import { Comparison, describeFirstDifference } from '../../../src/results/firstDifference.ts'
-import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import { causesOf, decidedBy, sentence, variantResult } from '../../support/results.ts'
 import { modelOf, presetScenario, tracesOf } from '../../support/run.ts'
 

@@ -2,6 +2,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { limits } from '../../../src/base/scenario/limits.ts'
+import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import {
@@ -15,8 +17,6 @@ import {
 import { validateSchedule } from '../../../src/labs/replication/scenario/scheduleField.ts'
 import { readSchedule, scheduleInWords, stepsOf } from '../../../src/labs/replication/scenario/scheduleText.ts'
 import { stepInWords } from '../../../src/labs/replication/scenario/stepWords.ts'
-import { limits } from '../../../src/scenario/limits.ts'
-import { parse } from '../../../src/scenario/parse/parse.ts'
 
 const [{ scenario }] = lab.presets
 

@@ -1,7 +1,7 @@
 // Builds a connection in a given state and applies one event to it.
 
-import { happen } from '../../../src/core/engine/stateMachine.ts'
-import { instant, ms } from '../../../src/core/time.ts'
+import { happen } from '../../../src/base/core/engine/stateMachine.ts'
+import { instant, ms } from '../../../src/base/core/time.ts'
 import { type ClientBehaviorId, clientBehaviors } from '../../../src/models/client/behavior/connections.ts'
 import { createBackoff, nominalBackoff } from '../../../src/models/client/simulation/client/backoff.ts'
 import {

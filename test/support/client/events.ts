@@ -1,12 +1,12 @@
 // Helpers for tests of explanations.
 
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kinds } from '../../../src/core/trace/eventKinds.ts'
-import { fieldAt, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { words } from '../../../src/core/trace/words.ts'
+import type { CauseLink } from '../../../src/analysis/results/result.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kinds } from '../../../src/base/core/trace/eventKinds.ts'
+import { fieldAt, kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
+import { words } from '../../../src/base/core/trace/words.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
-import type { CauseLink } from '../../../src/results/result.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { causesOf } from '../results.ts'
 import { clientScenario, fault } from './scenario.ts'
 

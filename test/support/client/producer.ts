@@ -1,14 +1,14 @@
 // The notation for producer tests: one options object gives a scenario, the input of a run, or a trace.
 
-import { instant, ms } from '../../../src/core/time.ts'
-import type { Trace } from '../../../src/core/trace/trace.ts'
-import type { Config } from '../../../src/kafka/settings/types.ts'
+import { instant, ms } from '../../../src/base/core/time.ts'
+import type { Trace } from '../../../src/base/core/trace/trace.ts'
+import type { Config } from '../../../src/base/kafka/settings/types.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario, Variant, World } from '../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { clientInputOf } from '../../../src/labs/client/requests/compile.ts'
 import type { ClientInput, Leaders, ProduceError, ProducerConfig } from '../../../src/models/client/compile/world.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../src/models/client/scenario/types.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario, Variant, World } from '../../../src/scenario/scenario.ts'
 import { run } from '../run.ts'
 
 /** By default, Kafka 3.9 sends 1 record at 0 ms to a known topic with 1 partition on 1 broker. */

@@ -1,10 +1,10 @@
 // Builds client scenarios and broker faults.
 
-import type { Config } from '../../../src/kafka/settings/types.ts'
+import type { Config } from '../../../src/base/kafka/settings/types.ts'
+import type { Fault } from '../../../src/base/scenario/faults.ts'
+import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { isRequestWorkload } from '../../../src/models/client/scenario/types.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 
 /** A release and the producer settings that differ from its defaults. */
 export type VariantSpec = readonly [kafka: string, producer?: NonNullable<Config['producer']>]

@@ -1,16 +1,16 @@
 // Generates valid quorum scenarios for property tests.
 
 import fc from 'fast-check'
-import { controllerReleases } from '../../../src/kafka/releases.ts'
-import { settingKeysIn } from '../../../src/kafka/settings/form.ts'
+import { controllerReleases } from '../../../src/base/kafka/releases.ts'
+import { settingKeysIn } from '../../../src/base/kafka/settings/form.ts'
+import { faultFieldsOf, faultKindsIn, normalizeFault } from '../../../src/base/scenario/faultFields.ts'
+import { type Fault, linkDirections } from '../../../src/base/scenario/faults.ts'
+import { labOf } from '../../../src/base/scenario/labs.ts'
+import { limits } from '../../../src/base/scenario/limits.ts'
+import { parse } from '../../../src/base/scenario/parse/parse.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { switchNamed } from '../../../src/base/scenario/switches.ts'
 import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
-import { faultFieldsOf, faultKindsIn, normalizeFault } from '../../../src/scenario/faultFields.ts'
-import { type Fault, linkDirections } from '../../../src/scenario/faults.ts'
-import { labOf } from '../../../src/scenario/labs.ts'
-import { limits } from '../../../src/scenario/limits.ts'
-import { parse } from '../../../src/scenario/parse/parse.ts'
-import { type Scenario } from '../../../src/scenario/scenario.ts'
-import { switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'quorum' }
 

@@ -1,15 +1,15 @@
 // Runs quorum worlds and presets, and reads their explanations.
 
-import { runToEnd } from '../../../src/core/engine/simulation.ts'
-import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { toPlainText } from '../../../src/base/core/text/richText.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
 import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
-import { presetOfLink } from '../../../src/scenario/findPreset.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { run, runInputsOf } from '../run.ts'
 
 /** A scenario and the traces of its variants. */

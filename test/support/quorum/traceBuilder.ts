@@ -1,11 +1,11 @@
 // Builds a quorum trace row by row, to test results without the simulation.
 
-import { NEVER } from '../../../src/core/time.ts'
-import { FAULT, HEALED, NONE, RUN } from '../../../src/core/trace/eventKinds.ts'
-import { NO_RULE } from '../../../src/core/trace/rules.ts'
-import type { Subject, Trace } from '../../../src/core/trace/trace.ts'
-import { type Word, word } from '../../../src/core/trace/words.ts'
-import { TraceWriter } from '../../../src/core/trace/writer.ts'
+import { NEVER } from '../../../src/base/core/time.ts'
+import { FAULT, HEALED, NONE, RUN } from '../../../src/base/core/trace/eventKinds.ts'
+import { NO_RULE } from '../../../src/base/core/trace/rules.ts'
+import type { Subject, Trace } from '../../../src/base/core/trace/trace.ts'
+import { type Word, word } from '../../../src/base/core/trace/words.ts'
+import { TraceWriter } from '../../../src/base/core/trace/writer.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 
 /** The origin of an event: its cause, the event that started the expired timer, and its rule. */

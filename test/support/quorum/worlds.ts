@@ -1,7 +1,7 @@
 // Builds quorum worlds, by hand or at random.
 
 import fc from 'fast-check'
-import { instant, ms, NEVER } from '../../../src/core/time.ts'
+import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { type QuorumBehavior, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import {
   type Cut,

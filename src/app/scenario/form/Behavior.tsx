@@ -1,11 +1,11 @@
-import { labOf } from '../../../scenario/labs.ts'
-import { switchesOf } from '../../../scenario/switches.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { switchesOf } from '../../../base/scenario/switches.ts'
 import type { VariantProps } from '../VariantFields.tsx'
 import './behavior.css'
 import { useRef, useState } from 'react'
-import { releaseById, releaseName } from '../../../kafka/releases.ts'
-import { variantName, variantNamesOf } from '../../../results/variantNames.ts'
-import type { Scenario, SwitchName, Variant } from '../../../scenario/scenario.ts'
+import { variantName, variantNamesOf } from '../../../analysis/results/variantNames.ts'
+import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
+import type { Scenario, SwitchName, Variant } from '../../../base/scenario/scenario.ts'
 import {
   changedSwitches,
   releaseSwitchValue,
@@ -13,8 +13,8 @@ import {
   setSwitch,
   switchNamed,
   switchValue,
-} from '../../../scenario/switches.ts'
-import { formatSwitchValue } from '../../../scenario/switchLabels.ts'
+} from '../../../base/scenario/switches.ts'
+import { formatSwitchValue } from '../../../base/scenario/switchLabels.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { allSwitchTexts } from '../../modeled/labTexts.ts'

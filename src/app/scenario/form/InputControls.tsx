@@ -1,10 +1,10 @@
 // The rows of "All settings" for named inputs.
 
-import { workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
-import type { Input } from '../../../scenario/inputs/input.ts'
-import { inputsOf } from '../../../scenario/inputs/inputs.ts'
-import { labOf } from '../../../scenario/labs.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { workloadInputs } from '../../../base/scenario/inputs/fieldInputs.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { inputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { useAppState } from '../../state/state.ts'
 import { NextSeedButton, OrphanedFaultsNotice } from './WorldFields.tsx'

@@ -1,12 +1,16 @@
-import { capitalize } from '../../../core/text/grammar.ts'
-import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { variantName } from '../../../results/variantNames.ts'
-import { overrideFields } from '../../../scenario/declared/world.ts'
-import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
-import { describeFault } from '../../../scenario/faultTexts.ts'
-import { fieldInput } from '../../../scenario/inputs/fieldInputs.ts'
-import { labOf } from '../../../scenario/labs.ts'
-import type { Scenario, Variant } from '../../../scenario/scenario.ts'
+import { variantName } from '../../../analysis/results/variantNames.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'
+import { overrideFields } from '../../../base/scenario/declared/world.ts'
+import {
+  resetWorldOverrides,
+  setFaultOverride,
+  setWorldOverrides,
+} from '../../../base/scenario/edit/variantOverrides.ts'
+import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import { fieldInput } from '../../../base/scenario/inputs/fieldInputs.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'

@@ -1,9 +1,9 @@
 // The parts of the "Cluster and network" form that several labs use.
 
-import type { Input } from '../../../scenario/inputs/input.ts'
-import { labOf } from '../../../scenario/labs.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type World as WorldData } from '../../../scenario/scenario.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { World as WorldData } from '../../../base/scenario/scenario.ts'
 import { focusField } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { edit } from '../../state/edits.ts'

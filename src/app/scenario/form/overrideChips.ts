@@ -1,17 +1,23 @@
 // Describes a variant's world and behavior overrides, for chips and suggested names.
 
-import { changedSysctls } from '../../../kafka/kernel/edit.ts'
-import { kernelSummary } from '../../../kafka/kernel/summary.ts'
-import { formatSysctl, sysctlNames, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
-import type { Kernel } from '../../../kafka/kernel/types.ts'
-import { releaseById, releaseName } from '../../../kafka/releases.ts'
-import { setVariantFault } from '../../../scenario/edit/edit.ts'
-import { setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
-import { describeFault } from '../../../scenario/faultTexts.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type Scenario, type Variant } from '../../../scenario/scenario.ts'
-import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
-import { formatSwitchValue, shortSwitchText } from '../../../scenario/switchLabels.ts'
+import { changedSysctls } from '../../../base/kafka/kernel/edit.ts'
+import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'
+import { formatSysctl, sysctlNames, sysctlsOf } from '../../../base/kafka/kernel/sysctls.ts'
+import type { Kernel } from '../../../base/kafka/kernel/types.ts'
+import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
+import { setVariantFault } from '../../../base/scenario/edit/edit.ts'
+import { setWorldOverrides } from '../../../base/scenario/edit/variantOverrides.ts'
+import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
+import {
+  changedSwitches,
+  releaseSwitchValue,
+  setSwitch,
+  switchNamed,
+  switchValue,
+} from '../../../base/scenario/switches.ts'
+import { formatSwitchValue, shortSwitchText } from '../../../base/scenario/switchLabels.ts'
 import type { ScenarioEdit } from '../../state/edits.ts'
 
 type OverrideChip = {

@@ -1,13 +1,13 @@
 // Chooses the rows and fields of the scenario panel.
 
-import { settingKeys, settingKeysIn } from '../../../kafka/settings/form.ts'
-import { DRAFT_KEY, formerNames } from '../../../kafka/settings/settings.ts'
-import { basePresetOf } from '../../../scenario/findPreset.ts'
-import type { Input } from '../../../scenario/inputs/input.ts'
-import { changedInputsOf, inputOf, inputsOf } from '../../../scenario/inputs/inputs.ts'
-import { settingInput } from '../../../scenario/inputs/settings.ts'
-import { componentOf, labOf } from '../../../scenario/labs.ts'
-import type { Scenario, Variant } from '../../../scenario/scenario.ts'
+import { settingKeys, settingKeysIn } from '../../../base/kafka/settings/form.ts'
+import { DRAFT_KEY, formerNames } from '../../../base/kafka/settings/settings.ts'
+import { basePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { changedInputsOf, inputOf, inputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { settingInput } from '../../../base/scenario/inputs/settings.ts'
+import { componentOf, labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 
 /** Changed values get a row of their own until the panel has this many. */
 const MAX_ROWS = 8

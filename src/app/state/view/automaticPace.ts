@@ -1,11 +1,11 @@
 // Plays a run at the speed that its messages allow.
 
-import type { ClusterMessage } from '../../../cluster/cluster.ts'
-import type { Schedule } from '../../../cluster/pace.ts'
-import { advance, scheduleOf } from '../../../cluster/pace.ts'
-import { memoize } from '../../../core/memoize.ts'
-import type { Range } from '../../../core/range.ts'
-import { labOf } from '../../../scenario/labs.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { ClusterMessage } from '../../../drawing/cluster/cluster.ts'
+import type { Schedule } from '../../../drawing/cluster/pace.ts'
+import { advance, scheduleOf } from '../../../drawing/cluster/pace.ts'
 import { clusterIn } from '../clusters.ts'
 import { comparedIn } from '../results.ts'
 import type { AppState } from '../state.ts'

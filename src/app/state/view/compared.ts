@@ -1,7 +1,7 @@
 // The user's choice of the two variants that the headline, the open lanes and the overlay are about.
 
-import type { Compared } from '../../../results/result.ts'
-import { initialRange } from '../../../results/view.ts'
+import type { Compared } from '../../../analysis/results/result.ts'
+import { initialRange } from '../../../analysis/results/view.ts'
 import { comparedIn } from '../results.ts'
 import { appState, setAppState, useAppState } from '../state.ts'
 import { newVariantIndexes } from './keepSelection.ts'

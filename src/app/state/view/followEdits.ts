@@ -1,7 +1,7 @@
 // After the user edits one variant, selects that variant's headline event in the new run.
 
-import { measureOf } from '../../../results/measures.ts'
-import type { Variant } from '../../../scenario/scenario.ts'
+import { measureOf } from '../../../analysis/results/measures.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import { type Run, useAppState } from '../state.ts'
 import { selectEvent, selectedEvent } from './view.ts'
 

@@ -1,6 +1,6 @@
 // Carries the selection over to the new run after an edit.
 
-import { firstRowFrom, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { firstRowFrom, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { EventRef, Run } from '../state.ts'
 
 /** The maximum number of rows to scan. A selection beyond this is matched by time instead. */

@@ -1,6 +1,6 @@
 // The range that the user marks on the time axis to measure, loop or zoom into, and the zoom history.
 
-import { type Range, rangeBetween, sameRange } from '../../../core/range.ts'
+import { type Range, rangeBetween, sameRange } from '../../../base/core/range.ts'
 import { appState, setAppState } from '../state.ts'
 import { cursorTime, markedRange, setVisibleRange, visibleRange } from './view.ts'
 

@@ -1,7 +1,7 @@
 // Expands lanes that have inner lanes. One lane is expanded at a time, in every variant that has it.
 
-import { firstInnerLaneAt, innerPageStart, MAX_INNER_LANES } from '../../../core/lanes/innerLanes.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
+import { firstInnerLaneAt, innerPageStart, MAX_INNER_LANES } from '../../../base/core/lanes/innerLanes.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { appState, setAppState } from '../state.ts'
 import { visibleRange } from './view.ts'
 

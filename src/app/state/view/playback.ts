@@ -1,8 +1,8 @@
 // Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
 
-import { STILL } from '../../../cluster/stillCursor.ts'
-import { timeOfRow } from '../../../core/trace/trace.ts'
-import { loadAll } from '../../../scenario/labs.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { loadAll } from '../../../base/scenario/labs.ts'
+import { STILL } from '../../../drawing/cluster/stillCursor.ts'
 import { reportLoadError } from '../loadError.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'

@@ -1,10 +1,10 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
-import { clipRange, sameRange } from '../../../core/range.ts'
-import type { View } from '../../../scenario/declared/view.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { encode } from '../../../scenario/link/link.ts'
-import { endOf, type Scenario } from '../../../scenario/scenario.ts'
+import { clipRange, sameRange } from '../../../base/core/range.ts'
+import type { View } from '../../../base/scenario/declared/view.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import { encode } from '../../../base/scenario/link/link.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { type AppState, type Range, setAppState } from '../state.ts'
 
 /** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */

@@ -1,11 +1,11 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
-import { memoize } from '../../../core/memoize.ts'
-import { clipRange } from '../../../core/range.ts'
-import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { countBefore, notableRows } from '../../../results/notableEvents.ts'
-import type { Compared } from '../../../results/result.ts'
-import { initialEvent } from '../../../results/view.ts'
+import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
+import type { Compared } from '../../../analysis/results/result.ts'
+import { initialEvent } from '../../../analysis/results/view.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { clipRange } from '../../../base/core/range.ts'
+import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
 import { revealedFor } from './visibleLanes.ts'

@@ -1,11 +1,17 @@
 // The lanes that the page draws, cached per run.
 
-import type { LaneGroup } from '../../../core/lanes/lane.ts'
-import { faultLaneOf } from '../../../results/faultLane.ts'
-import { measureOf } from '../../../results/measures.ts'
-import type { LaneChoice } from '../../../results/shownLanes.ts'
-import { foldableLaneIds, mainLaneIds, type Revealed, shownLanes, withRevealed } from '../../../results/shownLanes.ts'
-import { layoutOf } from '../../../timeline/layout.ts'
+import { faultLaneOf } from '../../../analysis/results/faultLane.ts'
+import { measureOf } from '../../../analysis/results/measures.ts'
+import type { LaneChoice } from '../../../analysis/results/shownLanes.ts'
+import {
+  foldableLaneIds,
+  mainLaneIds,
+  type Revealed,
+  shownLanes,
+  withRevealed,
+} from '../../../analysis/results/shownLanes.ts'
+import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { layoutOf } from '../../../drawing/timeline/layout.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
 

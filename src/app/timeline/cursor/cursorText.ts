@@ -1,9 +1,9 @@
 // Describes the cursor position for screen readers.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { timeOfRow } from '../../../core/trace/trace.ts'
-import { formatShortInstant, isStepBased } from '../../../results/instantText.ts'
-import { variantName } from '../../../results/variantNames.ts'
+import { formatShortInstant, isStepBased } from '../../../analysis/results/instantText.ts'
+import { variantName } from '../../../analysis/results/variantNames.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
 

@@ -1,9 +1,9 @@
 // A zoomed view pans to follow the playhead during playback and to show an event selected elsewhere. At any zoom, the
 // lanes scroll vertically to the selection. Manual scrolling or dragging is not overridden until the next selection.
 
-import type { Axis } from '../../../timeline/axis/axis.ts'
-import { panToInstant } from '../../../timeline/axis/view.ts'
-import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
+import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
+import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { type AppState, useAppState } from '../../state/state.ts'
 import { prefersReducedMotion } from '../../state/view/playback.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'

@@ -1,8 +1,8 @@
 // Steps through events in the order of the event list: by time, then variant, then row. A step selects the event at its
 // own time, so a span on the timeline is visited at both its start and its end.
 
-import { isQuiet } from '../../../core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
+import { firstRowFrom, kindOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { appState, type EventRef } from '../../state/state.ts'
 import { cursorTime, selectEvent, selectedEvent } from '../../state/view/view.ts'
 

@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react'
-import { faultKindsIn } from '../../../scenario/faultFields.ts'
-import { labOf } from '../../../scenario/labs.ts'
-import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import { faultKindsIn } from '../../../base/scenario/faultFields.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { appState, setAppState, useAppState } from '../../state/state.ts'
 import { visibleLaneGroups } from '../../state/view/visibleLanes.ts'
 import { attachFaultLayer, type FaultLayerHandle } from './faultsOnTimeline.ts'
-import '../../../timeline/faults/faults.css'
+import '../../../drawing/timeline/faults/faults.css'
 
 const setDrawing = (drawing: boolean): void => setAppState({ newFault: drawing ? 'drag' : undefined })
 

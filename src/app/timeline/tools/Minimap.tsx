@@ -1,11 +1,15 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { formatRange, formatRunEnd } from '../../../results/instantText.ts'
-import type { AxisView } from '../../../timeline/axis/axis.ts'
-import { wholeRunView } from '../../../timeline/axis/view.ts'
-import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
-import { shiftView, zoomView } from '../../../timeline/minimap/viewBox.ts'
-import { findParts } from '../../../timeline/overlay/overlay.ts'
-import type { ViewStateSource } from '../../../timeline/renderer.ts'
+import { formatRange, formatRunEnd } from '../../../analysis/results/instantText.ts'
+import type { AxisView } from '../../../drawing/timeline/axis/axis.ts'
+import { wholeRunView } from '../../../drawing/timeline/axis/view.ts'
+import {
+  type MinimapContent,
+  type MinimapElements,
+  MinimapRenderer,
+} from '../../../drawing/timeline/minimap/minimap.ts'
+import { shiftView, zoomView } from '../../../drawing/timeline/minimap/viewBox.ts'
+import { findParts } from '../../../drawing/timeline/overlay/overlay.ts'
+import type { ViewStateSource } from '../../../drawing/timeline/renderer.ts'
 import { allLanesOf, headlineTimes } from '../../state/results.ts'
 import { type Run, setAppState } from '../../state/state.ts'
 import { setMarkedRange } from '../../state/view/markedRange.ts'

@@ -1,4 +1,4 @@
-import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { EffectsBeforePaint } from '../../controls/EffectsBeforePaint.tsx'
 import { type Run, useAppState } from '../../state/state.ts'
 import { showsMinimap } from '../../state/view/view.ts'

@@ -1,10 +1,10 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
-import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
-import { faultSubject } from '../../../scenario/faultFields.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { firstRowFrom, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { faultSubject } from '../../../base/scenario/faultFields.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { FindSnapTargets, SnapTarget } from '../../../drawing/timeline/axis/snap.ts'
 import type { Run } from '../../state/state.ts'
 
 /** The maximum number of rows scanned per variant in one lookup. */

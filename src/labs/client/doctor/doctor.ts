@@ -1,6 +1,6 @@
 // The checks of a client's connection settings.
 
-import type { LabDoctor } from '../../../doctor/check.ts'
+import type { LabDoctor } from '../../../analysis/doctor/check.ts'
 import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
 import { firstCallCheck } from './firstCall.ts'
 import { growthChecks } from './growth.ts'

@@ -1,10 +1,10 @@
 // Checks that the first call of a consumer or an admin client survives an unreachable bootstrap server.
 
-import { toPlainText } from '../../../core/text/richText.ts'
-import { hasSetting } from '../../../doctor/bars/parts.ts'
-import type { Check, Configuration, Setup } from '../../../doctor/check.ts'
-import { settingIn } from '../../../doctor/sentences.ts'
-import { runTrial } from '../../../doctor/trial.ts'
+import { hasSetting } from '../../../analysis/doctor/bars/parts.ts'
+import type { Check, Configuration, Setup } from '../../../analysis/doctor/check.ts'
+import { settingIn } from '../../../analysis/doctor/sentences.ts'
+import { runTrial } from '../../../analysis/doctor/trial.ts'
+import { toPlainText } from '../../../base/core/text/richText.ts'
 import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { SETUP } from '../presets/world.ts'
 import { REQUEST } from '../requests/presets/parts.ts'

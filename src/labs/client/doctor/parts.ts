@@ -1,7 +1,7 @@
 // What the checks of connection settings share.
 
-import type { RichTextPart } from '../../../core/text/richText.ts'
-import type { CheckResult, Setup } from '../../../doctor/check.ts'
+import type { CheckResult, Setup } from '../../../analysis/doctor/check.ts'
+import type { RichTextPart } from '../../../base/core/text/richText.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
 

@@ -1,10 +1,10 @@
 // The lane of one broker as the client sees it: faults, connection states, packets and timeouts. The client has up to
 // two ids for a host, a bootstrap id and a broker id. Each has its own connection and its own track of spans.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { capitalize } from '../../../core/text/grammar.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
 import { ConnectionTrack } from './connection.ts'

@@ -1,9 +1,9 @@
 // The caller's lane: how long its call blocks and how it ends, its calls to the client, and their outcomes.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import { type Lane, tones } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { type Lane, tones } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 
 /**
  * A track of consecutive attempts, either of the call itself or of the metadata request that an admin client needs

@@ -1,12 +1,12 @@
 // Builds the lanes of the client lab: the caller, the poll loop, and one lane per broker. Makes one pass over the
 // trace, chunk by chunk.
 
-import type { Lane, LaneGroup } from '../../../core/lanes/lane.ts'
-import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
-import { capitalize } from '../../../core/text/grammar.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import { isReadyState, type Word } from '../../../core/trace/words.ts'
+import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
 import * as callKind from '../../../models/client/trace/callEvents.ts'

@@ -1,11 +1,11 @@
 // Draws the states of one connection as contiguous spans, with its attempts, requests and timers as marks beside them.
 // A span is labeled when it ends, because the label depends on how the state ended.
 
-import { type Labels, MemoizedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Tone } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { isReadyState, type Word } from '../../../core/trace/words.ts'
+import { type Labels, MemoizedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../../../models/client/trace/events.ts'
 import {
   ARP_FAILED,

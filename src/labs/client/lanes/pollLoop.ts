@@ -1,11 +1,11 @@
 // The poll loop's lane: what each select waited for, and when the loop detected a timeout. Consecutive waits with the
 // same rule and timeout are merged, so that polling every 50 ms for two minutes is a single span.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { rules } from '../../../core/trace/rules.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import * as producerRule from '../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../models/client/trace/rules.ts'
 

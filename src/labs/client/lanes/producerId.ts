@@ -1,8 +1,8 @@
 // The lane of a new idempotent producer's request for its ID: the nodes that it waits for, its requests and its sleeps.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import { kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { awaitedConnection, producerIdRowsOf } from '../../../models/client/results/producerId.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producerKind from '../../../models/client/trace/producerEvents.ts'

@@ -1,8 +1,8 @@
 // Presets about connections: how long it takes to get metadata, and which timeout ends an attempt. The page opens with
 // the first one.
 
-import type { Preset } from '../../../scenario/preset.ts'
-import { preset } from '../../../scenario/preset.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
+import { preset } from '../../../base/scenario/preset.ts'
 import { kernelTimeoutMessages, messages, problems } from './search.ts'
 import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 

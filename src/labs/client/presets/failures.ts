@@ -1,12 +1,12 @@
 // Presets about the ways a connection can fail, and what limits the wait: the network, the kernel or a setting.
 
-import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
-import type { Kernel } from '../../../kafka/kernel/types.ts'
-import { defaultBrokerNode } from '../../../scenario/declared/nodes.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import type { Preset } from '../../../scenario/preset.ts'
-import { preset } from '../../../scenario/preset.ts'
-import { type Variant } from '../../../scenario/scenario.ts'
+import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
+import type { Kernel } from '../../../base/kafka/kernel/types.ts'
+import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
+import { preset } from '../../../base/scenario/preset.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import { kernelTimeoutMessages, messages, problems } from './search.ts'
 import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 

@@ -1,11 +1,11 @@
 // Presets about how node selection changed between releases.
 
-import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
-import { defaultBrokerNode } from '../../../scenario/declared/nodes.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import type { Preset } from '../../../scenario/preset.ts'
-import { preset } from '../../../scenario/preset.ts'
-import { type Variant } from '../../../scenario/scenario.ts'
+import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
+import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
+import { preset } from '../../../base/scenario/preset.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import { kernelTimeoutMessages, messages, problems } from './search.ts'
 import { SETUP, variant, world } from './world.ts'
 

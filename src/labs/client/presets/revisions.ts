@@ -1,7 +1,7 @@
 // Revision 2 of presets about connections. All variants start with broker 1, which has the fault, and the seeds give
 // results near the median.
 
-import type { Revisions } from '../../../scenario/preset.ts'
+import type { Revisions } from '../../../base/scenario/preset.ts'
 import { otherTieBreak } from './releases.ts'
 import { variant } from './world.ts'
 

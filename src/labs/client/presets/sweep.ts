@@ -1,6 +1,6 @@
 // The connection preset that opens with a sweep.
 
-import { type Preset, preset, WHICH_VALUE } from '../../../scenario/preset.ts'
+import { type Preset, preset, WHICH_VALUE } from '../../../base/scenario/preset.ts'
 import { SETUP, variant, world } from './world.ts'
 
 export const sweepPreset: Preset = preset({

@@ -1,10 +1,10 @@
 // Helpers that build the worlds and variants of client presets.
 
-import type { Config } from '../../../kafka/settings/types.ts'
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import { defaultBrokerNode } from '../../../scenario/declared/nodes.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { type Variant, type World } from '../../../scenario/scenario.ts'
+import type { Config } from '../../../base/kafka/settings/types.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Variant, World } from '../../../base/scenario/scenario.ts'
 
 export const SETUP = 'socket.connection.setup.timeout.ms'
 export const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'

@@ -1,6 +1,10 @@
 // Compiles a variant of a scenario into the input of a client run.
 
-import { effectiveSettings } from '../../../kafka/settings/effective.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { reportsTopicError } from '../../../models/client/behavior/releases.ts'
 import { producerBehaviorOf } from '../../../models/client/behavior/resolveProducer.ts'
 import { compileApiCall } from '../../../models/client/compile/apiCall.ts'
@@ -8,10 +12,6 @@ import { compileClient } from '../../../models/client/compile/client.ts'
 import { withRandomness } from '../../../models/client/compile/compile.ts'
 import { compileProducer } from '../../../models/client/compile/producer.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
-import { componentOf } from '../../../scenario/labs.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { endOf, type Scenario } from '../../../scenario/scenario.ts'
-import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 
 /** The run input of a variant. */
 export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientInput =>

@@ -1,10 +1,10 @@
 // The simulation and the lanes of the requests lab, for a worker.
 
-import { seededRandomSource } from '../../../core/engine/randomSource.ts'
-import { instant } from '../../../core/time.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
+import { seededRandomSource } from '../../../base/core/engine/randomSource.ts'
+import { instant } from '../../../base/core/time.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { LabEngine } from '../../../base/runs/labEngine.ts'
 import type { ClientInput } from '../../../models/client/compile/world.ts'
-import type { LabEngine } from '../../../runs/labEngine.ts'
 import { networkOf } from '../engine.ts'
 import { clientLanes } from '../lanes/client.ts'
 import { progressOf, readingsOf } from './headline/readings.ts'

@@ -1,13 +1,13 @@
 // The lab `requests`: the client lab with a producer's records, or with the calls of a consumer or an admin client.
 
+import { storedValues } from '../../../base/scenario/fields/fieldSet.ts'
+import type { Lab } from '../../../base/scenario/lab.ts'
+import { withRevisions } from '../../../base/scenario/preset.ts'
+import { withWorld } from '../../../base/scenario/scenario.ts'
 import { requestSwitches } from '../../../models/client/behavior/switches.ts'
 import { brokerInputs } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { requestForms, requestWorkload } from '../../../models/client/scenario/workloads.ts'
-import { storedValues } from '../../../scenario/fields/fieldSet.ts'
-import type { Lab } from '../../../scenario/lab.ts'
-import { withRevisions } from '../../../scenario/preset.ts'
-import { withWorld } from '../../../scenario/scenario.ts'
 import { lab as client } from '../lab.ts'
 import { requestMeasures } from '../measures.ts'
 import { callPresets } from './presets/calls.ts'

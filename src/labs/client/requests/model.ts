@@ -1,5 +1,7 @@
 // Prepares the runs of the `requests` lab and puts them into words.
 
+import type { LabModel, SettingMark } from '../../../analysis/results/labModel.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
 import { decidedForRecords } from '../../../models/client/explain/requests/decidingSetting.ts'
 import { recordCause } from '../../../models/client/explain/requests/recordCause.ts'
@@ -8,8 +10,6 @@ import { requestSentence } from '../../../models/client/explain/requests/sentenc
 import { topics } from '../../../models/client/explain/topics.ts'
 import { transcript } from '../../../models/client/explain/transcript.ts'
 import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
-import type { LabModel, SettingMark } from '../../../results/labModel.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import { model as client } from '../model.ts'
 import { clientInputOf } from './compile.ts'
 import { remarks, statements } from './headline/statements.ts'

@@ -1,8 +1,8 @@
 // Runs a client with any application: a producer, one API call, or the caller of the client lab.
 
-import type { RandomSource } from '../../../core/engine/randomSource.ts'
-import type { Simulation } from '../../../core/engine/simulation.ts'
-import { runToEnd } from '../../../core/engine/simulation.ts'
+import type { RandomSource } from '../../../base/core/engine/randomSource.ts'
+import type { Simulation } from '../../../base/core/engine/simulation.ts'
+import { runToEnd } from '../../../base/core/engine/simulation.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { createApiCall } from '../../../models/client/simulation/calls/apiCall.ts'
 import { Partitions } from '../../../models/client/simulation/producer/partitions.ts'

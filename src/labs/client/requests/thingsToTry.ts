@@ -1,7 +1,7 @@
 // The things to try of the presets about records and calls.
 
-import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../../learn/thingToTry.ts'
-import { addFault, setWorld } from '../../../scenario/edit/edit.ts'
+import { all, changeFault, release, set, type ThingsToTry, untilKnown } from '../../../analysis/learn/thingToTry.ts'
+import { addFault, setWorld } from '../../../base/scenario/edit/edit.ts'
 import { DELIVERY, MAX_BLOCK, REQUEST } from './presets/parts.ts'
 import { setProduce } from './scenario/editCalls.ts'
 

@@ -1,13 +1,13 @@
 // What the reason needs to know about a variant's run, up to its result.
 
-import { memoize } from '../../../core/memoize.ts'
-import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { setupTimeoutRule } from '../../../models/client/explain/sysctlValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
 import { connectionPartsOf } from '../../../models/client/results/waits.ts'
 import { METADATA } from '../../../models/client/trace/events.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 import {
   connectionResult,
   type ProducerIdOutcome,

@@ -1,16 +1,16 @@
 // When a client reaches its goal, gets its producer ID, and returns from send().
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { joinWithAnd, linkedNumber } from '../../../core/text/richText.ts'
-import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import type { VariantResult } from '../../../analysis/results/result.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { joinWithAnd, linkedNumber } from '../../../base/core/text/richText.ts'
+import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type AttemptEnd, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../models/client/results/producerId.ts'
 import * as kind from '../../../models/client/trace/events.ts'
-import type { VariantResult } from '../../../results/result.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
 
 const attemptEnds: { readonly [end in AttemptEnd]: string } = {
   open: 'open',

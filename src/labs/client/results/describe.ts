@@ -1,11 +1,11 @@
 // Describes the scenario for exports.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { describeKernel } from '../../../kafka/kernel/text.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { describeKernel } from '../../../base/kafka/kernel/text.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { choosesFirstBroker, firstBrokerOf } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
-import type { Scenario, World } from '../../../scenario/scenario.ts'
 
 export function describe({ world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world

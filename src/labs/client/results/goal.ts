@@ -1,6 +1,6 @@
 // What the result of a run with a leader measures, and the attempts that belong to it.
 
-import type { Trace } from '../../../core/trace/trace.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import {
   attemptsToLeader,
   type ConnectionAttempt,

@@ -1,13 +1,13 @@
 // Reads the measures of a run in the Connections lab, and whether its outcome is known.
 
-import type { Progress, Reading, Readings } from '../../../core/measure.ts'
-import { countReading } from '../../../core/measure.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
+import { countReading } from '../../../base/core/measure.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
-import { limits } from '../../../scenario/limits.ts'
 import type { connectionMeasures } from '../measures.ts'
 import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
 import { goalOf } from './goal.ts'

@@ -1,11 +1,11 @@
 // Counts an application's records and checks whether they can fill buffer.memory. If so, the scenario's result is about
 // send() itself.
 
-import { settingOf } from '../../../kafka/settings/settings.ts'
+import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { endOf } from '../../../base/scenario/scenario.ts'
 import type { MemoryConfig } from '../../../models/client/compile/world.ts'
 import type { ProduceCall } from '../../../models/client/scenario/types.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { endOf } from '../../../scenario/scenario.ts'
 
 /** The number of records that a call sends during the run. It is 0 if the partition does not exist. */
 export function recordsWithin(call: ProduceCall, partitions: number, until: number): number {

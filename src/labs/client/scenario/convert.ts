@@ -1,11 +1,11 @@
 // Converts scenarios between the client lab and the requests lab.
 
-import type { Component } from '../../../kafka/settings/types.ts'
+import type { Component } from '../../../base/kafka/settings/types.ts'
+import { setView, setWorld } from '../../../base/scenario/edit/edit.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario, Workload, World } from '../../../base/scenario/scenario.ts'
 import { isClientWorkload, isRequestWorkload } from '../../../models/client/scenario/types.ts'
-import { setView, setWorld } from '../../../scenario/edit/edit.ts'
-import { componentOf } from '../../../scenario/labs.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
 
 const clientLabNames: readonly string[] = ['client', 'requests']
 

@@ -1,14 +1,14 @@
 // Remarks on faults that have no effect or are overridden by another fault. They are not errors: the faults are kept
 // and run.
 
-import { formatPreciseDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
+import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { faultHasDuration, faultLabel } from '../../../base/scenario/faultFields.ts'
+import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import { type Fault, linkDirections } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { endOf } from '../../../base/scenario/scenario.ts'
 import { drops, faultPrecedence, takesPrecedence } from '../../../models/client/compile/hostConditions.ts'
-import { faultHasDuration, faultLabel } from '../../../scenario/faultFields.ts'
-import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import { type Fault, linkDirections } from '../../../scenario/faults.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { endOf } from '../../../scenario/scenario.ts'
 
 /** A fault with its index, end, precedence and the variants in which it is enabled. */
 type IndexedFault = Fault & {

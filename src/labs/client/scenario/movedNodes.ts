@@ -1,5 +1,5 @@
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import type { Workload } from '../../../scenario/scenario.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import type { Workload } from '../../../base/scenario/scenario.ts'
 
 /** Updates a workload after brokers were removed. `moved` returns a broker's new index. */
 export const withNodesMoved = (

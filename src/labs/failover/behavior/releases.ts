@@ -1,7 +1,7 @@
 // The switches of each release, and the releases that have ZooKeeper or KRaft.
 
-import { clusterReleases, isAtLeastVersion, type Release, releaseById } from '../../../kafka/releases.ts'
-import type { Variant } from '../../../scenario/scenario.ts'
+import { clusterReleases, isAtLeastVersion, type Release, releaseById } from '../../../base/kafka/releases.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior, Mode } from './behavior.ts'
 
 export const newestRelease: Release = clusterReleases[clusterReleases.length - 1]

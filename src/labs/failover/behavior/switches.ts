@@ -1,6 +1,6 @@
 // The label and the allowed values of each behavior switch.
 
-import type { BehaviorSwitch } from '../../../scenario/lab.ts'
+import type { BehaviorSwitch } from '../../../base/scenario/lab.ts'
 import { type ClusterBehavior, modes } from './behavior.ts'
 
 const flag = (label: string): BehaviorSwitch<boolean> => ({ label, values: [false, true], group: 'Cluster' })

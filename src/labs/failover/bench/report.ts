@@ -1,6 +1,6 @@
 // This lab's part of `npm run bench`: 2 minutes with a killed leader, at 2 record rates.
 
-import { runToEnd } from '../../../core/engine/simulation.ts'
+import { runToEnd } from '../../../base/core/engine/simulation.ts'
 import { engine } from '../engine.ts'
 import { lab } from '../lab.ts'
 import { worldWith } from '../presets.ts'

@@ -1,8 +1,8 @@
 // The checks of the failover lab: when a broker is fenced, and how long a failed broker stops writes.
 
-import type { Check, LabDoctor } from '../../../doctor/check.ts'
-import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
-import { clusterReleases } from '../../../kafka/releases.ts'
+import type { Check, LabDoctor } from '../../../analysis/doctor/check.ts'
+import { withNearestRelease } from '../../../analysis/doctor/nearestRelease.ts'
+import { clusterReleases } from '../../../base/kafka/releases.ts'
 import { modesOf } from '../behavior/releases.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { replicaLagCheck } from './replicaLag.ts'

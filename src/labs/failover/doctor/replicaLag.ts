@@ -1,11 +1,11 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
-import type { AllReadings, Check, Configuration, Severity } from '../../../doctor/check.ts'
-import { certainBrokers, mayHaveRole } from '../../../doctor/cluster.ts'
-import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, withChanges, withSecondFault } from '../../../doctor/trial.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import type { Fault } from '../../../scenario/faults.ts'
+import type { AllReadings, Check, Configuration, Severity } from '../../../analysis/doctor/check.ts'
+import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, runTrial, withChanges, withSecondFault } from '../../../analysis/doctor/trial.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { nextTick } from '../simulation/context.ts'
 import {

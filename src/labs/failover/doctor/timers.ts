@@ -1,15 +1,15 @@
 // Which session timeout and heartbeat interval are in force for a server. With separate roles, the controller has the
 // one and the broker the other.
 
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Configuration } from '../../../doctor/check.ts'
-import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../doctor/cluster.ts'
-import { repair } from '../../../doctor/repair.ts'
-import { settingIn } from '../../../doctor/sentences.ts'
-import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
-import type { GivenConfig, Settings } from '../../../kafka/verdicts/types.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { compareVersions } from '../../../kafka/versions.ts'
+import type { Configuration } from '../../../analysis/doctor/check.ts'
+import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
+import { repair } from '../../../analysis/doctor/repair.ts'
+import { settingIn } from '../../../analysis/doctor/sentences.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
+import type { GivenConfig, Settings } from '../../../base/kafka/verdicts/types.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { keys } from '../scenario/settingKeys.ts'
 

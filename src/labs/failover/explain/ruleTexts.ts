@@ -1,6 +1,6 @@
 // The description and the source of each rule.
 
-import type { RuleIds, RuleTexts } from '../../../core/trace/rules.ts'
+import type { RuleIds, RuleTexts } from '../../../base/core/trace/rules.ts'
 import type * as rules from '../trace/rules.ts'
 
 export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {

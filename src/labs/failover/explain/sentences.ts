@@ -1,8 +1,8 @@
 // One sentence for each event of the brokers and the controller. The client's model describes those of the producer.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   fieldOf,
@@ -13,7 +13,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
 import * as kind from '../trace/events.ts'
 import { brokerName, isElection } from '../trace/rows.ts'

@@ -1,6 +1,7 @@
 // The messages between the producer, the brokers and the controller, for a sequence diagram and the cluster view.
 
-import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../analysis/results/sequence.ts'
+import { FAULT, HEALED, LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
   fieldOf,
@@ -11,9 +12,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../models/client/trace/events.ts'
-import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
 import * as kind from '../trace/events.ts'
 
 const NOTED_KINDS = new Set([FAULT, HEALED, LIMIT, kind.PROCESS, kind.SESSION, kind.PARTITION, kind.TRUNCATED])

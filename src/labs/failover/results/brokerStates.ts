@@ -1,8 +1,8 @@
 // What a broker is doing over time, for its lane and for the cluster view.
 
-import type { Tone } from '../../../core/lanes/lane.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { fromBits, PARTITION, PROCESS, type ProcessState, ROLE, SESSION } from '../trace/events.ts'
 import type { FailoverRun } from './failoverRun.ts'
 

@@ -1,11 +1,11 @@
 // Says what a scenario has that no recording of a real cluster has.
 
-import { formatList } from '../../../core/text/grammar.ts'
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import { releaseName } from '../../../kafka/releases.ts'
-import { minorOf } from '../../../kafka/versions.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { worldOf } from '../../../scenario/variantWorld.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { releaseName } from '../../../base/kafka/releases.ts'
+import { minorOf } from '../../../base/kafka/versions.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'

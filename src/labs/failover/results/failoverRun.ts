@@ -1,8 +1,8 @@
 // A run together with its input and its measurements. It has no texts, because the worker uses it too.
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { memoize } from '../../../core/memoize.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { usualWaitOf } from '../scenario/world.ts'
 import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'

@@ -1,7 +1,7 @@
 // The log of each replica over time, rebuilt from the trace.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { APPENDED } from '../../../models/client/trace/producerEvents.ts'
 import { COPIED, TRUNCATED } from '../trace/events.ts'
 

@@ -1,6 +1,6 @@
 // The times in which records wait and none is acknowledged, and their parts.
 
-import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { WriteState } from '../trace/events.ts'
 import { lengthOf, type Period } from './periods.ts'
 import type { ProducerWait, ProducerWaits } from './producerWaits.ts'

@@ -1,7 +1,7 @@
 // The periods in which the cluster can or cannot acknowledge writes to a partition.
 
-import { formatResultDuration } from '../../../core/text/duration.ts'
-import { causeOf, fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { causeOf, fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { NO_LEADER, WRITES, type WriteState } from '../trace/events.ts'
 
 export type Period = {

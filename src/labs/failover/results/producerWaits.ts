@@ -9,7 +9,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { CONNECT, CONNECTED, RECEIVE, SEND, STATE } from '../../../models/client/trace/events.ts'
 
 export type ProducerWait = {

@@ -1,7 +1,7 @@
 // Reads the measures of a failover, and whether its outcome is known.
 
-import { countReading, type Progress, type Reading, type Readings } from '../../../core/measure.ts'
-import { hasRule, kindOf, rowsOfKind, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
+import { hasRule, kindOf, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { PARTITION, PROCESS, SESSION, TRUNCATED } from '../trace/events.ts'
 import { SESSION_EXPIRED, ZOOKEEPER_SESSION_EXPIRED } from '../trace/rules.ts'

@@ -9,8 +9,8 @@ import {
   subjectAt,
   type Trace,
   timeOfRow,
-} from '../../../core/trace/trace.ts'
-import { word } from '../../../core/trace/words.ts'
+} from '../../../base/core/trace/trace.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import { APPEND, APPENDED, ASKED, CALLBACK, THREW } from '../../../models/client/trace/producerEvents.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'

@@ -1,7 +1,7 @@
 // The main figure of a variant.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { VariantResult } from '../../../results/result.ts'
+import type { VariantResult } from '../../../analysis/results/result.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { readingsOf } from './readings.ts'
 

@@ -1,15 +1,24 @@
 // What a run shows about the cause of each measure, as clauses. The shared analysis tests which of them applies.
 
-import { formatResultDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { RichTextPart, RichTextParts } from '../../../core/text/richText.ts'
-import { code, linkedNumber } from '../../../core/text/richText.ts'
-import { causeOf, fieldOf, hasKind, hasRule, ruleOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { type Statement, statement } from '../../../analysis/results/analysis.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { RichTextPart, RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, linkedNumber } from '../../../base/core/text/richText.ts'
+import {
+  causeOf,
+  fieldOf,
+  hasKind,
+  hasRule,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { settingCode } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
-import { type Statement, statement } from '../../../results/analysis.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { worldOf } from '../../../scenario/variantWorld.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'

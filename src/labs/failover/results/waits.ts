@@ -1,9 +1,9 @@
 // The outages of the partition that is shown, as waits.
 
-import type { Tone } from '../../../core/lanes/lane.ts'
-import type { Rule } from '../../../core/trace/rules.ts'
-import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
-import type { Timer, Wait, WaitPart } from '../../../results/wait.ts'
+import type { Timer, Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import type { Rule } from '../../../base/core/trace/rules.ts'
+import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { PARTITION, SESSION } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'

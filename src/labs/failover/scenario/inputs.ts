@@ -1,8 +1,8 @@
 // The inputs of a failover's workload, and the cluster mode of each variant.
 
-import { workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
-import { type Input } from '../../../scenario/inputs/input.ts'
-import { type Scenario, type Variant } from '../../../scenario/scenario.ts'
+import { workloadInputs } from '../../../base/scenario/inputs/fieldInputs.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
 import { failoverWorkload } from './types.ts'

@@ -1,9 +1,9 @@
 // The combinations of valid values with which a failover cannot run.
 
-import type { Problem } from '../../../core/problem.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { releaseName } from '../../../kafka/releases.ts'
-import { type Scenario } from '../../../scenario/scenario.ts'
+import type { Problem } from '../../../base/core/problem.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { releaseName } from '../../../base/kafka/releases.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
 import { failoverOf } from './types.ts'
 

@@ -1,12 +1,12 @@
 // Describes a scenario, and points out the settings and faults that do not work as they seem to.
 
-import { formatMillis, formatPreciseDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
+import type { SettingMark } from '../../../analysis/results/labModel.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
+import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
-import type { SettingMark } from '../../../results/labModel.ts'
-import { settingValue } from '../../../results/settingValue.ts'
-import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import { endOf, type Scenario } from '../../../scenario/scenario.ts'
 import { compile } from './compile.ts'
 import { keys, unusedKeys } from './settingKeys.ts'
 import { failoverOf } from './types.ts'

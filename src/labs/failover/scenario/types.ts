@@ -1,16 +1,16 @@
 // The scenario types specific to a broker failover.
 
-import { assert } from '../../../core/assert.ts'
-import type { ValueOf } from '../../../scenario/fields/field.ts'
-import { storedValues, withDefaults } from '../../../scenario/fields/fieldSet.ts'
-import type { RecordField } from '../../../scenario/fields/records.ts'
-import { workloads } from '../../../scenario/fields/records.ts'
-import { bytes, count, duration, interval } from '../../../scenario/fields/scalars.ts'
-import { limits } from '../../../scenario/limits.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { assert } from '../../../base/core/assert.ts'
+import type { ValueOf } from '../../../base/scenario/fields/field.ts'
+import { storedValues, withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
+import type { RecordField } from '../../../base/scenario/fields/records.ts'
+import { workloads } from '../../../base/scenario/fields/records.ts'
+import { bytes, count, duration, interval } from '../../../base/scenario/fields/scalars.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 
-declare module '../../../scenario/scenario.ts' {
+declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
     readonly failover: Failover
   }

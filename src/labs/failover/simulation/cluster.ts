@@ -2,9 +2,9 @@
 // Kafka       KafkaApis.handleTopicMetadataRequest; ReplicaManager.appendRecords; DelayedProduce.
 // Leaves out  quotas, and the threads of a broker.
 
-import { START } from '../../../core/time.ts'
-import { NO_RULE } from '../../../core/trace/rules.ts'
-import { word } from '../../../core/trace/words.ts'
+import { START } from '../../../base/core/time.ts'
+import { NO_RULE } from '../../../base/core/trace/rules.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import type { Leaders } from '../../../models/client/compile/world.ts'
 import { type Brokers, errorCodes, type Respond } from '../../../models/client/simulation/network/brokers.ts'
 import type { BrokerResponse } from '../../../models/client/simulation/network/channel.ts'

@@ -1,8 +1,8 @@
 // What the parts of a simulated cluster share: the input, the clock, the timers and the trace.
 
-import { type Engine, RANK_WORLD } from '../../../core/engine/engine.ts'
-import { scaleToInt, uniform } from '../../../core/random.ts'
-import { instant } from '../../../core/time.ts'
+import { type Engine, RANK_WORLD } from '../../../base/core/engine/engine.ts'
+import { scaleToInt, uniform } from '../../../base/core/random.ts'
+import { instant } from '../../../base/core/time.ts'
 import type { TraceContext } from '../../../models/client/simulation/subjects.ts'
 import type { FailoverInput, Phases, Timing } from '../scenario/world.ts'
 

@@ -3,7 +3,7 @@
 //             With ZooKeeper: ExpiryQueue; KafkaController.onBrokerFailure, onBrokerStartup, doControlledShutdown.
 // Leaves out  failures of the controller or of ZooKeeper. Requests to them take no time.
 
-import { word } from '../../../core/trace/words.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import { HEARTBEAT, NO_LEADER, PARTITION, SESSION, type SessionState, toBits } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type Context, nextTick } from './context.ts'

@@ -3,9 +3,9 @@
 // Leaves out  fetch sessions and byte limits. Each partition has its own fetches. One that is lost is sent again when
 //             the fault ends.
 
-import { RANK_NETWORK } from '../../../core/engine/engine.ts'
-import { instant } from '../../../core/time.ts'
-import { FETCH_WAIT_MAX } from '../../../kafka/settings/settings.ts'
+import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
+import { instant } from '../../../base/core/time.ts'
+import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { COPIED, NO_LEADER, TRUNCATED } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import type { Context } from './context.ts'

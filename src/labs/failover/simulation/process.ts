@@ -2,8 +2,8 @@
 // Kafka       BrokerServer, KafkaServer; BrokerMetadataPublisher; ReplicaManager.becomeLeaderOrFollower.
 // Leaves out  the recovery of logs. A kill loses nothing that was appended, because the page cache survives.
 
-import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { word } from '../../../core/trace/words.ts'
+import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import type { Selector } from '../../../models/client/simulation/network/selector.ts'
 import { PROCESS, type ProcessState } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'

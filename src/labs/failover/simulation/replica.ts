@@ -3,7 +3,7 @@
 //             maybeExpandIsr, maybeIncrementLeaderHW; cluster/Replica; ProducerStateEntry.
 // Leaves out  sizes. An offset is a batch.
 
-import { NO_RULE } from '../../../core/trace/rules.ts'
+import { NO_RULE } from '../../../base/core/trace/rules.ts'
 import { errorCodes } from '../../../models/client/simulation/network/brokers.ts'
 import { followsSequence, type Sequence } from '../../../models/client/simulation/producer/batch.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../models/client/trace/producerEvents.ts'

@@ -1,8 +1,8 @@
 // Sets up a run of the producer against a simulated cluster.
 
-import { seededRandomSource } from '../../../core/engine/randomSource.ts'
-import type { Simulation } from '../../../core/engine/simulation.ts'
-import { instant } from '../../../core/time.ts'
+import { seededRandomSource } from '../../../base/core/engine/randomSource.ts'
+import type { Simulation } from '../../../base/core/engine/simulation.ts'
+import { instant } from '../../../base/core/time.ts'
 import type { ProducerCall } from '../../../models/client/compile/world.ts'
 import { Producer } from '../../../models/client/simulation/producer/producer.ts'
 import { simulate } from '../../../models/client/simulation/simulation.ts'

@@ -1,8 +1,8 @@
 // Ends a run when each further record would only repeat the previous one.
 
-import { RANK_WORLD } from '../../../core/engine/engine.ts'
-import { instant } from '../../../core/time.ts'
-import { FETCH_WAIT_MAX } from '../../../kafka/settings/settings.ts'
+import { RANK_WORLD } from '../../../base/core/engine/engine.ts'
+import { instant } from '../../../base/core/time.ts'
+import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import type { PollingClient } from '../../../models/client/simulation/client/pollingClient.ts'
 import type { Producer } from '../../../models/client/simulation/producer/producer.ts'
 import { type FailoverInput, usualWaitOf } from '../scenario/world.ts'

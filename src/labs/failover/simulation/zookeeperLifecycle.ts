@@ -2,7 +2,7 @@
 // Kafka       KafkaZkClient.registerBroker; KafkaServer.controlledShutdown. ZooKeeper: ClientCnxn.SendThread.
 // Leaves out  requests other than pings. A process that exits during its startup is started again at once.
 
-import { uniform } from '../../../core/random.ts'
+import { uniform } from '../../../base/core/random.ts'
 import * as rule from '../trace/rules.ts'
 import { nextTick } from './context.ts'
 import type { BrokerProcess, Lifecycle } from './process.ts'

@@ -1,7 +1,7 @@
 // The event kinds of brokers and their controller. The producer's are in models/client/trace. A broker is its index,
 // or NO_LEADER. A set of brokers has a bit for each.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(320)
 

@@ -1,6 +1,6 @@
 // Reads the rows of a failover's trace.
 
-import { hasRule, type Trace } from '../../../core/trace/trace.ts'
+import { hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION } from './rules.ts'
 
 const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]

@@ -1,6 +1,6 @@
 // The rules that the events of brokers and their controller refer to.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 import { keys } from '../scenario/settingKeys.ts'
 
 const rule = defineRulesFrom(1536)

@@ -1,7 +1,7 @@
 // Computes which batch size or timeout is enough, without a run. Times are in ms.
 
-import { ceilToSeconds } from '../../../core/time.ts'
-import { INT_MAX } from '../../../kafka/settings/settings.ts'
+import { ceilToSeconds } from '../../../base/core/time.ts'
+import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 

@@ -1,10 +1,10 @@
 // Remarks on faults that have no effect, or not the one that their label suggests.
 
-import type { FaultRemark } from '../../../scenario/faultRemarks.ts'
-import { lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { endOf } from '../../../scenario/scenario.ts'
+import type { FaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import { lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { endOf } from '../../../base/scenario/scenario.ts'
 
 export const faultRemarks = (scenario: Scenario): FaultRemark[] =>
   scenario.world.faults.flatMap((fault, index) => {

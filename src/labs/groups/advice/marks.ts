@@ -1,8 +1,8 @@
 // Notes in the settings table: settings without an effect, and values that a broker rejects by default.
 
-import { effectiveSettings } from '../../../kafka/settings/effective.ts'
-import type { SettingMark } from '../../../results/labModel.ts'
-import type { Scenario, Variant } from '../../../scenario/scenario.ts'
+import type { SettingMark } from '../../../analysis/results/labModel.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { exceededSessionLimit, groupWorldOf } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupConfig } from '../scenario/world.ts'

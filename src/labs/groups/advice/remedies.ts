@@ -1,7 +1,15 @@
 // What an operator can set for a consumer group. The formulas for batches give the first values.
 
-import { atMost, lasting, longer, type Present, type Remedy, ROUND_COUNTS, shorter } from '../../../results/remedy.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import {
+  atMost,
+  lasting,
+  longer,
+  type Present,
+  type Remedy,
+  ROUND_COUNTS,
+  shorter,
+} from '../../../analysis/results/remedy.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { checkBatches, recordsThatFit } from './batches.ts'

@@ -1,8 +1,8 @@
 // The sentences that explain the formulas for slow batches.
 
-import { formatDuration, formatPreciseDuration as time } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { code, type RichTextParts } from '../../../core/text/richText.ts'
+import { formatDuration, formatPreciseDuration as time } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import {

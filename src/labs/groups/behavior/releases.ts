@@ -1,6 +1,6 @@
 // The releases that have consumer groups, and their behavior switches.
 
-import { clientReleases, isAtLeastVersion, type Release, releaseById } from '../../../kafka/releases.ts'
+import { clientReleases, isAtLeastVersion, type Release, releaseById } from '../../../base/kafka/releases.ts'
 import type { GroupBehavior } from './behavior.ts'
 
 /** Oldest first. `recorded` is omitted, because it refers to the recordings of the network client. */

@@ -1,6 +1,6 @@
 // The label and the allowed values of each behavior switch.
 
-import type { BehaviorSwitch } from '../../../scenario/lab.ts'
+import type { BehaviorSwitch } from '../../../base/scenario/lab.ts'
 import type { GroupBehavior } from './behavior.ts'
 
 const values = [false, true]

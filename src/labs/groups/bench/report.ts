@@ -1,8 +1,8 @@
 // This lab's part of `npm run bench`: a day of a typical large group, and of the largest one.
 
-import { runToEnd } from '../../../core/engine/simulation.ts'
-import { buildLanes } from '../../../core/lanes/laneBuilder.ts'
-import type { Fault } from '../../../scenario/faults.ts'
+import { runToEnd } from '../../../base/core/engine/simulation.ts'
+import { buildLanes } from '../../../base/core/lanes/laneBuilder.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import { engine } from '../engine.ts'
 import { groupPresets } from '../presets.ts'
 import { groupWorldOf } from '../scenario/compile.ts'

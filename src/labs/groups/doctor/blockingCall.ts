@@ -1,12 +1,12 @@
 // Checks whether a consumer call can block for longer than the time allowed between polls. Times are in ms.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { Check } from '../../../doctor/check.ts'
-import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial, withSecondFault } from '../../../doctor/trial.ts'
-import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check } from '../../../analysis/doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, runTrial, withSecondFault } from '../../../analysis/doctor/trial.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown } from './setup.ts'
 

@@ -1,10 +1,10 @@
 // Checks how long the partitions of a crashed consumer are unread. Times are in ms.
 
-import { code } from '../../../core/text/richText.ts'
-import type { Check, Configuration, Setup } from '../../../doctor/check.ts'
-import { evidenceOf } from '../../../doctor/sentences.ts'
-import { runTrial, withChanges } from '../../../doctor/trial.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check, Configuration, Setup } from '../../../analysis/doctor/check.ts'
+import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
+import { runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { formatUnread, unreadTimeOf } from '../results/amounts.ts'
 import type { VariantRun } from '../results/variantRun.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'

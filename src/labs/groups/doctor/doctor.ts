@@ -1,7 +1,7 @@
 // The checks of the consumer group lab: what removes a member, and how long its partitions are unread.
 
-import type { Check, LabDoctor } from '../../../doctor/check.ts'
-import { unitCheckWith } from '../../../doctor/units.ts'
+import type { Check, LabDoctor } from '../../../analysis/doctor/check.ts'
+import { unitCheckWith } from '../../../analysis/doctor/units.ts'
 import { blockingCallCheck } from './blockingCall.ts'
 import { consumerCrashes, crashCheck } from './crash.ts'
 import { heartbeatCheck } from './heartbeat.ts'

@@ -1,10 +1,10 @@
 // Whether healthy consumers get and keep their partitions. Times are in ms.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { rowsOfKind } from '../../../core/trace/trace.ts'
-import type { Configuration, SmokeResult, SmokeTest } from '../../../doctor/check.ts'
-import { SUSPECT_BELOW_MS } from '../../../doctor/units.ts'
+import type { Configuration, SmokeResult, SmokeTest } from '../../../analysis/doctor/check.ts'
+import { SUSPECT_BELOW_MS } from '../../../analysis/doctor/units.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { rowsOfKind } from '../../../base/core/trace/trace.ts'
 import type { VariantRun } from '../results/variantRun.ts'
 import { ASSIGNED } from '../trace/events.ts'
 import { firstVariantRun, groupSetup, heartbeatRows, keepsMembers } from './setup.ts'

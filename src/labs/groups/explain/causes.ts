@@ -1,8 +1,9 @@
 // The chain of causes of an event.
 
-import { lowerFirst } from '../../../core/text/grammar.ts'
-import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { lowerFirst } from '../../../base/core/text/grammar.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   hasKind,
@@ -13,8 +14,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { CauseLink } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'

@@ -1,8 +1,8 @@
 // Describes what a consumer does.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, hasRule, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasRule, restFieldsOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } from './rows.ts'

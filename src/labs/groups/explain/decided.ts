@@ -1,10 +1,10 @@
 // Names what decided the wait before an event, and links to what the event leads to.
 
-import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
-import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { type DecidingFactor, withSetting } from '../../../results/result.ts'
-import { settingValue } from '../../../results/settingValue.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { type DecidingFactor, withSetting } from '../../../analysis/results/result.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
+import { linkedText, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { keyInForce } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'

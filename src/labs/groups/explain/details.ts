@@ -1,8 +1,8 @@
 // Classifies events for the event list, the summary of a range and the fault tool.
 
-import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { nameAt } from './rows.ts'
 

@@ -1,7 +1,7 @@
 // Describes and explains the events of a consumer group run.
 
-import { hasRule, ruleOf } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { SKIPPED } from '../trace/events.ts'
 import { AT_START } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'

@@ -1,8 +1,8 @@
 // Describes the start and the end of a fault.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { capitalize } from '../../../core/text/grammar.ts'
-import { fieldOf, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { fieldOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { endsProcess, type GroupFaultKind } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 

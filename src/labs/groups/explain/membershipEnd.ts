@@ -1,6 +1,6 @@
 // Connects the timeout that ends a membership with the errors that the consumer sees.
 
-import { hasKind, hasRule, kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { hasKind, hasRule, kindOf, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { LEFT_GROUP, NOT_A_MEMBER } from '../trace/rules.ts'
 

@@ -1,7 +1,7 @@
 // Basic queries about the events of a consumer group run.
 
-import { capitalize } from '../../../core/text/grammar.ts'
-import { causeOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { causeOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 
 /** The text of an event. A chain of causes shows `brief`, and the event list adds `more`. */
 export type EventText = readonly [brief: string, more?: string | undefined]

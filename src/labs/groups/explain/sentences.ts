@@ -1,9 +1,9 @@
 // Describes any event of a consumer group run.
 
-import { formatNumber } from '../../../core/text/number.ts'
-import { FAULT, HEALED, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { describeLimitReached } from '../../../results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { FAULT, HEALED, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { consumerDescribers } from './consumerSentences.ts'
 import { coordinatorDescribers } from './coordinatorSentences.ts'
 import { describeFault, describeFaultEnd } from './faultSentences.ts'

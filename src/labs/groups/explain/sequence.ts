@@ -1,7 +1,8 @@
 // The messages between the consumers and their coordinator, for a sequence diagram.
 
-import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
-import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../analysis/results/sequence.ts'
+import { FAULT, HEALED, LIMIT } from '../../../base/core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import {
   hasKind,
   hasRule,
@@ -11,8 +12,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { hasPartitions, heartbeatPurpose } from './consumerSentences.ts'

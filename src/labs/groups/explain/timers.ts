@@ -1,5 +1,6 @@
 // The timers that run at an instant: sessions, the poll timers of long batches, and the rebalance timeout.
 
+import type { ArmedTimer } from '../../../analysis/results/result.ts'
 import {
   fieldOf,
   firstRowFrom,
@@ -9,8 +10,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { ArmedTimer } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'

@@ -1,10 +1,10 @@
 // The lanes that draw numbers of records: the lag, and the records that are processed twice.
 
-import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { causeOf, fieldOf, restFieldsOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, restFieldsOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usualLagOf } from '../results/lag.ts'
 import type { Gap } from '../results/metrics.ts'
 import type { GroupWorld } from '../scenario/world.ts'

@@ -1,11 +1,11 @@
 // The lane of one consumer: what it does, its faults, its session timer and its poll timer.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
-import { capitalize, formatCount } from '../../../core/text/grammar.ts'
-import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { GroupFaultKind } from '../faults.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

@@ -1,10 +1,10 @@
 // The lane of the coordinator: the state of the group.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { StateColumns } from './states.ts'
 

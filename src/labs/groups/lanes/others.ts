@@ -1,8 +1,8 @@
 // One lane for the many consumers of a large group that are not shown by default.
 
-import { finishTracks, Labels } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'
 import { activityStyles } from './consumer.ts'
 import { StateColumns } from './states.ts'

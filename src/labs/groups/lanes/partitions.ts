@@ -1,9 +1,9 @@
 // The lanes that show who reads each partition.
 
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { union, without } from '../simulation/partitions.ts'

@@ -1,9 +1,9 @@
 // The session timer of a consumer as a sawtooth. Each heartbeat starts a tooth.
 
-import { type Labels, NumberedLabel } from '../../../core/lanes/columns.ts'
-import type { Track } from '../../../core/lanes/lane.ts'
-import { TimeLeftColumns } from '../../../core/lanes/timeLeft.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
+import { type Labels, NumberedLabel } from '../../../base/core/lanes/columns.ts'
+import type { Track } from '../../../base/core/lanes/lane.ts'
+import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { GroupConfig } from '../scenario/world.ts'
 
 export const SESSION_TIMER = 'session timer'

@@ -1,8 +1,8 @@
 // The lane that shows which parts of a long run are not simulated.
 
-import { Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { fieldOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { fieldOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 
 /** One span for each SKIPPED row in `rows`. */
 export function skipLane(trace: Trace, rows: readonly number[]): Lane {

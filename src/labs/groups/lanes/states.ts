@@ -1,7 +1,7 @@
 // A track of spans in which each state lasts until the next one begins.
 
-import { type Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Tone } from '../../../core/lanes/lane.ts'
+import { type Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
 
 export class StateColumns extends TrackColumns {
   constructor(labels: Labels) {

@@ -1,10 +1,10 @@
 // A lane for many partitions that shows only whether any of them is unread.
 
-import { Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { LIMIT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
 
 type Edge = { readonly at: number; readonly change: number; readonly row: number }

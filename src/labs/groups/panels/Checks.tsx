@@ -1,6 +1,6 @@
+import { variantName } from '../../../analysis/results/variantNames.ts'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { useAppState } from '../../../app/state/state.ts'
-import { variantName } from '../../../results/variantNames.ts'
 import { checkBatches } from '../advice/batches.ts'
 import { describeBatches, describeCosts, describeCrash, describeOverload, verdictTexts } from '../advice/texts.ts'
 import { groupWorldOf } from '../scenario/compile.ts'

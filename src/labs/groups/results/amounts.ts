@@ -1,7 +1,7 @@
 // Formats the amounts in the texts about a group.
 
-import { formatResultDuration } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupMetrics } from './metrics.ts'
 

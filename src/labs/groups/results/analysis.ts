@@ -1,7 +1,7 @@
 // Measures a run from its trace. It has no texts, because the worker uses it too.
 
-import { memoize } from '../../../core/memoize.ts'
-import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
   fieldOf,
   hasRule,
@@ -12,7 +12,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { SLOW_COMMIT } from '../trace/rules.ts'

@@ -1,8 +1,8 @@
 // Describes a scenario for exports.
 
-import { formatMillis, formatPreciseDuration } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { groupOf } from '../scenario/types.ts'
 
 export function describe(scenario: Scenario): readonly string[] {

@@ -1,6 +1,6 @@
 // Finds the times in which nobody reads a partition, from the READING rows of a run.
 
-import { arrayOf } from '../../../core/arrays.ts'
+import { arrayOf } from '../../../base/core/arrays.ts'
 import type { Gap } from './metrics.ts'
 
 type GapStart = Pick<Gap, 'from' | 'consumer' | 'startRow'>

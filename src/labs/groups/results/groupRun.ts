@@ -1,7 +1,7 @@
 // A run of a group together with its input and its measurements. The worker uses it too.
 
-import { memoize } from '../../../core/memoize.ts'
-import { causeOf, hasKind, hasRule, type Trace } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { causeOf, hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupTotals } from '../trace/events.ts'
 import { POLL_TIMEOUT } from '../trace/events.ts'

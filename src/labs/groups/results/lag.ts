@@ -1,6 +1,6 @@
 // Whether a group keeps up with its records.
 
-import { fieldOf, hasRule, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, hasRule, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { usualBacklogOf } from '../simulation/consumer/records.ts'
 import type { GroupSeries } from '../trace/events.ts'

@@ -1,10 +1,10 @@
 // Reads the measures of a group's run, and whether its outcome is known.
 
-import type { Progress, Readings } from '../../../core/measure.ts'
-import { countReading } from '../../../core/measure.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { timeOfRow } from '../../../core/trace/trace.ts'
-import { limits } from '../../../scenario/limits.ts'
+import type { Progress, Readings } from '../../../base/core/measure.ts'
+import { countReading } from '../../../base/core/measure.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import type { groupMeasures } from '../measures.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupRun } from './groupRun.ts'

@@ -1,12 +1,16 @@
 // The words for how a group comes to its result: one sentence, the event that shows it, and the inputs that take part.
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
-import { capitalize, formatCount, lowerFirst } from '../../../core/text/grammar.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { code } from '../../../core/text/richText.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { LATENCY } from '../../../core/trace/rules.ts'
+import type { Statement } from '../../../analysis/results/analysis.ts'
+import { statement } from '../../../analysis/results/analysis.ts'
+import type { LabModel } from '../../../analysis/results/labModel.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { LATENCY } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -17,11 +21,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Statement } from '../../../results/analysis.ts'
-import { statement } from '../../../results/analysis.ts'
-import type { LabModel } from '../../../results/labModel.ts'
-import { settingValue } from '../../../results/settingValue.ts'
+} from '../../../base/core/trace/trace.ts'
 import { checkBatches } from '../advice/batches.ts'
 import { nameAt } from '../explain/rows.ts'
 import { eventText } from '../explain/sentences.ts'

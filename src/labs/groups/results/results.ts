@@ -1,9 +1,9 @@
 // The main figure of a variant, and the counts that no measure has.
 
-import { formatResultDuration } from '../../../core/text/duration.ts'
-import { linkedNumber } from '../../../core/text/richText.ts'
-import { fieldOf } from '../../../core/trace/trace.ts'
-import type { VariantResult } from '../../../results/result.ts'
+import type { VariantResult } from '../../../analysis/results/result.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { linkedNumber } from '../../../base/core/text/richText.ts'
+import { fieldOf } from '../../../base/core/trace/trace.ts'
 import { formatTimes, unreadTimeOf } from './amounts.ts'
 import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'

@@ -1,7 +1,7 @@
 // A variant's run together with its scenario, for texts that name its settings.
 
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { type GroupRun, measureGroup } from './groupRun.ts'
 

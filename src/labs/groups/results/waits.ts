@@ -1,10 +1,10 @@
 // Divides the time in which nobody reads some partitions.
 
-import { NO_RULE, ruleByNumber } from '../../../core/trace/rules.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { causeOf, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
-import type { Wait, WaitPart } from '../../../results/wait.ts'
-import { sharesOf } from '../../../results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import { sharesOf } from '../../../analysis/results/wait.ts'
+import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../scenario/settingKeys.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap } from './metrics.ts'

@@ -1,10 +1,10 @@
 // Compiles a variant into the input of a run: the settings in force, the consumers and the enabled faults.
 
-import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
-import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { endOf, type Scenario, type World } from '../../../scenario/scenario.ts'
-import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { DEFAULT_EXTRA_LATENCY } from '../../../base/scenario/faults.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import { endOf, type Scenario, type World } from '../../../base/scenario/scenario.ts'
+import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { GroupFaultKind } from '../faults.ts'

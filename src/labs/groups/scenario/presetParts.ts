@@ -1,7 +1,7 @@
 // The world that presets and new scenarios start from.
 
-import type { Fault } from '../../../scenario/faults.ts'
-import { noClientDefaults, type World } from '../../../scenario/scenario.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { noClientDefaults, type World } from '../../../base/scenario/scenario.ts'
 import { defaultConsumerNode, defaultGroup, type Group } from './types.ts'
 
 /** A world with this many consumers and a one-way latency of 1 ms. */

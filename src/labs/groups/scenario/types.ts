@@ -1,16 +1,16 @@
 // The scenario types specific to a consumer group.
 
-import { assert } from '../../../core/assert.ts'
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import { namedNode } from '../../../scenario/declared/nodes.ts'
-import type { ValueOf } from '../../../scenario/fields/field.ts'
-import { storedValues } from '../../../scenario/fields/fieldSet.ts'
-import { workloads } from '../../../scenario/fields/records.ts'
-import { count, duration, flag, interval } from '../../../scenario/fields/scalars.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { assert } from '../../../base/core/assert.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { namedNode } from '../../../base/scenario/declared/nodes.ts'
+import type { ValueOf } from '../../../base/scenario/fields/field.ts'
+import { storedValues } from '../../../base/scenario/fields/fieldSet.ts'
+import { workloads } from '../../../base/scenario/fields/records.ts'
+import { count, duration, flag, interval } from '../../../base/scenario/fields/scalars.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 
-declare module '../../../scenario/scenario.ts' {
+declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
     readonly group: Group
   }

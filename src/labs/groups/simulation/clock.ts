@@ -1,7 +1,7 @@
 // The timers of a run. `now` leaves out skipped time, so a skip moves no deadline except those of the scenario.
 
-import { Engine, RANK_PROCESS, type Rank } from '../../../core/engine/engine.ts'
-import { instant, NEVER } from '../../../core/time.ts'
+import { Engine, RANK_PROCESS, type Rank } from '../../../base/core/engine/engine.ts'
+import { instant, NEVER } from '../../../base/core/time.ts'
 import type { Timer } from './context.ts'
 
 /** The limit of the event queue. */

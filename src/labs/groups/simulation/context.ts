@@ -1,6 +1,6 @@
 // What the coordinator and the consumers of a run share, and how the run drives them. `cause` is a trace row.
 
-import type { Trace } from '../../../core/trace/trace.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
 

@@ -1,10 +1,10 @@
 // Starts and ends the faults of a run. Overlapping faults with the same effect act as one.
 
-import { RANK_WORLD } from '../../../core/engine/engine.ts'
-import { NEVER } from '../../../core/time.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
-import { word } from '../../../core/trace/words.ts'
+import { RANK_WORLD } from '../../../base/core/engine/engine.ts'
+import { NEVER } from '../../../base/core/time.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import { endsProcess, type GroupFaultKind } from '../faults.ts'
 import type { GroupFault } from '../scenario/world.ts'
 import { COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'

@@ -2,8 +2,8 @@
 //             delivers them after an outage.
 // Leaves out  FindCoordinator, request timeouts, and the backoff of retransmissions.
 
-import { RANK_NETWORK } from '../../../core/engine/engine.ts'
-import { NEVER } from '../../../core/time.ts'
+import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
+import { NEVER } from '../../../base/core/time.ts'
 import type { Clock, QueuedTimer } from './clock.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
 import { Queue } from './queue.ts'

@@ -1,7 +1,7 @@
 // The event kinds of a consumer group run. Fields hold durations instead of instants, because steady time is skipped.
 // The subject of FAULT and HEALED is the consumer, or the coordinator if it moves.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
 export const COORDINATOR_SUBJECT = 1
 /** The subject of the consumer at index i is this plus i. */

@@ -1,6 +1,6 @@
 // The rules of consumer group events. A rule names what decided the wait between an event's cause and the event.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 
 const rule = defineRulesFrom(1280)

@@ -1,6 +1,6 @@
 // Maps each release to its behavior switches.
 
-import { type ControllerReleaseId, controllerReleases, listedRelease } from '../../../kafka/releases.ts'
+import { type ControllerReleaseId, controllerReleases, listedRelease } from '../../../base/kafka/releases.ts'
 import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from './behavior.ts'
 
 const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehaviorId } = {

@@ -1,6 +1,6 @@
 // The allowed values of each behavior switch.
 
-import type { BehaviorSwitch } from '../../../scenario/lab.ts'
+import type { BehaviorSwitch } from '../../../base/scenario/lab.ts'
 import type { QuorumBehavior } from './behavior.ts'
 
 /** In the order in which the form shows them. */

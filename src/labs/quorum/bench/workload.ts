@@ -2,11 +2,11 @@
 // and breaks ties in scheduling order. The quorum simulation uses a different order. So all draws are made here in
 // advance, and the world lists the lost messages by kind and direction.
 
-import { EventQueue } from '../../../core/engine/eventQueue.ts'
-import type { RandomSource } from '../../../core/engine/randomSource.ts'
-import { instant, ms, NEVER } from '../../../core/time.ts'
-import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { word } from '../../../core/trace/words.ts'
+import { EventQueue } from '../../../base/core/engine/eventQueue.ts'
+import type { RandomSource } from '../../../base/core/engine/randomSource.ts'
+import { instant, ms, NEVER } from '../../../base/core/time.ts'
+import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { word } from '../../../base/core/trace/words.ts'
 import { quorumBehaviors } from '../behavior/behavior.ts'
 import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/world.ts'
 import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'

@@ -1,9 +1,9 @@
 // The checks of the quorum lab: whether the controllers keep their leader, and how soon they replace it.
 
-import type { LabDoctor } from '../../../doctor/check.ts'
-import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
-import { unitCheckWith } from '../../../doctor/units.ts'
-import { controllerReleases } from '../../../kafka/releases.ts'
+import type { LabDoctor } from '../../../analysis/doctor/check.ts'
+import { withNearestRelease } from '../../../analysis/doctor/nearestRelease.ts'
+import { unitCheckWith } from '../../../analysis/doctor/units.ts'
+import { controllerReleases } from '../../../base/kafka/releases.ts'
 import { failoverCheck, leaderStops } from './failover.ts'
 import { idleFetchCheck } from './idleFetch.ts'
 import { lostResponseCheck } from './lostResponse.ts'

@@ -1,12 +1,12 @@
 // Checks how long the cluster has no active controller after the leader stops. Times are in ms.
 
-import type { Reading } from '../../../core/measure.ts'
-import { formatDuration, formatResultDuration } from '../../../core/text/duration.ts'
-import { ceilToSeconds } from '../../../core/time.ts'
-import type { Check, Configuration, SettingChange, Setup, Severity } from '../../../doctor/check.ts'
-import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check, Configuration, SettingChange, Setup, Severity } from '../../../analysis/doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
+import type { Reading } from '../../../base/core/measure.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { ceilToSeconds } from '../../../base/core/time.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import { idleFetchFits, idleFetchTime, isQuorumVoter, NOT_SIMULATED, quorumSetup } from './setup.ts'
 

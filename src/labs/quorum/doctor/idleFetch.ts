@@ -1,7 +1,5 @@
 // Checks that the timeouts leave enough time for a Fetch that waits at the leader. Times are in ms.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { ceilToSeconds } from '../../../core/time.ts'
 import type {
   AllReadings,
   Check,
@@ -9,12 +7,14 @@ import type {
   CheckRunner,
   Configuration,
   SettingChange,
-} from '../../../doctor/check.ts'
-import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { type CheckPlan, changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { endOf } from '../../../scenario/scenario.ts'
+} from '../../../analysis/doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
+import { type CheckPlan, changeTo, runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { ceilToSeconds } from '../../../base/core/time.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { endOf } from '../../../base/scenario/scenario.ts'
 import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import {

@@ -1,8 +1,8 @@
 // Whether a quorum keeps its leader, and can elect another.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import type { Configuration, SmokeTest } from '../../../doctor/check.ts'
-import { SLOW_LATENCY } from '../../../doctor/units.ts'
+import type { Configuration, SmokeTest } from '../../../analysis/doctor/check.ts'
+import { SLOW_LATENCY } from '../../../analysis/doctor/units.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leaderStops } from './failover.ts'
 import { formatDisruptions, isQuorumVoter, isStable, quorumSetup, requestsExpireAtOnce } from './setup.ts'
 

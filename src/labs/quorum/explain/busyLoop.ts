@@ -1,8 +1,8 @@
 // Explains a busy loop of a Raft thread. The poll timeout is 0 because an action is due that the thread cannot perform
 // yet.
 
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

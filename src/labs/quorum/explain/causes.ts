@@ -1,7 +1,8 @@
 // Builds the chain of causes of an event. It follows messages and timers back to an injected fault or the start of the
 // run. The cause of an expired timer is whatever prevented its reset.
 
-import { FAULT, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { FAULT, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -11,8 +12,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { CauseLink } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

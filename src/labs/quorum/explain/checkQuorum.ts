@@ -2,8 +2,8 @@
 // the other Fetches. Votes and BeginQuorumEpoch responses do not count
 // (LeaderState.updateCheckQuorumForFollowingVoter).
 
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import { outageAt, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

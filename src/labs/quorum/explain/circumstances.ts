@@ -1,8 +1,9 @@
 // Conditions that contributed to an event but are not in its chain of causes.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { RichTextParts } from '../../../core/text/richText.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
   fieldOf,
@@ -12,8 +13,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { CauseLink } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
 import { describeElectionReason, electionsOf } from '../results/elections.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { settingCode } from '../scenario/settingKeys.ts'

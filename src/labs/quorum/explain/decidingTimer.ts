@@ -1,10 +1,10 @@
 // Finds the timer that decided when an event happened: the last one that expired in its chain of causes.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatList } from '../../../core/text/grammar.ts'
-import { linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
-import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { type DecidedBy, type Rule, ruleByNumber } from '../../../core/trace/rules.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { type DecidedBy, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -16,7 +16,7 @@ import {
   subjectAt,
   type Trace,
   timeOfRow,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

@@ -1,7 +1,7 @@
 // Finds the origin of an epoch that a node learned from a response. The sender either was a candidate in that epoch or
 // learned it from another node.
 
-import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

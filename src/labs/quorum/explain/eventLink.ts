@@ -1,11 +1,11 @@
 // Describes one event as a link in a chain of causes.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { lowerFirst } from '../../../core/text/grammar.ts'
-import { joinRichText, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
-import { FAULT, NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { CauseLink } from '../../../results/result.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { lowerFirst } from '../../../base/core/text/grammar.ts'
+import { joinRichText, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { FAULT, NONE } from '../../../base/core/trace/eventKinds.ts'
+import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { eventText } from './sentences.ts'

@@ -1,7 +1,7 @@
 // Which fault dropped a message, and whether a fault changed anything in a quorum.
 
-import { memoize } from '../../../core/memoize.ts'
-import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { FAULT, HEALED, NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -11,7 +11,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { MISSED } from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
 import { isLostOnCutLink, nodeOf } from '../trace/rows.ts'

@@ -1,6 +1,6 @@
 // A Raft node has at most one in-flight request per destination. While a Fetch holds that slot, no other Fetch is sent.
 
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED } from '../trace/events.ts'
 import { isLostOnCutLink, isSent } from '../trace/rows.ts'

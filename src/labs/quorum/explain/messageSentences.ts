@@ -1,9 +1,9 @@
 // The text of each message event. The effects of a message are separate events.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -17,8 +17,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import { type Word, words } from '../../../core/trace/words.ts'
+} from '../../../base/core/trace/trace.ts'
+import { type Word, words } from '../../../base/core/trace/words.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
 import { isResponse, isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

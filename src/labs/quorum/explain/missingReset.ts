@@ -1,6 +1,6 @@
 // Finds why a timer was not reset in time: a lost, failed or late message, or a paused or stopped node.
 
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   fieldOf,
@@ -10,7 +10,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf, startsOutage } from '../trace/rows.ts'

@@ -1,8 +1,9 @@
 // The text of each kind of quorum event, in KRaft terms.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount, formatOrdinal, lowerFirst } from '../../../core/text/grammar.ts'
-import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
+import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount, formatOrdinal, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -16,10 +17,9 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { describeLimitReached } from '../../../results/names.ts'
-import { messageLabel } from '../../../scenario/faults.ts'
+} from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
+import { messageLabel } from '../../../base/scenario/faults.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
 import { type FaultTarget, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'

@@ -1,6 +1,6 @@
 // Short labels for the events that the start or end of a fault can snap to.
 
-import { kindOf, subjectAt, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { kindOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { messageName } from '../trace/rows.ts'
 

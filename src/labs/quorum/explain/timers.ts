@@ -1,9 +1,9 @@
 // The running timers at an instant. The trace is indexed once, since every cursor move queries it.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { memoize } from '../../../core/memoize.ts'
-import { fieldOf, kindOf, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { ArmedTimer } from '../../../results/result.ts'
+import type { ArmedTimer } from '../../../analysis/results/result.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { fieldOf, kindOf, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { raftNodeName } from '../trace/rows.ts'

@@ -1,7 +1,7 @@
 // Explains why a node rejected a vote (canGrantVote of each state).
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import {
   causeOf,
   fieldOf,
@@ -12,7 +12,7 @@ import {
   subjectOf,
   type Trace,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import { isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

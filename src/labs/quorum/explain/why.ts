@@ -1,10 +1,10 @@
 // Divides the explanation of an event between its chain of causes and the note that is shown on demand.
 
-import { linkedText, toPlainText } from '../../../core/text/richText.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
-import { withSetting } from '../../../results/result.ts'
-import { settingValue } from '../../../results/settingValue.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { withSetting } from '../../../analysis/results/result.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
+import { linkedText, toPlainText } from '../../../base/core/text/richText.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumWorldOf } from '../results/variantWorlds.ts'
 import { quorumCauses } from './causes.ts'
 import { beginQuorumEpochReason, describeNecessity } from './circumstances.ts'

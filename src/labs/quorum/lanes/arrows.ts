@@ -1,11 +1,11 @@
 // Draws a node's messages as arrows, with one track per receiver and category. Fetch traffic has its own track so that
 // it does not hide other messages, especially lost ones.
 
-import { type Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Tone } from '../../../core/lanes/lane.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { messageLabel } from '../../../scenario/faults.ts'
+import { type Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Tone } from '../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { messageLabel } from '../../../base/scenario/faults.ts'
 import { isVoteResponse } from '../scenario/world.ts'
 
 /** The fields of a SENT row. */

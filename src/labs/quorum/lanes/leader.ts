@@ -1,10 +1,10 @@
 // The leader lane. The top track shows the working leader of the highest epoch, or that there is none. The lower tracks
 // show concurrent leaders and unavailable leaders.
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 const NO_NODE = -1

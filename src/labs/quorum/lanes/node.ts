@@ -1,10 +1,10 @@
 // The lane of one node: its roles, its timers, the Fetches waiting at it, and the messages it sends.
 
-import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone, Track } from '../../../core/lanes/lane.ts'
-import { TimeLeftColumns } from '../../../core/lanes/timeLeft.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import type { QuorumFaultKind } from '../faults.ts'
 import { quorumFaults } from '../faults.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'

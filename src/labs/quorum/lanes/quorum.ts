@@ -1,15 +1,23 @@
 // Builds the leader lane and one lane per node, in a single chunked pass over the trace.
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { countLane } from '../../../core/lanes/countLane.ts'
-import type { LaneGroup } from '../../../core/lanes/lane.ts'
-import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import * as kind from '../../../core/trace/eventKinds.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { messageLabel } from '../../../scenario/faults.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { countLane } from '../../../base/core/lanes/countLane.ts'
+import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import * as kind from '../../../base/core/trace/eventKinds.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
+import { messageLabel } from '../../../base/scenario/faults.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
+import { variantName } from '../../../analysis/results/variantNames.ts'
 import { focusField } from '../../../app/controls/focus.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { groupBy } from '../../../core/groupBy.ts'
-import { settingPath } from '../../../kafka/settings/settings.ts'
-import { variantName } from '../../../results/variantNames.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { settingPath } from '../../../base/kafka/settings/settings.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type TimeoutAdvice, timeoutAdviceFor } from '../scenario/advice.ts'
 
 /** Shows whether each variant's timeouts are long enough for its latencies. The checks need no run. */

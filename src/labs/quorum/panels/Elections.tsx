@@ -1,6 +1,6 @@
 import { selectEvent } from '../../../app/state/view/view.ts'
-import { formatMillis } from '../../../core/text/duration.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import { describeElectionReason, type Election, electionsOf, type Trigger } from '../results/elections.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { raftNodeName } from '../trace/rows.ts'

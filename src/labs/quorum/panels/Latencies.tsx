@@ -6,7 +6,7 @@ import { Row } from '../../../app/controls/Row.tsx'
 import { FormDialog } from '../../../app/scenario/form/FormDialog.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import { quorumOf, setQuorum } from '../scenario/edit.ts'
 import { describeLatency, directionInput, pairInput, pairsOf } from '../scenario/inputs.ts'
 

@@ -1,6 +1,6 @@
 // The presets about observers and UpdateRaftVoter. See quorum.ts for the case numbers.
 
-import type { Preset } from '../../../scenario/preset.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import { cutLinks, FOLLOWER_PROBLEM, quorumPreset, release, worldWithQuorum } from './parts.ts'
 

@@ -1,10 +1,10 @@
 // The building blocks of the quorum presets.
 
-import type { Config } from '../../../kafka/settings/types.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import type { Preset } from '../../../scenario/preset.ts'
-import { preset } from '../../../scenario/preset.ts'
-import { noClientDefaults, type Variant, type World } from '../../../scenario/scenario.ts'
+import type { Config } from '../../../base/kafka/settings/types.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
+import { preset } from '../../../base/scenario/preset.ts'
+import { noClientDefaults, type Variant, type World } from '../../../base/scenario/scenario.ts'
 import { defaultQuorumNode, type Quorum } from '../scenario/types.ts'
 
 type Settings = NonNullable<Config['controller']>

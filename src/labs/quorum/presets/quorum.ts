@@ -1,7 +1,7 @@
 // The preset scenarios of the quorum lab. Random draws cannot be scripted here, so seeds and settings are chosen to
 // produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
-import type { Preset } from '../../../scenario/preset.ts'
+import type { Preset } from '../../../base/scenario/preset.ts'
 import { ELECTION, FETCH, REQUEST } from '../scenario/settingKeys.ts'
 import { followerPresets } from './followers.ts'
 import {

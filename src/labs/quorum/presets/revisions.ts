@@ -1,6 +1,6 @@
 // Revision 2 of quorum presets.
 
-import type { Revisions } from '../../../scenario/preset.ts'
+import type { Revisions } from '../../../base/scenario/preset.ts'
 import { FETCH } from '../scenario/settingKeys.ts'
 
 export const quorumRevisions: Revisions = {

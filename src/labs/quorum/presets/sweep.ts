@@ -1,6 +1,6 @@
 // The quorum presets that open with a sweep.
 
-import { type Preset, WHICH_VALUE } from '../../../scenario/preset.ts'
+import { type Preset, WHICH_VALUE } from '../../../base/scenario/preset.ts'
 import { FETCH } from '../scenario/settingKeys.ts'
 import { quorumPreset, release, worldWithQuorum } from './parts.ts'
 

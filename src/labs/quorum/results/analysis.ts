@@ -1,8 +1,8 @@
 // Conclusions drawn from a run for the timeline: unnecessary elections, unavailable leaders and the initial view.
 
-import { rangeOfRows } from '../../../core/lanes/countLane.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { InitialView } from '../../../runs/labEngine.ts'
+import { rangeOfRows } from '../../../base/core/lanes/countLane.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'

@@ -1,6 +1,6 @@
 // Finds the Fetch that UpdateRaftVoter delays.
 
-import { fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { isSent, nodeOf } from '../trace/rows.ts'

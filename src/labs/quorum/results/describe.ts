@@ -1,7 +1,7 @@
 // Describes a scenario for exports.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumOf } from '../scenario/edit.ts'
 import { describeLatency } from '../scenario/inputs.ts'
 

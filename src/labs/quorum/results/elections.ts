@@ -1,9 +1,9 @@
 // Finds the elections of a run, each with its trigger, its winner and whether it was necessary.
 
-import { lowerBound } from '../../../core/binarySearch.ts'
-import { memoize } from '../../../core/memoize.ts'
-import { formatMillis } from '../../../core/text/duration.ts'
-import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { lowerBound } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { expiredTimerOf, isFetchTimeout, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'

@@ -1,10 +1,10 @@
 // An index of a run, built in one pass: the states and outages of each node, and the margin at each fetch timer reset.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { memoize } from '../../../core/memoize.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
 

@@ -1,8 +1,8 @@
 // The main metric of a quorum run.
 
-import { memoize } from '../../../core/memoize.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { timeOfRow } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'

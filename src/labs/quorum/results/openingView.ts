@@ -1,6 +1,6 @@
 // Chooses the initial view of a run: the most important event and the time range that explains it.
 
-import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

@@ -1,8 +1,8 @@
 // Reads the measures of a quorum's run, and whether its outcome is known.
 
-import type { Progress, Reading, Readings } from '../../../core/measure.ts'
-import { countReading } from '../../../core/measure.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
+import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
+import { countReading } from '../../../base/core/measure.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { quorumMeasures } from '../measures.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import type { Election } from './elections.ts'

@@ -1,16 +1,16 @@
 // The main figure of a quorum run, and the counts of its elections.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
+import type { VariantResult } from '../../../analysis/results/result.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import {
   joinRichText,
   linkedNumber,
   linkedText,
   type RichTextPart,
   type RichTextParts,
-} from '../../../core/text/richText.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { VariantResult } from '../../../results/result.ts'
+} from '../../../base/core/text/richText.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { raftNodeName, stopRow } from '../trace/rows.ts'
 import {

@@ -1,6 +1,6 @@
 // The compiled world of each variant, cached per scenario.
 
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumInputOf } from '../scenario/compile.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 

@@ -1,11 +1,11 @@
 // Divides the time without a working leader.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { INJECTED_FAULT, LATENCY, NO_RULE, ruleByNumber } from '../../../core/trace/rules.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { rowsOfKind, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
-import type { Wait, WaitPart } from '../../../results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { INJECTED_FAULT, LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
 import {

@@ -2,11 +2,11 @@
 // majority. This depends on the real state of the cluster, not on what the leader knows. An election that replaces a
 // working leader is unnecessary.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { memoize } from '../../../core/memoize.ts'
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { faultRow } from '../../../results/faultEffect.ts'
+import { faultRow } from '../../../analysis/results/faultEffect.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { faultHadEffect } from '../explain/faultEffect.ts'
 import type { Cut, QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'

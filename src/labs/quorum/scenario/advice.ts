@@ -2,11 +2,11 @@
 // bound of KIP-1236 would reject and accept. A failed check does not prevent the run. See `QuorumConfig` for the
 // letters F, E, Q and W.
 
-import { groupBy } from '../../../core/groupBy.ts'
-import { formatList } from '../../../core/text/grammar.ts'
-import type { SettingMark } from '../../../results/labModel.ts'
-import type { Scenario, World } from '../../../scenario/scenario.ts'
-import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import type { SettingMark } from '../../../analysis/results/labModel.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
 import { linkLatencyOf } from './edit.ts'

@@ -1,14 +1,14 @@
 // Compiles a variant into the input of a run. Faults become cuts, losses, latencies and node events. Settings get their
 // effective values. The node at index i has id i + 1.
 
-import { assert } from '../../../core/assert.ts'
-import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../core/time.ts'
-import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import { faultHasDuration } from '../../../scenario/faultFields.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../scenario/faults.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { endOf, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
-import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import { assert } from '../../../base/core/assert.ts'
+import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../base/core/time.ts'
+import { effectiveSettings, settingDuration } from '../../../base/kafka/settings/effective.ts'
+import { faultHasDuration } from '../../../base/scenario/faultFields.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import { endOf, type Scenario, type Variant, type World } from '../../../base/scenario/scenario.ts'
+import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { QuorumFaultKind } from '../faults.ts'

@@ -1,10 +1,10 @@
-// Edits of a quorum scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the result.
+// Edits of a quorum scenario. Like those in src/base/scenario/edit/edit.ts, they never fail and do not validate the result.
 
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import { setWorkload } from '../../../scenario/inputs/fieldInputs.ts'
-import { limits } from '../../../scenario/limits.ts'
-import type { Patch } from '../../../scenario/scenario.ts'
-import { type Scenario, type World, withWorld } from '../../../scenario/scenario.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { setWorkload } from '../../../base/scenario/inputs/fieldInputs.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Patch } from '../../../base/scenario/scenario.ts'
+import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { defaultQuorumNode, type Quorum, quorumWorkload, sortedLinks, voterCount } from './types.ts'
 
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>

@@ -1,8 +1,8 @@
 // Warnings about faults that cannot have an effect.
 
-import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { endOf, type Scenario } from '../../../scenario/scenario.ts'
+import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumBehaviorOf } from './compile.ts'
 
 export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {

@@ -1,12 +1,12 @@
 // The inputs of a quorum: its voters, its initial state, and the latency of each link.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { count } from '../../../scenario/fields/scalars.ts'
-import { fieldInput, workloadInputs } from '../../../scenario/inputs/fieldInputs.ts'
-import type { Input } from '../../../scenario/inputs/input.ts'
-import { limits } from '../../../scenario/limits.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { count } from '../../../base/scenario/fields/scalars.ts'
+import { fieldInput, workloadInputs } from '../../../base/scenario/inputs/fieldInputs.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { linkLatencyOf, quorumOf, setLinkLatency, setVoters } from './edit.ts'
 import { linkLatencyField, quorumWorkload, voterCount } from './types.ts'
 

@@ -1,6 +1,6 @@
 // The keys of the quorum's settings.
 
-import { code, type RichTextPart } from '../../../core/text/richText.ts'
+import { code, type RichTextPart } from '../../../base/core/text/richText.ts'
 import type { QuorumConfig } from './world.ts'
 
 export const FETCH = 'controller.quorum.fetch.timeout.ms'

@@ -1,17 +1,17 @@
 // The scenario types specific to a KRaft quorum.
 
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import { namedNode, numberedNodes } from '../../../scenario/declared/nodes.ts'
-import { latencyField } from '../../../scenario/declared/world.ts'
-import type { Place, ValueOf, ValuesOf } from '../../../scenario/fields/field.ts'
-import { placeIn, refuse, required } from '../../../scenario/fields/field.ts'
-import { list } from '../../../scenario/fields/lists.ts'
-import { record, workloads } from '../../../scenario/fields/records.ts'
-import { choice, flag, index } from '../../../scenario/fields/scalars.ts'
-import { limits } from '../../../scenario/limits.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
+import { latencyField } from '../../../base/scenario/declared/world.ts'
+import type { Place, ValueOf, ValuesOf } from '../../../base/scenario/fields/field.ts'
+import { placeIn, refuse, required } from '../../../base/scenario/fields/field.ts'
+import { list } from '../../../base/scenario/fields/lists.ts'
+import { record, workloads } from '../../../base/scenario/fields/records.ts'
+import { choice, flag, index } from '../../../base/scenario/fields/scalars.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
-declare module '../../../scenario/scenario.ts' {
+declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
     readonly quorum: Quorum
   }
@@ -20,7 +20,7 @@ declare module '../../../scenario/scenario.ts' {
 
 const nodeFields = { observer: flag({ help: 'Whether the node only fetches and does not vote.', omit: false }) }
 
-declare module '../../../scenario/declared/nodes.ts' {
+declare module '../../../base/scenario/declared/nodes.ts' {
   interface NodeValues extends ValuesOf<typeof nodeFields> {}
 }
 

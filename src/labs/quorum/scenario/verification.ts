@@ -1,8 +1,8 @@
 // The cases in which advice and requirements for a quorum are verified.
 
-import type { Verification } from '../../../results/labModel.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { Verification } from '../../../analysis/results/labModel.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { MAX_FETCH_WAIT, quorumInputOf } from './compile.ts'
 import { quorumOf, setQuorum } from './edit.ts'
 

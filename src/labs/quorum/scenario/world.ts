@@ -1,8 +1,8 @@
 // The compiled input of a quorum run, built from a scenario or a recording. Times are in ms of simulated time. Nodes
 // are identified by id, as in controller.quorum.voters.
 
-import type { Instant, Ms } from '../../../core/time.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import type { Instant, Ms } from '../../../base/core/time.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
 /** The settings that all nodes share. The letters are their symbols in formulas. */

@@ -6,10 +6,10 @@
 // wake-ups     one per node, changed at every step: stored on the nodes, with a cached lower bound
 // arrivals     a heap of (time, send order), packed into one number
 
-import { assert } from '../../../core/assert.ts'
-import type { Handler, Progress } from '../../../core/engine/engine.ts'
-import { EventQueue } from '../../../core/engine/eventQueue.ts'
-import type { Instant } from '../../../core/time.ts'
+import { assert } from '../../../base/core/assert.ts'
+import type { Handler, Progress } from '../../../base/core/engine/engine.ts'
+import { EventQueue } from '../../../base/core/engine/eventQueue.ts'
+import type { Instant } from '../../../base/core/time.ts'
 import { ABSENT, UNSET } from './codes.ts'
 import type { Message } from './messages.ts'
 

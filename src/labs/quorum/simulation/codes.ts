@@ -1,6 +1,6 @@
 // The simulation's numeric codes for roles, messages and errors, and their names in the trace.
 
-import { type Word, word } from '../../../core/trace/words.ts'
+import { type Word, word } from '../../../base/core/trace/words.ts'
 
 const numbered = (list: readonly Word[]): readonly number[] => list.map(word)
 

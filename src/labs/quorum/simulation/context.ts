@@ -1,7 +1,7 @@
 // The state that all nodes of a run share.
 
-import type { RandomSource } from '../../../core/engine/randomSource.ts'
-import type { TraceWriter } from '../../../core/trace/writer.ts'
+import type { RandomSource } from '../../../base/core/engine/randomSource.ts'
+import type { TraceWriter } from '../../../base/core/trace/writer.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
 import type { Clock } from './clock.ts'

@@ -2,7 +2,7 @@
 // Kafka       nothing; this is an injected fault.
 // Leaves out  nothing.
 
-import { arrayOf } from '../../../core/arrays.ts'
+import { arrayOf } from '../../../base/core/arrays.ts'
 import type { MessageLoss } from '../scenario/world.ts'
 import { MESSAGE_KIND_COUNT } from './codes.ts'
 

@@ -2,10 +2,10 @@
 // Kafka       raft/KafkaNetworkChannel, as seen by the Raft thread.
 // Leaves out  connections, their setup and their backoff.
 
-import { arrayOf } from '../../../core/arrays.ts'
-import { type Instant, NEVER } from '../../../core/time.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import type { TraceWriter } from '../../../core/trace/writer.ts'
+import { arrayOf } from '../../../base/core/arrays.ts'
+import { type Instant, NEVER } from '../../../base/core/time.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import type { TraceWriter } from '../../../base/core/trace/writer.ts'
 import { messageKinds, type QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'

@@ -1,6 +1,6 @@
 // The event kinds specific to a quorum run. The subject is the node unless stated otherwise.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(128)
 

@@ -1,8 +1,8 @@
 // Reads the links or the message that a fault affects from the extra fields of its FAULT row.
 
-import { NONE } from '../../../core/trace/eventKinds.ts'
-import { restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
-import { type Word, words } from '../../../core/trace/words.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { type Word, words } from '../../../base/core/trace/words.ts'
 
 /** Directions relative to the fault's node. A row stores the index. */
 export const linkDirections = ['both', 'out', 'in'] as const

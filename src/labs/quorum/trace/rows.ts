@@ -1,7 +1,7 @@
 // Reads the rows of a quorum's trace.
 
-import { formatList } from '../../../core/text/grammar.ts'
-import { LIMIT } from '../../../core/trace/eventKinds.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -14,9 +14,9 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { messageLabel } from '../../../scenario/faults.ts'
+} from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
+import { messageLabel } from '../../../base/scenario/faults.ts'
 import * as kind from './events.ts'
 import * as rule from './rules.ts'
 

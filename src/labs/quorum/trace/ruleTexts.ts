@@ -1,6 +1,6 @@
 // The explanation and source of each quorum rule.
 
-import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
+import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../base/core/trace/rules.ts'
 
 /** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {

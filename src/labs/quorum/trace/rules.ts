@@ -1,6 +1,6 @@
 // The rules specific to quorum events. They are numbered consecutively, like the kinds in events.ts.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 import { ELECTION, FETCH, REQUEST, settingKeys } from '../scenario/settingKeys.ts'
 
 const rule = defineRulesFrom(512)

@@ -1,6 +1,6 @@
 // Maps each release to the behavior of its era, and lists the exceptions.
 
-import { listedRelease, type PartitionReleaseId, partitionReleases } from '../../../kafka/releases.ts'
+import { listedRelease, type PartitionReleaseId, partitionReleases } from '../../../base/kafka/releases.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from './behavior.ts'
 
 /** The type requires an entry for every release. */

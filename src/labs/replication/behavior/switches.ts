@@ -1,6 +1,6 @@
 // The allowed values of each replication behavior switch.
 
-import type { BehaviorSwitch } from '../../../scenario/lab.ts'
+import type { BehaviorSwitch } from '../../../base/scenario/lab.ts'
 import type { ReplicationBehavior } from './behavior.ts'
 
 const booleans = [false, true] as const

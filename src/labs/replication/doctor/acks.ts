@@ -1,11 +1,11 @@
 // Checks whether a producer waits for the followers.
 
-import { code } from '../../../core/text/richText.ts'
-import type { Check, Setup } from '../../../doctor/check.ts'
-import { certainBrokers, MIN_ISR } from '../../../doctor/cluster.ts'
-import { evidenceOf } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
-import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check, Setup } from '../../../analysis/doctor/check.ts'
+import { certainBrokers, MIN_ISR } from '../../../analysis/doctor/cluster.ts'
+import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import { valueIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { replicas } from '../scenario/types.ts'
 import { formatLost, lossTrial, NOT_SIMULATED, partitionSetup } from './setup.ts'
 

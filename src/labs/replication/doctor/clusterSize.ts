@@ -1,8 +1,6 @@
 // Compares the replication factors with the number of brokers. No lab creates topics, so these checks have no run.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Check, CheckResult, Configuration, SettingChange } from '../../../doctor/check.ts'
+import type { Check, CheckResult, Configuration, SettingChange } from '../../../analysis/doctor/check.ts'
 import {
   certainBrokers,
   describeGuess,
@@ -10,12 +8,14 @@ import {
   MIN_ISR,
   OFFSETS_FACTOR,
   TRANSACTION_FACTOR,
-} from '../../../doctor/cluster.ts'
-import { isSetByFile } from '../../../doctor/frameworkDefaults.ts'
-import { settingIn } from '../../../doctor/sentences.ts'
-import { changeTo } from '../../../doctor/trial.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
-import { compareVersions } from '../../../kafka/versions.ts'
+} from '../../../analysis/doctor/cluster.ts'
+import { isSetByFile } from '../../../analysis/doctor/frameworkDefaults.ts'
+import { settingIn } from '../../../analysis/doctor/sentences.ts'
+import { changeTo } from '../../../analysis/doctor/trial.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
 import { factorOf, limitsMinIsr, storesPartitions } from './setup.ts'
 
 const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr'

@@ -1,8 +1,8 @@
 // The checks of the replication lab: which failures a partition tolerates.
 
-import type { LabDoctor } from '../../../doctor/check.ts'
-import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
-import { partitionReleases } from '../../../kafka/releases.ts'
+import type { LabDoctor } from '../../../analysis/doctor/check.ts'
+import { withNearestRelease } from '../../../analysis/doctor/nearestRelease.ts'
+import { partitionReleases } from '../../../base/kafka/releases.ts'
 import { acksCheck } from './acks.ts'
 import { clusterSizeChecks } from './clusterSize.ts'
 import { minIsrCheck } from './minIsr.ts'

@@ -1,12 +1,19 @@
 // Compares min.insync.replicas with the replication factor. The lab always has 3 replicas, so other replication
 // factors get an equivalent run.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import { code } from '../../../core/text/richText.ts'
-import type { Check, CheckResult, CheckRunner, Configuration, SettingChange } from '../../../doctor/check.ts'
-import { certainBrokers, describeGuess, factorKey, givenFactor, MIN_ISR, minIsrOf } from '../../../doctor/cluster.ts'
-import { evidenceOf } from '../../../doctor/sentences.ts'
-import { changeTo, objectionTo, runTrial, withChanges } from '../../../doctor/trial.ts'
+import type { Check, CheckResult, CheckRunner, Configuration, SettingChange } from '../../../analysis/doctor/check.ts'
+import {
+  certainBrokers,
+  describeGuess,
+  factorKey,
+  givenFactor,
+  MIN_ISR,
+  minIsrOf,
+} from '../../../analysis/doctor/cluster.ts'
+import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, objectionTo, runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { code } from '../../../base/core/text/richText.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { lostRecords } from '../results/recordOutcomes.ts'
 import { replicas } from '../scenario/types.ts'

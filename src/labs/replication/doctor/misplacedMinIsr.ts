@@ -1,11 +1,11 @@
 // Shows what a partition can lose if min.insync.replicas is set for the producer instead of the topic.
 
-import { code } from '../../../core/text/richText.ts'
-import type { Check } from '../../../doctor/check.ts'
-import { MIN_ISR } from '../../../doctor/cluster.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
-import { unknownKeyTexts } from '../../../doctor/unknownKeys.ts'
-import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check } from '../../../analysis/doctor/check.ts'
+import { MIN_ISR } from '../../../analysis/doctor/cluster.ts'
+import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
+import { unknownKeyTexts } from '../../../analysis/doctor/unknownKeys.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import { valueIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { replicas } from '../scenario/types.ts'
 import { formatLost, lastReplicaLosesLog, lossTrial } from './setup.ts'
 

@@ -1,12 +1,19 @@
 // The partition on which configurations are tried.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import type { Configuration, SettingChange, Setup } from '../../../doctor/check.ts'
-import { certainBrokers, givenFactor, MIN_ISR, mayHaveRole, minIsrOf, topicSettings } from '../../../doctor/cluster.ts'
-import type { CheckPlan } from '../../../doctor/trial.ts'
-import { compareVersions } from '../../../kafka/versions.ts'
-import { labOf } from '../../../scenario/labs.ts'
+import type { Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
+import {
+  certainBrokers,
+  givenFactor,
+  MIN_ISR,
+  mayHaveRole,
+  minIsrOf,
+  topicSettings,
+} from '../../../analysis/doctor/cluster.ts'
+import type { CheckPlan } from '../../../analysis/doctor/trial.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { lostRecords, successWord } from '../results/recordOutcomes.ts'
 import { endOfSchedule } from '../scenario/scheduleField.ts'
 import type { Replication } from '../scenario/types.ts'

@@ -1,6 +1,6 @@
 // Whether a healthy partition accepts a write.
 
-import type { Configuration, SmokeTest } from '../../../doctor/check.ts'
+import type { Configuration, SmokeTest } from '../../../analysis/doctor/check.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { partitionSetup, storesPartitions } from './setup.ts'
 

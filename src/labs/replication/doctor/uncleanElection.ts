@@ -1,11 +1,11 @@
 // Checks whether a replica outside the ISR can become the leader.
 
-import { code } from '../../../core/text/richText.ts'
-import type { Check, Configuration } from '../../../doctor/check.ts'
-import { MIN_ISR, minIsrOf, topicSettings } from '../../../doctor/cluster.ts'
-import { evidenceOf } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
-import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Check, Configuration } from '../../../analysis/doctor/check.ts'
+import { MIN_ISR, minIsrOf, topicSettings } from '../../../analysis/doctor/cluster.ts'
+import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import { valueIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { replicas } from '../scenario/types.ts'
 import { factorOf, formatLost, lossTrial, NOT_SIMULATED, partitionSetup, storesPartitions } from './setup.ts'

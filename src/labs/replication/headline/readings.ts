@@ -1,8 +1,8 @@
 // Reads the measures of a partition's run.
 
-import type { Reading, Readings, Severity } from '../../../core/measure.ts'
-import { countReading } from '../../../core/measure.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
+import type { Reading, Readings, Severity } from '../../../base/core/measure.ts'
+import { countReading } from '../../../base/core/measure.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionMeasure, partitionMeasures } from '../measures.ts'
 import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
 

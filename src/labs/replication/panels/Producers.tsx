@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
-import type { Trace } from '../../../core/trace/trace.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import { describeLossCause, paragraphOf } from '../results/outcomeSentences.ts'
 import { idsOf, isFireAndForget, outcomesAt, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
 import { fullText } from '../results/sentences.ts'

@@ -2,7 +2,7 @@
 
 import { appState, useAppState } from '../../../app/state/state.ts'
 import { cursorTime, seek } from '../../../app/state/view/view.ts'
-import { timeOfRow } from '../../../core/trace/trace.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { STEP_MS, stepOfInstant } from '../scenario/world.ts'
 
 /** The step to move the cursor to when the next snapshots arrive. */

@@ -1,8 +1,8 @@
 // Converts a cell of the promise table to a scenario with its release, its settings and the schedule that breaks the
 // promise.
 
-import type { Config, Value } from '../../../kafka/settings/types.ts'
-import { noClientDefaults, type Scenario, type Variant } from '../../../scenario/scenario.ts'
+import type { Config, Value } from '../../../base/kafka/settings/types.ts'
+import { noClientDefaults, type Scenario, type Variant } from '../../../base/scenario/scenario.ts'
 import { endOfSchedule } from '../scenario/scheduleField.ts'
 import { settingNameIn } from '../scenario/settingNames.ts'
 import type { Replication } from '../scenario/types.ts'

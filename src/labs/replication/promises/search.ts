@@ -1,8 +1,8 @@
 // A breadth-first search of all histories of a partition within bounds. Shows that a property holds, or finds the
 // shortest history that violates it. Runs in slices, so that a worker can pause and resume it.
 
-import { assert } from '../../../core/assert.ts'
-import { FNV_START, fnvAscii, hex32 } from '../../../core/fnv.ts'
+import { assert } from '../../../base/core/assert.ts'
+import { FNV_START, fnvAscii, hex32 } from '../../../base/core/fnv.ts'
 import { FETCH, FETCH_LOST, kindOf, type Step, stepKeywords, withChoice } from '../scenario/schedule.ts'
 import type { PartitionSpec } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'

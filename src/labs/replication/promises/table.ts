@@ -1,8 +1,8 @@
 // Defines the promise table: configurations by releases, checked in each history class. It contains only inputs. All
 // results are computed.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import type { PartitionReleaseId } from '../../../kafka/releases.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import type { PartitionReleaseId } from '../../../base/kafka/releases.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import {
   type HistoryClass,

@@ -1,7 +1,7 @@
 // Formats and parses the title of a counterexample. The title encodes the whole query, because a link stores nothing
 // else about it.
 
-import { formatCount } from '../../../core/text/grammar.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
 import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
 

@@ -1,7 +1,7 @@
 // Describes where real brokers ended differently from the model. The text is shown next to the result.
 
-import type { RichTextPart } from '../../../core/text/richText.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { coversSchedule, realRunsOfVariant, realStepCount } from './realBrokers.ts'
 import type { RealRun } from './realRun.ts'
 

@@ -1,8 +1,8 @@
 // Looks up recorded runs on three real brokers. In these runs, replica fetches were let through one at a time, and
 // brokers were killed and restarted according to a schedule.
 
-import { minorOf } from '../../../kafka/versions.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { minorOf } from '../../../base/kafka/versions.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { differsFromEra, replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { partitionSpecOf } from '../scenario/compile.ts'

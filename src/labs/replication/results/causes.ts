@@ -1,9 +1,9 @@
 // Finds the causes of a partition event. They include events in the same step, the step itself, and earlier events such
 // as a crash, the acknowledgment of a lost record, or the truncation of the new leader's log.
 
-import type { Rule } from '../../../core/trace/rules.ts'
-import { armedByOf, causeOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { CauseLink } from '../../../results/result.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import type { Rule } from '../../../base/core/trace/rules.ts'
+import { armedByOf, causeOf, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { partitionRuleText } from '../trace/rules.ts'
 import { effectiveRule, isRemoval, isUncleanElection, removalOf } from './history.ts'

@@ -1,7 +1,7 @@
 // Looks up the earlier events that explain an election or a loss.
 
-import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../core/trace/trace.ts'
+import { type Rule, rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { type PartitionRuleId, partitionRuleNumber } from '../trace/rules.ts'
 

@@ -1,6 +1,6 @@
 // Chooses the most informative event to select when the user moves to a step.
 
-import { firstRowFrom, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { firstRowFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { stepAt } from './recordOutcomes.ts'

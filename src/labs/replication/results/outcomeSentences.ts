@@ -1,9 +1,9 @@
 // Sentences about what happened to the records and writes of a run. Steps link to their events.
 
-import { letterOf } from '../../../core/text/letter.ts'
-import { joinRichText, linkedNumber, type RichTextPart } from '../../../core/text/richText.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
-import { stepName } from '../../../results/names.ts'
+import { stepName } from '../../../analysis/results/names.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { joinRichText, linkedNumber, type RichTextPart } from '../../../base/core/text/richText.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../trace/names.ts'
 import { effectiveRule, removalOf } from './history.ts'

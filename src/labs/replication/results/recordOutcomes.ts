@@ -1,7 +1,7 @@
 // Reads from a trace what happened to each record and when, and whether writes were blocked.
 
-import { memoize } from '../../../core/memoize.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { STEP_MS, stepOfInstant } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 

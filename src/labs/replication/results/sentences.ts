@@ -1,9 +1,9 @@
 // Describes each event of a partition's trace in one sentence, using the texts in trace/sentences.ts.
 
-import { letterOf } from '../../../core/text/letter.ts'
-import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { fieldAt, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../core/trace/trace.ts'
-import { describeLimitReached } from '../../../results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { kinds, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
+import { fieldAt, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { type EventText, eventText } from '../trace/sentences.ts'
 

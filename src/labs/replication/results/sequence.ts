@@ -1,8 +1,16 @@
 // The Produce and Fetch traffic of a partition, for a sequence diagram.
 
-import { RUN } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../analysis/results/sequence.ts'
+import { RUN } from '../../../base/core/trace/eventKinds.ts'
+import {
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 
 const WITHOUT_NOTE = new Set([

@@ -1,6 +1,6 @@
 // Lists the skipped steps of a schedule with their reasons.
 
-import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { partitionOutcomes } from './recordOutcomes.ts'
 import { sentence } from './sentences.ts'
 

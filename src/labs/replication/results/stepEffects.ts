@@ -1,7 +1,7 @@
 // What a step changes in the partition, for the Partition section.
 
-import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
-import { firstRowFrom, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { linkedText, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { firstRowFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { stepAt } from './recordOutcomes.ts'

@@ -1,8 +1,8 @@
-// Edits of a replication scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the
+// Edits of a replication scenario. Like those in src/base/scenario/edit/edit.ts, they never fail and do not validate the
 // result.
 
-import type { Patch, Scenario } from '../../../scenario/scenario.ts'
-import { withWorld } from '../../../scenario/scenario.ts'
+import type { Patch, Scenario } from '../../../base/scenario/scenario.ts'
+import { withWorld } from '../../../base/scenario/scenario.ts'
 import type { Step } from './schedule.ts'
 import { endOfSchedule } from './scheduleField.ts'
 import { stepsOf } from './scheduleText.ts'

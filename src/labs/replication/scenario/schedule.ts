@@ -2,7 +2,7 @@
 //
 //   p   f B   fl C   m B   s C   c A   c A[h=0,k=1]   d A   r A   pl B
 
-import { letterOf } from '../../../core/text/letter.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
 
 /** A step packed into a number: its kind, its broker, the election candidate, and what a crash keeps. */
 export type Step = number & { readonly step?: true }

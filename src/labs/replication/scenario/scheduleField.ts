@@ -1,8 +1,8 @@
 // The schedule as a field of a scenario.
 
-import { declareField } from '../../../scenario/fields/field.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type Reader } from '../../../scenario/parse/reader.ts'
+import { declareField } from '../../../base/scenario/fields/field.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Reader } from '../../../base/scenario/parse/reader.ts'
 import { exampleSteps, formatSchedule } from './schedule.ts'
 import { readSchedule, type Schedule, scheduleInWords, stepNumberAt } from './scheduleText.ts'
 import { STEP_MS } from './world.ts'

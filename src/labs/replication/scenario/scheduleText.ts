@@ -1,6 +1,6 @@
 // Reads a schedule whose steps are in words, in the short form or mixed, and writes it in words.
 
-import { formatList } from '../../../core/text/grammar.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import {
   brokerNamed,
   CRASH,

@@ -1,6 +1,6 @@
 // Formats a partition's settings under the names that a release uses. Settings that the release lacks are omitted.
 
-import { formerNames, settingOf } from '../../../kafka/settings/settings.ts'
+import { formerNames, settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { firstReleaseOf } from '../behavior/ofRelease.ts'
 import type { PartitionConfig } from './world.ts'

@@ -1,6 +1,6 @@
 // The steps of a schedule in words. Scenarios store the short form (schedule.ts).
 
-import { letterOf } from '../../../core/text/letter.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
 import { brokerOf, KEEP_ALL, kindOf, type Step, specifiedLogEnd, specifiedWatermark } from './schedule.ts'
 
 /** Indexed by step kind. `@` is the broker. */

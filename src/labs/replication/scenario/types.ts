@@ -1,17 +1,17 @@
 // The scenario types that are specific to the replication lab.
 
-import { letterOf } from '../../../core/text/letter.ts'
-import type { Node } from '../../../scenario/declared/nodes.ts'
-import { namedNode, numberedNodes } from '../../../scenario/declared/nodes.ts'
-import type { ValueOf } from '../../../scenario/fields/field.ts'
-import { workloads } from '../../../scenario/fields/records.ts'
-import { choice } from '../../../scenario/fields/scalars.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import type { Node } from '../../../base/scenario/declared/nodes.ts'
+import { namedNode, numberedNodes } from '../../../base/scenario/declared/nodes.ts'
+import type { ValueOf } from '../../../base/scenario/fields/field.ts'
+import { workloads } from '../../../base/scenario/fields/records.ts'
+import { choice } from '../../../base/scenario/fields/scalars.ts'
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
 import { REPLICAS } from '../simulation/brokerSet.ts'
 import { scheduleField } from './scheduleField.ts'
 import { assignments } from './world.ts'
 
-declare module '../../../scenario/scenario.ts' {
+declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
     readonly replication: Replication
   }

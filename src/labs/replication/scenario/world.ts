@@ -1,7 +1,7 @@
 // The input of the replication model: one partition on brokers A, B and C, its settings, and the bounds on failures.
 
-import type { Problem } from '../../../core/problem.ts'
-import type { Instant } from '../../../core/time.ts'
+import type { Problem } from '../../../base/core/problem.ts'
+import type { Instant } from '../../../base/core/time.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from '../behavior/behavior.ts'
 import type { Step } from './schedule.ts'
 

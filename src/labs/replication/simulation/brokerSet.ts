@@ -1,6 +1,6 @@
 // Brokers are small integers. Sets of brokers are bit masks.
 
-import { letterOf } from '../../../core/text/letter.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
 
 export const REPLICAS = 3
 export const BROKERS: readonly number[] = [0, 1, 2]

@@ -1,6 +1,6 @@
 // Tracks which event caused another, within a step and across steps.
 
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import * as kind from '../trace/events.ts'
 import type { PartitionEvent } from '../trace/sentences.ts'
 

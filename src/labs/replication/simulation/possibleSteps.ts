@@ -1,7 +1,7 @@
 // Determines which steps are possible in a state, and why the others are not.
 
-import { letterOf } from '../../../core/text/letter.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import * as step from '../scenario/schedule.ts'
 import { partitionLimits } from '../scenario/world.ts'
 import { refusalCodes as code, describeRefusal, type Refusal, refusals } from '../trace/refusals.ts'

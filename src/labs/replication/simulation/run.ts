@@ -3,14 +3,14 @@
 // Kafka       see partition.ts. An impossible step is reported and skipped.
 // Leaves out  time. Step n is placed at n * STEP_MS.
 
-import type { Simulation } from '../../../core/engine/simulation.ts'
-import { instant, START } from '../../../core/time.ts'
-import { LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
-import * as rule from '../../../core/trace/rules.ts'
-import type { Subject, Trace } from '../../../core/trace/trace.ts'
-import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
-import { word } from '../../../core/trace/words.ts'
-import { TraceWriter } from '../../../core/trace/writer.ts'
+import type { Simulation } from '../../../base/core/engine/simulation.ts'
+import { instant, START } from '../../../base/core/time.ts'
+import { LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'
+import * as rule from '../../../base/core/trace/rules.ts'
+import type { Subject, Trace } from '../../../base/core/trace/trace.ts'
+import { RUN_SUBJECT } from '../../../base/core/trace/trace.ts'
+import { word } from '../../../base/core/trace/words.ts'
+import { TraceWriter } from '../../../base/core/trace/writer.ts'
 import * as step from '../scenario/schedule.ts'
 import { type PartitionWorld, STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'

@@ -1,6 +1,6 @@
 // Converts a State to plain data for the page and for recordings, and to one line of text for digests.
 
-import { letterOf } from '../../../core/text/letter.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
 import { BROKERS, brokersIn, has, lettersOf, NO_BROKER, unpackList } from './brokerSet.ts'
 import { idAt, logEndOffset, recordIds } from './log.ts'
 import { epochOfRecord, type State } from './state.ts'

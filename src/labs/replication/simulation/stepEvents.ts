@@ -1,8 +1,8 @@
 // Derives the events of a step from the states before and after it, so that the search does not pay for creating events
 // or text.
 
-import { letterOf } from '../../../core/text/letter.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import * as step from '../scenario/schedule.ts'
 import * as kind from '../trace/events.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'

@@ -1,7 +1,7 @@
 // The event kinds of the replication lab. Instants represent steps. Records and brokers are numbered from 0 (m0, A).
 // The subject is the broker unless noted. "Rest" means the values after the declared fields.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(192)
 

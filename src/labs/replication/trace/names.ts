@@ -1,7 +1,7 @@
 // Names of records and brokers for use in sentences.
 
-import { formatList } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
 
 /** `[A, C]`, or `empty`. */
 export const formatBrokers = (brokers: readonly number[]): string =>

@@ -1,8 +1,8 @@
 // The reasons why a step can be impossible, with their codes and messages.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { formatBrokers } from './names.ts'
 
 /** The index is the refusal code. 0 means that the step is possible. */

@@ -1,7 +1,7 @@
 // The rules of the replication model, each with a description, its source in Kafka, and the setting that controls it,
 // if any. Rules are numbered in this order from 1024, so add new ones at the end.
 
-import { createRuleTextLookup, defineRulesFrom } from '../../../core/trace/rules.ts'
+import { createRuleTextLookup, defineRulesFrom } from '../../../base/core/trace/rules.ts'
 
 type PartitionRule = { readonly description: string; readonly source: string; readonly setting?: string }
 

@@ -1,8 +1,8 @@
 // The description of each kind of partition event.
 
-import { formatCount } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
-import { NONE } from '../../../core/trace/eventKinds.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { CRASH, crashOf, KEEP_ALL, stepOf } from '../scenario/schedule.ts'
 import { describeStep, stepInWords } from '../scenario/stepWords.ts'
 import * as kind from './events.ts'

@@ -1,6 +1,6 @@
 // Maps each release to its network behavior id, and to its producer behavior id if that differs.
 
-import { type ClientReleaseId, clientReleases, listedRelease } from '../../../kafka/releases.ts'
+import { type ClientReleaseId, clientReleases, listedRelease } from '../../../base/kafka/releases.ts'
 import type { BehaviorId } from './connections.ts'
 import type { ProducerBehaviorId } from './producer.ts'
 

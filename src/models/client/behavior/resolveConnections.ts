@@ -1,6 +1,6 @@
 // Resolves a variant's network behavior: the switches of its release plus its own overrides.
 
-import type { Variant } from '../../../scenario/scenario.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import { type ClientBehavior, type LegacyBehavior, networkBehaviors } from './connections.ts'
 import { networkPatches } from './patches.ts'
 import { behaviorIdOf } from './releases.ts'

@@ -1,6 +1,6 @@
 // The help text and source of each behavior switch. Only dialogs show them.
 
-import type { SwitchTexts } from '../../../scenario/lab.ts'
+import type { SwitchTexts } from '../../../base/scenario/lab.ts'
 import type { ClientSwitch } from './switches.ts'
 
 /** The type requires an entry for every switch. */

@@ -1,6 +1,6 @@
 // The allowed values of each client switch, and the switches that each release has.
 
-import type { BehaviorSwitch, Lab } from '../../../scenario/lab.ts'
+import type { BehaviorSwitch, Lab } from '../../../base/scenario/lab.ts'
 import type { ClientBehavior, LegacyBehavior } from './connections.ts'
 import type { ProducerSwitches } from './producer.ts'
 import { clientBehaviorOf, producerSwitchName } from './resolveConnections.ts'

@@ -1,15 +1,15 @@
 // Compiles a consumer or admin client call into run input: the timeouts of the call and of its attempts in a given
 // release.
 
-import { FOREVER, instant, ms } from '../../../core/time.ts'
-import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type Variant, type World } from '../../../scenario/scenario.ts'
+import { FOREVER, instant, ms } from '../../../base/core/time.ts'
+import { effectiveSettings, settingDuration } from '../../../base/kafka/settings/effective.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Variant, World } from '../../../base/scenario/scenario.ts'
 import type { BehaviorId } from '../behavior/connections.ts'
 import { behaviorIdOf } from '../behavior/releases.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
 import { DEFAULT_POLL_TIMEOUT } from '../scenario/consumerMethods.ts'
-import { type ApiWorkload, type ConsumerCall } from '../scenario/types.ts'
+import type { ApiWorkload, ConsumerCall } from '../scenario/types.ts'
 import { leadersOf } from './producer.ts'
 import type { ApiCall, ClientWorld, PlannedCall } from './world.ts'
 

@@ -1,8 +1,8 @@
 // Compiles a variant of the client lab into the input of its run.
 
-import { effectiveSettings } from '../../../kafka/settings/effective.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { compileClient } from './client.ts'
 import type { ClientInput, ClientWorld } from './world.ts'
 

@@ -5,8 +5,8 @@
 //
 // Faults that drop packets take precedence, then faults that refuse connections. The rest apply together.
 
-import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
-import { DEFAULT_EXTRA_LATENCY, DEFAULT_IDLE_LIMIT, type Fault } from '../../../scenario/faults.ts'
+import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../base/core/time.ts'
+import { DEFAULT_EXTRA_LATENCY, DEFAULT_IDLE_LIMIT, type Fault } from '../../../base/scenario/faults.ts'
 import type { ClientFault } from '../faults.ts'
 import { stillServedRequests } from '../faults.ts'
 import { losableMessages } from '../scenario/types.ts'

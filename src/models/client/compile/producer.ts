@@ -1,10 +1,10 @@
 // Compiles a producer's workload and topic into run input: individual calls, and partition leaders over time.
 
-import { FOREVER, type Instant, instant, ms, NEVER } from '../../../core/time.ts'
-import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { limits } from '../../../scenario/limits.ts'
-import { type World } from '../../../scenario/scenario.ts'
+import { FOREVER, type Instant, instant, ms, NEVER } from '../../../base/core/time.ts'
+import { type EffectiveSettings, settingDuration } from '../../../base/kafka/settings/effective.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { World } from '../../../base/scenario/scenario.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import { isIdempotent, isTrue } from '../scenario/settings.ts'
 import type { ProduceCall, ProduceWorkload } from '../scenario/types.ts'

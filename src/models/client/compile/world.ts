@@ -1,9 +1,9 @@
 // The compiled world of one variant: the input of simulation/simulation.ts. Both scenarios and recordings compile to it, so
 // inputs that only recordings need never appear in links. All times are in ms of simulated time.
 
-import type { Instant, Ms } from '../../../core/time.ts'
-import type { KernelTimers } from '../../../kafka/kernel/types.ts'
-import type { Fault } from '../../../scenario/faults.ts'
+import type { Instant, Ms } from '../../../base/core/time.ts'
+import type { KernelTimers } from '../../../base/kafka/kernel/types.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import type { ClientFaultKind } from '../faults.ts'

@@ -1,8 +1,10 @@
 // The text of each step in a chain of causes.
 
-import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { capitalize, formatCount } from '../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
   causeOf,
@@ -14,10 +16,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
-import type { CauseLink } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'

@@ -2,7 +2,9 @@
 // run, newest first. It includes the poll that detected a timeout and the event that armed the timer. Events that only
 // pass a cause on are skipped.
 
-import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import type { CauseLink } from '../../../analysis/results/result.ts'
+import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -13,9 +15,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
-import type { CauseLink } from '../../../results/result.ts'
+} from '../../../base/core/trace/trace.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { ATTEMPTED } from '../trace/callEvents.ts'
 import { POLL_EMPTY } from '../trace/callRules.ts'

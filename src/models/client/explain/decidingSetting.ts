@@ -1,7 +1,9 @@
 // Finds what decided the wait that an event ended, and the value of that setting in a variant.
 
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
+import type { DecidingFactor, SettingWithOrigin } from '../../../analysis/results/result.ts'
+import { withSetting } from '../../../analysis/results/result.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -11,10 +13,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { DecidingFactor, SettingWithOrigin } from '../../../results/result.ts'
-import { withSetting } from '../../../results/result.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+} from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { PRODUCE_SENT } from '../trace/producerRules.ts'

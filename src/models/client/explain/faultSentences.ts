@@ -1,9 +1,9 @@
 // The sentences for the start and the end of a fault.
 
-import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { capitalize, formatList } from '../../../core/text/grammar.ts'
-import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
+import { formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { fieldOf, kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import { faultTargetOf } from '../faults.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'

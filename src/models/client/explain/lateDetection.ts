@@ -1,10 +1,10 @@
 // Explains a timeout that was detected late. Two settings are involved: the one that expired and the one that set the
 // poll timeout.
 
-import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
-import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { CLOSE, CONNECT, SEND } from '../trace/events.ts'
 import { MIN_DETECTION_DELAY_MS, previousPoll } from './previousPoll.ts'
 import { settingInForce } from './settingValue.ts'

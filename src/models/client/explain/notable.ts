@@ -1,8 +1,8 @@
 // The client events that are mentioned in the summary of a time range.
 
-import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import { isReadyState } from '../../../core/trace/words.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { isReadyState } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'

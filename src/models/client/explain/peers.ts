@@ -1,7 +1,7 @@
 // The names of brokers in event descriptions.
 
-import { memoize } from '../../../core/memoize.ts'
-import { kindOf, type Subject, subjectAt, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { kindOf, type Subject, subjectAt, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { CONNECT } from '../trace/events.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { POLL } from '../trace/events.ts'
 
 /**

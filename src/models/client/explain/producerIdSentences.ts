@@ -1,8 +1,8 @@
 // Describes how a new idempotent producer gets its producer ID.
 
-import { formatDuration } from '../../../core/text/duration.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import { nodeName } from './peers.ts'

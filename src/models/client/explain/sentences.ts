@@ -1,8 +1,9 @@
 // The description of each event of a trace, in Kafka and TCP terms. The first sentence must make sense alone, because
 // a chain of causes shows the others only on demand.
 
-import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { capitalize, formatCount, formatList } from '../../../core/text/grammar.ts'
+import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import {
   armedByOf,
   fieldOf,
@@ -13,9 +14,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { describeLimitReached } from '../../../results/names.ts'
+} from '../../../base/core/trace/trace.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerRule from '../trace/producerRules.ts'

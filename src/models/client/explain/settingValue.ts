@@ -1,10 +1,10 @@
 // Looks up the value of a setting or sysctl in a variant.
 
-import type { RichTextPart } from '../../../core/text/richText.ts'
-import { code } from '../../../core/text/richText.ts'
-import type { SettingWithOrigin } from '../../../results/result.ts'
-import { settingValue } from '../../../results/settingValue.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import type { SettingWithOrigin } from '../../../analysis/results/result.ts'
+import { settingValue } from '../../../analysis/results/settingValue.ts'
+import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import { code } from '../../../base/core/text/richText.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
 
 /** The value and origin of a setting or sysctl in a variant. Undefined if the variant has no such key. */

@@ -1,6 +1,6 @@
 // Short labels for the client events that the start or end of a fault can snap to.
 
-import { fieldOf, kindOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { nodeName, peerOf } from './peers.ts'
 

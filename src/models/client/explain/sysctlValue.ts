@@ -1,16 +1,23 @@
 // Looks up the sysctl values and the connection setup timeout rule of a variant.
 
-import { rules } from '../../../core/trace/rules.ts'
-import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
-import { defaultKernelOf, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
-import { formatSysctl, type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
-import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
-import type { Kernel } from '../../../kafka/kernel/types.ts'
-import { settingOf } from '../../../kafka/settings/settings.ts'
-import type { SettingWithOrigin } from '../../../results/result.ts'
-import { componentOf } from '../../../scenario/labs.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
-import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import type { SettingWithOrigin } from '../../../analysis/results/result.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { keepaliveTimeout } from '../../../base/kafka/kernel/keepalive.ts'
+import { defaultKernelOf, type LinuxKernel } from '../../../base/kafka/kernel/releases.ts'
+import {
+  formatSysctl,
+  type Sysctl,
+  setSysctl,
+  sysctlNames,
+  sysctls,
+  sysctlsOf,
+} from '../../../base/kafka/kernel/sysctls.ts'
+import { compileKernel, synScheduleOf } from '../../../base/kafka/kernel/timers.ts'
+import type { Kernel } from '../../../base/kafka/kernel/types.ts'
+import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
 /**

@@ -1,8 +1,9 @@
 // Finds the timers that are armed at an instant. A trace is scanned once and cached, because each cursor move makes a
 // query.
 
-import { memoize } from '../../../core/memoize.ts'
-import { type DecidedBy, rules } from '../../../core/trace/rules.ts'
+import type { ArmedTimer } from '../../../analysis/results/result.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { type DecidedBy, rules } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -13,11 +14,10 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import { isReadyState, type Word } from '../../../core/trace/words.ts'
-import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
-import type { ArmedTimer } from '../../../results/result.ts'
-import type { Scenario, Variant } from '../../../scenario/scenario.ts'
+} from '../../../base/core/trace/trace.ts'
+import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { type BatchExpirySetting, batchExpirySetting } from '../results/batchExpiry.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'

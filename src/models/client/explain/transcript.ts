@@ -1,10 +1,10 @@
 // Prints a client's run line by line. Repeated polls are collapsed and random draws are omitted.
 
-import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../results/labModel.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'

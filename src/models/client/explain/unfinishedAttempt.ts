@@ -1,10 +1,10 @@
 // Explains what would end a connection attempt that is still in progress at the end of the run, and when.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import { NO_RULE, type Rule, ruleByNumber } from '../../../core/trace/rules.ts'
-import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../core/trace/trace.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from '../results/connectionAttempts.ts'
 import { expectedEndRule } from '../results/waits.ts'
 import { CONNECT, SEND, STATE } from '../trace/events.ts'

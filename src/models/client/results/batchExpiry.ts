@@ -1,7 +1,7 @@
 // Finds the setting that expires a producer's batches.
 
-import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
 

@@ -1,10 +1,10 @@
 // Builds the intervals in which a record or call waits for a connection or a response. Each has a kind, a deciding rule
 // and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { groupBy } from '../../../core/groupBy.ts'
-import { memoize } from '../../../core/memoize.ts'
-import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -15,7 +15,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import { MIN_DETECTION_DELAY_MS, previousPoll } from '../explain/previousPoll.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'

@@ -1,7 +1,7 @@
 // The connection attempts of a run: when each started, when it became ready, and how it ended.
 
-import { memoize } from '../../../core/memoize.ts'
-import { rules } from '../../../core/trace/rules.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   fieldOf,
@@ -13,8 +13,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import { isReadyState } from '../../../core/trace/words.ts'
+} from '../../../base/core/trace/trace.ts'
+import { isReadyState } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import {
   DATA_GAVE_UP,

@@ -1,8 +1,8 @@
 // Finds the events that results are about: the first metadata, the leader's connection, failed sends and API calls.
 
-import { memoize } from '../../../core/memoize.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
-import type { VariantResult } from '../../../results/result.ts'
+import type { VariantResult } from '../../../analysis/results/result.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { attemptsToLeader, connectionAttemptsIn, firstEndedAttempt } from './connectionAttempts.ts'

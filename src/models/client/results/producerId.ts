@@ -1,7 +1,7 @@
 // Finds the steps in which a new idempotent producer gets its producer ID.
 
-import { memoize } from '../../../core/memoize.ts'
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 

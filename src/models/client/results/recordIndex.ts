@@ -2,9 +2,9 @@
 // Also tracks what blocked the first batch of each partition. A trace is read once, into columns. Intervals are
 // computed on demand (recordIntervals.ts).
 
-import { memoize } from '../../../core/memoize.ts'
-import { kinds } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { kinds } from '../../../base/core/trace/eventKinds.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -15,8 +15,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
-import { type Word, word } from '../../../core/trace/words.ts'
+} from '../../../base/core/trace/trace.ts'
+import { type Word, word } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { BATCH_RETRIED_IN_ORDER } from '../trace/producerRules.ts'

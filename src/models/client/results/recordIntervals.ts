@@ -1,8 +1,8 @@
 // Splits a record's lifetime into intervals, from its send() to its callback or the end of the run. Each has a kind, a
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
-import { countUpTo } from '../../../core/binarySearch.ts'
-import { type Rule, ruleByNumber, rules } from '../../../core/trace/rules.ts'
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
@@ -12,7 +12,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../core/trace/trace.ts'
+} from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'

@@ -1,10 +1,10 @@
 // Names the parts of the wait of a record or a call.
 
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { fieldOf, kindOf } from '../../../core/trace/trace.ts'
-import type { WaitPart } from '../../../results/wait.ts'
-import { describeParts } from '../../../results/wait.ts'
+import type { WaitPart } from '../../../analysis/results/wait.ts'
+import { describeParts } from '../../../analysis/results/wait.ts'
+import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { fieldOf, kindOf } from '../../../base/core/trace/trace.ts'
 import { CALLBACK, THREW } from '../trace/producerEvents.ts'
 import type { IntervalKind, WaitInterval } from './batchIntervals.ts'
 import { recordIntervalsOf } from './recordIntervals.ts'

@@ -1,10 +1,10 @@
 // Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
 // the attempt, and the rest to the rule that set the poll timeout.
 
-import { LATENCY, NO_RULE, ruleByNumber } from '../../../core/trace/rules.ts'
-import type { Trace } from '../../../core/trace/trace.ts'
-import { fieldOf, kindOf, rowsOfKind, ruleOf, timeOfRow } from '../../../core/trace/trace.ts'
-import type { WaitPart } from '../../../results/wait.ts'
+import type { WaitPart } from '../../../analysis/results/wait.ts'
+import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { fieldOf, kindOf, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'

@@ -1,10 +1,10 @@
 // The calls that an application makes.
 
-import type { FieldValues } from '../../../scenario/fields/field.ts'
-import { required } from '../../../scenario/fields/field.ts'
-import { record, tagged } from '../../../scenario/fields/records.ts'
-import { choice, count, duration, interval } from '../../../scenario/fields/scalars.ts'
-import { limits } from '../../../scenario/limits.ts'
+import type { FieldValues } from '../../../base/scenario/fields/field.ts'
+import { required } from '../../../base/scenario/fields/field.ts'
+import { record, tagged } from '../../../base/scenario/fields/records.ts'
+import { choice, count, duration, interval } from '../../../base/scenario/fields/scalars.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import type { ConsumerMethod } from './consumerMethods.ts'
 import { consumerMethods, isLocalMethod } from './consumerMethods.ts'
 

@@ -1,9 +1,9 @@
 // The broker that a scenario makes the client try first, and its input.
 
-import { firstBrokerField } from '../../../scenario/declared/world.ts'
-import type { Choice, Input } from '../../../scenario/inputs/input.ts'
-import type { Scenario, Workload, World } from '../../../scenario/scenario.ts'
-import { withWorld } from '../../../scenario/scenario.ts'
+import { firstBrokerField } from '../../../base/scenario/declared/world.ts'
+import type { Choice, Input } from '../../../base/scenario/inputs/input.ts'
+import type { Scenario, Workload, World } from '../../../base/scenario/scenario.ts'
+import { withWorld } from '../../../base/scenario/scenario.ts'
 
 const RANDOM = 'random'
 

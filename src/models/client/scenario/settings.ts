@@ -1,7 +1,7 @@
 // Reads the boolean settings of a client.
 
-import type { EffectiveSettings } from '../../../kafka/settings/effective.ts'
-import type { Value } from '../../../kafka/settings/types.ts'
+import type { EffectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import type { Value } from '../../../base/kafka/settings/types.ts'
 
 export const isTrue = (value: Value): boolean => String(value).trim().toLowerCase() === 'true'
 

@@ -1,13 +1,13 @@
 // Scenario types specific to clients: workloads, faults and behavior switches.
 
-import type { ValueOf } from '../../../scenario/fields/field.ts'
-import type { Workload } from '../../../scenario/scenario.ts'
+import type { ValueOf } from '../../../base/scenario/fields/field.ts'
+import type { Workload } from '../../../base/scenario/scenario.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerSwitches } from '../behavior/producer.ts'
-import { consumerCall, produceCall } from './calls.ts'
-import { connectionWorkload, requestWorkload } from './workloads.ts'
+import type { consumerCall, produceCall } from './calls.ts'
+import type { connectionWorkload, requestWorkload } from './workloads.ts'
 
-declare module '../../../scenario/scenario.ts' {
+declare module '../../../base/scenario/scenario.ts' {
   interface Workloads {
     readonly client: ClientWorkload
   }

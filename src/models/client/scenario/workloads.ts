@@ -1,12 +1,12 @@
 // What the application of a client does.
 
-import { brokerIndex } from '../../../scenario/declared/nodes.ts'
-import type { Field } from '../../../scenario/fields/field.ts'
-import { refuse, required } from '../../../scenario/fields/field.ts'
-import { list } from '../../../scenario/fields/lists.ts'
-import { workloads } from '../../../scenario/fields/records.ts'
-import { bytes, count, duration, flag } from '../../../scenario/fields/scalars.ts'
-import { limits } from '../../../scenario/limits.ts'
+import { brokerIndex } from '../../../base/scenario/declared/nodes.ts'
+import type { Field } from '../../../base/scenario/fields/field.ts'
+import { refuse, required } from '../../../base/scenario/fields/field.ts'
+import { list } from '../../../base/scenario/fields/lists.ts'
+import { workloads } from '../../../base/scenario/fields/records.ts'
+import { bytes, count, duration, flag } from '../../../base/scenario/fields/scalars.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import { consumerCall, produceCall, timeoutArgument } from './calls.ts'
 
 const newProducer = flag({

@@ -1,7 +1,7 @@
 // The trace writer and subject ids shared by all components of a run.
 
-import type { Subject } from '../../../core/trace/trace.ts'
-import { TraceWriter } from '../../../core/trace/writer.ts'
+import type { Subject } from '../../../base/core/trace/trace.ts'
+import { TraceWriter } from '../../../base/core/trace/writer.ts'
 import type { ClientWorld } from '../compile/world.ts'
 
 /** The ids of the subjects that every client run has. */

@@ -1,6 +1,6 @@
 // The event kinds specific to a consumer or admin client call. Subject: the caller.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(112)
 

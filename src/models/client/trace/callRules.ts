@@ -1,6 +1,6 @@
 // The trace rules specific to a consumer or admin client call.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 
 const rule = defineRulesFrom(768)
 

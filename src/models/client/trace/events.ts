@@ -1,8 +1,8 @@
 // The event kinds of a client run. See also producerEvents.ts and callEvents.ts.
 
-import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
-export { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
+export { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(4)
 

@@ -1,6 +1,6 @@
 // The trace rules specific to a producer run. Like the kinds in producerEvents.ts, they have their own id range.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 
 const rule = defineRulesFrom(256)
 

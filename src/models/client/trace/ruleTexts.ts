@@ -1,7 +1,7 @@
 // The explanation and source of each trace rule of a client run.
 
-import type { RuleText } from '../../../core/trace/rules.ts'
-import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
+import type { RuleText } from '../../../base/core/trace/rules.ts'
+import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../base/core/trace/rules.ts'
 
 /** The producer's rules that both client labs have. */
 export type NewProducerRuleId = Extract<

@@ -1,9 +1,9 @@
 // The rules that client events refer to. Each names what decides the event, and the setting that controls the wait, if
 // any.
 
-import { defineRulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
 
-export { INJECTED_FAULT, LATENCY, LIMIT_REACHED, NO_RULE, SERVICE_TIME } from '../../../core/trace/rules.ts'
+export { INJECTED_FAULT, LATENCY, LIMIT_REACHED, NO_RULE, SERVICE_TIME } from '../../../base/core/trace/rules.ts'
 
 const rule = defineRulesFrom(4)
 

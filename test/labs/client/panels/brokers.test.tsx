@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { edit } from '../../../../src/app/state/edits.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
+import { setWorld } from '../../../../src/base/scenario/edit/edit.ts'
 import World from '../../../../src/labs/client/panels/World.tsx'
-import { setWorld } from '../../../../src/scenario/edit/edit.ts'
 import { currentScenario, openLab } from '../../../support/page.ts'
 
 beforeEach(async () => {

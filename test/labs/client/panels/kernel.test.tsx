@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
-import type { Kernel } from '../../../../src/kafka/kernel/types.ts'
+import type { Kernel } from '../../../../src/base/kafka/kernel/types.ts'
 import World from '../../../../src/labs/client/panels/World.tsx'
 import { currentScenario, openLab } from '../../../support/page.ts'
 

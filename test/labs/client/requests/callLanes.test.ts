@@ -1,7 +1,7 @@
 // The caller lane of a consumer or admin call: one timer wedge for its timeout, with the attempts below it.
 
 import { expect, test } from 'vitest'
-import type { Track } from '../../../../src/core/lanes/lane.ts'
+import type { Track } from '../../../../src/base/core/lanes/lane.ts'
 import { lanesOf } from '../../../../src/labs/client/lanes/client.ts'
 import { presetScenario, tracesOf } from '../../../support/run.ts'
 

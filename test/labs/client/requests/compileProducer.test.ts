@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import * as edit from '../../../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import { limits } from '../../../../src/base/scenario/limits.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
+import { worldOf } from '../../../../src/base/scenario/variantWorld.ts'
 import { compile } from '../../../../src/labs/client/requests/compile.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
-import * as edit from '../../../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import { limits } from '../../../../src/scenario/limits.ts'
-import { type Scenario } from '../../../../src/scenario/scenario.ts'
-import { worldOf } from '../../../../src/scenario/variantWorld.ts'
 import { clientScenario, type VariantSpec } from '../../../support/client/scenario.ts'
 
 const produce = (change: Partial<ProduceWorkload> = {}): ProduceWorkload => ({

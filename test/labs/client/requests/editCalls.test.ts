@@ -1,6 +1,8 @@
 // Edits of an application's calls.
 
 import { describe, expect, test } from 'vitest'
+import { limits } from '../../../../src/base/scenario/limits.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { defaultPreset } from '../../../../src/labs/client/presets/connections.ts'
 import {
   addCall,
@@ -15,8 +17,6 @@ import {
 } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
-import { limits } from '../../../../src/scenario/limits.ts'
-import { type Scenario } from '../../../../src/scenario/scenario.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 100, what: 'flush' },

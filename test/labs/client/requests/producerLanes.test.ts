@@ -1,7 +1,7 @@
 // The lanes of a producer run: the application, and each batch from its first wait to completion.
 
 import { describe, expect, test } from 'vitest'
-import { firstInnerLaneAt, innerLanesOf, MAX_INNER_LANES } from '../../../../src/core/lanes/innerLanes.ts'
+import { firstInnerLaneAt, innerLanesOf, MAX_INNER_LANES } from '../../../../src/base/core/lanes/innerLanes.ts'
 import {
   type Lane,
   type LaneGroup,
@@ -9,10 +9,10 @@ import {
   type Mark,
   type Track,
   tones,
-} from '../../../../src/core/lanes/lane.ts'
-import { buildLanes } from '../../../../src/core/lanes/laneBuilder.ts'
-import { ms } from '../../../../src/core/time.ts'
-import { declarationOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+} from '../../../../src/base/core/lanes/lane.ts'
+import { buildLanes } from '../../../../src/base/core/lanes/laneBuilder.ts'
+import { ms } from '../../../../src/base/core/time.ts'
+import { declarationOf, type Trace, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
 import type { ClientInput } from '../../../../src/models/client/compile/world.ts'
 import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
 import { close, flush, type ProducerOptions, producerOrder, send } from '../../../support/client/producer.ts'

@@ -3,9 +3,12 @@
 // late.
 
 import { describe, expect, test } from 'vitest'
-import type { Trace } from '../../../../src/core/trace/trace.ts'
-import { settingOf } from '../../../../src/kafka/settings/settings.ts'
-import type { Config } from '../../../../src/kafka/settings/types.ts'
+import type { Trace } from '../../../../src/base/core/trace/trace.ts'
+import { settingOf } from '../../../../src/base/kafka/settings/settings.ts'
+import type { Config } from '../../../../src/base/kafka/settings/types.ts'
+import * as edit from '../../../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Scenario, World } from '../../../../src/base/scenario/scenario.ts'
 import { CLOSE, CONNECT, SEND } from '../../../../src/models/client/trace/events.ts'
 import {
   APPENDED,
@@ -15,9 +18,6 @@ import {
   KNOWN_AGAIN,
   THREW,
 } from '../../../../src/models/client/trace/producerEvents.ts'
-import * as edit from '../../../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Scenario, World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario } from '../../../support/client/scenario.ts'
 import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../../support/run.ts'
 

@@ -2,12 +2,12 @@
 // that.
 
 import { describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import { updateFault } from '../../../../src/base/scenario/edit/edit.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { mayExhaustBufferMemory } from '../../../../src/labs/client/scenario/bufferMemory.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
-import { updateFault } from '../../../../src/scenario/edit/edit.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { detailsText, headlineTextsOf, variantResult } from '../../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../../support/run.ts'

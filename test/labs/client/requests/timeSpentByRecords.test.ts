@@ -1,7 +1,8 @@
 // Grouping records that have the same history.
 
 import { expect, test } from 'vitest'
-import { type Rule, rules } from '../../../../src/core/trace/rules.ts'
+import { type Rule, rules } from '../../../../src/base/core/trace/rules.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import {
   barSegmentsOf,
@@ -11,7 +12,6 @@ import {
 } from '../../../../src/labs/client/requests/timeSpent/lifetimes.ts'
 import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
 import { HELD_BY_ORDER } from '../../../../src/models/client/trace/producerRules.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
 import { run, runInputOf } from '../../../support/run.ts'
 

@@ -1,11 +1,11 @@
 // The maximum lifetime of a record under a release's settings.
 
 import { expect, test } from 'vitest'
+import type { Variant } from '../../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { OWN_TIMEOUT, worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
 import type { ProducerBehavior } from '../../../../src/models/client/behavior/producer.ts'
 import type { ApiWorkload } from '../../../../src/models/client/scenario/types.ts'
-import type { Variant } from '../../../../src/scenario/scenario.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
 
 function told(spec: Variant, topicKnown = false): string {

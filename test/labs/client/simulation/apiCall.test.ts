@@ -2,14 +2,14 @@
 // each release's client settings. The one-way latency is 1 ms, and a select returns 1 ms late.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
-import type { Config } from '../../../../src/kafka/settings/types.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../src/base/core/trace/trace.ts'
+import type { Config } from '../../../../src/base/kafka/settings/types.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import type { ApiWorkload } from '../../../../src/models/client/scenario/types.ts'
 import { ATTEMPT, ATTEMPTED } from '../../../../src/models/client/trace/callEvents.ts'
 import { CLOSE, UNBLOCKED } from '../../../../src/models/client/trace/events.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { traceOf } from '../../../support/run.ts'
 
 type Settings = NonNullable<Config['consumer']>

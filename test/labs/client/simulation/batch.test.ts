@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { happen } from '../../../../src/core/engine/stateMachine.ts'
-import { instant, ms } from '../../../../src/core/time.ts'
+import { happen } from '../../../../src/base/core/engine/stateMachine.ts'
+import { instant, ms } from '../../../../src/base/core/time.ts'
 import type { BehaviorId } from '../../../../src/models/client/behavior/connections.ts'
 import { producerBehaviors } from '../../../../src/models/client/behavior/producer.ts'
 import {

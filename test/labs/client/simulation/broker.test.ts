@@ -2,16 +2,16 @@
 // connection is ready at 1004 ms, so the first PRODUCE arrives at 1005 ms.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../../src/core/text/richText.ts'
-import { rowsOfKind, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import { rowsOfKind, type Trace, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
+import { run } from '../../../../src/entry/library/index.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { produceWorkload, produceWorld } from '../../../../src/labs/client/requests/presets/parts.ts'
-import { run } from '../../../../src/library/index.ts'
 import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
 import { CLOSE } from '../../../../src/models/client/trace/events.ts'
 import { APPENDED, CALLBACK } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { runOf, traceOf } from '../../../support/run.ts'
 

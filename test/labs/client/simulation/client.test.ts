@@ -1,10 +1,12 @@
 // The whole client in realistic scenarios. Each is a golden scenario of KIP-601 or has a handwritten fault.
 
 import { describe, expect, test } from 'vitest'
-import { parallelBroker } from '../../../../src/cli/replay/client/parallelBroker.ts'
-import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
-import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
-import { compileKernel } from '../../../../src/kafka/kernel/timers.ts'
+import { type RandomSource, uniformIntBelow } from '../../../../src/base/core/engine/randomSource.ts'
+import { FOREVER, instant, ms } from '../../../../src/base/core/time.ts'
+import { compileKernel } from '../../../../src/base/kafka/kernel/timers.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { World } from '../../../../src/base/scenario/scenario.ts'
+import { parallelBroker } from '../../../../src/entry/cli/replay/client/parallelBroker.ts'
 import { clientInputOf } from '../../../../src/labs/client/requests/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import { type ClientBehavior, clientBehaviors } from '../../../../src/models/client/behavior/connections.ts'
@@ -25,8 +27,6 @@ import {
   SEND,
   UNBLOCKED,
 } from '../../../../src/models/client/trace/events.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts, run } from '../../../support/run.ts'
 

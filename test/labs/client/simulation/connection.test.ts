@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { instant, ms } from '../../../../src/core/time.ts'
+import { instant, ms } from '../../../../src/base/core/time.ts'
 import { type ClientBehaviorId, clientBehaviors } from '../../../../src/models/client/behavior/connections.ts'
 import {
   type Connection,

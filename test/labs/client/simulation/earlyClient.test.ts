@@ -2,8 +2,10 @@
 // differ.
 
 import { describe, expect, test } from 'vitest'
-import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
-import type { Config } from '../../../../src/kafka/settings/types.ts'
+import { type RandomSource, uniformIntBelow } from '../../../../src/base/core/engine/randomSource.ts'
+import type { Config } from '../../../../src/base/kafka/settings/types.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Variant, Workload } from '../../../../src/base/scenario/scenario.ts'
 import { compile } from '../../../../src/labs/client/requests/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import {
@@ -16,8 +18,6 @@ import {
   SEND,
   UNBLOCKED,
 } from '../../../../src/models/client/trace/events.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Variant, Workload } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts } from '../../../support/run.ts'
 

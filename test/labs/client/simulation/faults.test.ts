@@ -1,8 +1,10 @@
 // The effect of each fault on a SYN, an open connection, a request in transit and a response in transit.
 
 import { describe, expect, test } from 'vitest'
-import { FAULT } from '../../../../src/core/trace/eventKinds.ts'
-import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
+import { FAULT } from '../../../../src/base/core/trace/eventKinds.ts'
+import { causeOf, kindOf, type Trace, wordAt } from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { World } from '../../../../src/base/scenario/scenario.ts'
 import {
   CLOSE,
   CONNECTED,
@@ -17,8 +19,6 @@ import {
   SYN,
   UNREACHABLE,
 } from '../../../../src/models/client/trace/events.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { World } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, type VariantSpec } from '../../../support/client/scenario.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'
 

@@ -1,11 +1,11 @@
 // How each release gets its first metadata. The one-way latency is 1 ms.
 
 import { describe, expect, test } from 'vitest'
-import { clientReleases } from '../../../../src/kafka/releases.ts'
+import { clientReleases } from '../../../../src/base/kafka/releases.ts'
+import { defaultBrokerNode } from '../../../../src/base/scenario/declared/nodes.ts'
+import type { Workload } from '../../../../src/base/scenario/scenario.ts'
 import { clientBehaviorOf } from '../../../../src/models/client/behavior/resolveConnections.ts'
 import { CONNECT, METADATA } from '../../../../src/models/client/trace/events.ts'
-import { defaultBrokerNode } from '../../../../src/scenario/declared/nodes.ts'
-import { type Workload } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'
 

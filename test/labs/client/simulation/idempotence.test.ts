@@ -1,10 +1,10 @@
 // Duplicate detection in the broker: which settings enable it, and how it handles retries.
 
 import { describe, expect, test } from 'vitest'
-import type { Trace } from '../../../../src/core/trace/trace.ts'
+import type { Trace } from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
 import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'
 

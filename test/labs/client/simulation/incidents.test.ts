@@ -2,7 +2,8 @@
 // of real clients.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
+import { fieldOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { model } from '../../../../src/labs/client/requests/model.ts'
 import { produceWorkload, sendAt } from '../../../../src/labs/client/requests/presets/parts.ts'
@@ -11,7 +12,6 @@ import type { ConsumerMethod } from '../../../../src/models/client/scenario/cons
 import type { ClientWorkload, ConsumerCall } from '../../../../src/models/client/scenario/types.ts'
 import { BLOCKED, UNBLOCKED } from '../../../../src/models/client/trace/events.ts'
 import { ASKED, CALLBACK } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
 import { traceOf } from '../../../support/run.ts'
 
 const fault = (kind: string, fields?: Partial<Fault>): Fault => ({ at: 0, kind, node: 0, on: true, ...fields })

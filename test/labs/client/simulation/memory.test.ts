@@ -2,7 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { kindOf, type Trace, wordAt } from '../../../../src/core/trace/trace.ts'
+import { kindOf, type Trace, wordAt } from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
@@ -15,7 +16,6 @@ import {
   FREED,
   THREW,
 } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { sentence } from '../../../support/results.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'

@@ -2,9 +2,9 @@
 // takes 10 ms.
 
 import { describe, expect, test } from 'vitest'
-import { parallelBroker } from '../../../../src/cli/replay/client/parallelBroker.ts'
-import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
-import type { Trace } from '../../../../src/core/trace/trace.ts'
+import { FOREVER, instant, ms } from '../../../../src/base/core/time.ts'
+import type { Trace } from '../../../../src/base/core/trace/trace.ts'
+import { parallelBroker } from '../../../../src/entry/cli/replay/client/parallelBroker.ts'
 import {
   type BehaviorId,
   clientBehaviors,

@@ -1,7 +1,8 @@
 // Producer runs: golden scenarios, what the brokers append, and what the application sees.
 
 import { describe, expect, test } from 'vitest'
-import { ms } from '../../../../src/core/time.ts'
+import { ms } from '../../../../src/base/core/time.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import { CLOSE, CONNECT, EXPIRED, KERNEL_TIMEOUT, SEND } from '../../../../src/models/client/trace/events.ts'
 import {
   APPENDED,
@@ -12,7 +13,6 @@ import {
   HELD,
   THREW,
 } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
 import {
   close,
   flush,

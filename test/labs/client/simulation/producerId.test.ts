@@ -2,11 +2,19 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ms } from '../../../../src/core/time.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { ms } from '../../../../src/base/core/time.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  kindOf,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+} from '../../../../src/base/core/trace/trace.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import { CLOSE, COMPLETED, POLL, SEND } from '../../../../src/models/client/trace/events.ts'
 import { APPENDED, CALLBACK, CLOSED, PRODUCER_ID } from '../../../../src/models/client/trace/producerEvents.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
 import { close, type ProducerOptions, producerOrder, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { rowTexts, run } from '../../../support/run.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ms } from '../../../../src/core/time.ts'
+import { ms } from '../../../../src/base/core/time.ts'
 import {
   causeOf,
   fieldAt,
@@ -13,7 +13,7 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../src/core/trace/trace.ts'
+} from '../../../../src/base/core/trace/trace.ts'
 import { POLL } from '../../../../src/models/client/trace/events.ts'
 import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/models/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, leadersFrom, type ProducerOptions, send } from '../../../support/client/producer.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { instant } from '../../../../src/core/time.ts'
+import { instant } from '../../../../src/base/core/time.ts'
 import { IcmpLimit } from '../../../../src/models/client/simulation/network/unreachable.ts'
 
 test('of twelve attempts at once six learn at 0 that the host is unreachable, one at 1 s, two at 3 s, three at 7 s', () => {

@@ -1,7 +1,7 @@
 // The coordinator's rules and the assignors.
 
 import { expect, test } from 'vitest'
-import { declarationOf, kindOf, ruleOf, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
+import { declarationOf, kindOf, ruleOf, timeOfRow, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import {
   assignCooperatively,
   assignRanges,

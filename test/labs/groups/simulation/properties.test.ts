@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { runToEnd } from '../../../../src/core/engine/simulation.ts'
-import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, wordAt } from '../../../../src/core/trace/trace.ts'
+import { runToEnd } from '../../../../src/base/core/engine/simulation.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
 import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../../src/labs/groups/trace/events.ts'
 import { type FaultRow, groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'

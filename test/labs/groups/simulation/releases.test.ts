@@ -1,7 +1,7 @@
 // The rules of single releases that no recording covers.
 
 import { describe, expect, test } from 'vitest'
-import { fieldOf, ruleOf, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
+import { fieldOf, ruleOf, timeOfRow, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import { analyzeRun } from '../../../../src/labs/groups/results/analysis.ts'
 import {
   ADDED,

@@ -1,8 +1,8 @@
 // Large groups run for a day within a bounded amount of work.
 
 import { expect, test } from 'vitest'
-import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { LIMIT } from '../../../../src/base/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
 import { ADDED, BATCH, REMOVED, SKIPPED } from '../../../../src/labs/groups/trace/events.ts'
 import { groupWorld, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'

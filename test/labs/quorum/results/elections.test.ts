@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { instant } from '../../../../src/core/time.ts'
-import type { Word } from '../../../../src/core/trace/words.ts'
+import { instant } from '../../../../src/base/core/time.ts'
+import type { Word } from '../../../../src/base/core/trace/words.ts'
 import { electionsOf, failedPreVotes, skippedEpochCount } from '../../../../src/labs/quorum/results/elections.ts'
 import { totalDuration } from '../../../../src/labs/quorum/results/history.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { wasFaultEncountered } from '../../../../src/analysis/results/faultEffect.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import type { Fault } from '../../../../src/base/scenario/faults.ts'
+import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantWorlds.ts'
 import { unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
-import { wasFaultEncountered } from '../../../../src/results/faultEffect.ts'
-import type { Fault } from '../../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { modelOf, presetScenario, run, runInputOf } from '../../../support/run.ts'
 
 const quiet = presetScenario('thousand-at-200')

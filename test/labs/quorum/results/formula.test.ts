@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { instant, ms } from '../../../../src/core/time.ts'
+import { instant, ms } from '../../../../src/base/core/time.ts'
 import type { QuorumBehavior } from '../../../../src/labs/quorum/behavior/behavior.ts'
 import { type Condition, conditionsOf } from '../../../../src/labs/quorum/results/formula.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'

@@ -1,11 +1,11 @@
 // The initial view of a quorum scenario: the variant, the event and the time range.
 
 import { expect, test } from 'vitest'
+import { initialRange } from '../../../../src/analysis/results/view.ts'
 import { comparedIn } from '../../../../src/app/state/results.ts'
 import type { Run } from '../../../../src/app/state/state.ts'
 import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.ts'
-import { initialRange } from '../../../../src/results/view.ts'
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
 import { runOf } from '../../../support/run.ts'

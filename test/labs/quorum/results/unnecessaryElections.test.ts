@@ -1,10 +1,10 @@
 // Which elections in the presets were unnecessary, and which recovered from an unnecessary one.
 
 import { expect, it } from 'vitest'
-import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import type { World } from '../../../../src/base/scenario/scenario.ts'
 import { describeElectionReason, electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
 import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
-import type { World } from '../../../../src/scenario/scenario.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
 const needs = ({ trace, world }: VariantRun): string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { fieldOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { word } from '../../../../src/core/trace/words.ts'
+import { fieldOf, kindOf, type Trace } from '../../../../src/base/core/trace/trace.ts'
+import { word } from '../../../../src/base/core/trace/words.ts'
 import { countWorkloadEvents, firstVoter, type Workload, worldOf } from '../../../../src/labs/quorum/bench/workload.ts'
 import { simulateQuorum } from '../../../../src/labs/quorum/simulation/quorum.ts'
 import { MISSED, REQUEST_TIMEOUT, ROLE } from '../../../../src/labs/quorum/trace/events.ts'

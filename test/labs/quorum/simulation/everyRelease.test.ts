@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ms } from '../../../../src/core/time.ts'
-import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { ms } from '../../../../src/base/core/time.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../../src/labs/quorum/behavior/behavior.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { ROLE, UNPARKED } from '../../../../src/labs/quorum/trace/events.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { instant, NEVER } from '../../../../src/core/time.ts'
+import { instant, NEVER } from '../../../../src/base/core/time.ts'
 import type { MessageLoss } from '../../../../src/labs/quorum/scenario/world.ts'
 import { Losses } from '../../../../src/labs/quorum/simulation/lostMessages.ts'
 

@@ -1,8 +1,16 @@
 // Quorum behavior, case by case. test/golden/quorum.test.ts compares it with the real classes.
 
 import { describe, expect, test } from 'vitest'
-import { instant, ms, NEVER } from '../../../../src/core/time.ts'
-import { fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../src/core/trace/trace.ts'
+import { instant, ms, NEVER } from '../../../../src/base/core/time.ts'
+import {
+  fieldOf,
+  kindOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../src/base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../../src/labs/quorum/trace/events.ts'
 import { configOf, cut, type Era, eras, nodeEvent, pause, worldOfEra } from '../../../support/quorum/worlds.ts'

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { seededRandomSource } from '../../../../src/core/engine/randomSource.ts'
-import { kinds } from '../../../../src/core/trace/eventKinds.ts'
+import { seededRandomSource } from '../../../../src/base/core/engine/randomSource.ts'
+import { kinds } from '../../../../src/base/core/trace/eventKinds.ts'
 import {
   armedByOf,
   causeOf,
@@ -14,8 +14,8 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
-} from '../../../../src/core/trace/trace.ts'
-import { word } from '../../../../src/core/trace/words.ts'
+} from '../../../../src/base/core/trace/trace.ts'
+import { word } from '../../../../src/base/core/trace/words.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { simulateQuorum } from '../../../../src/labs/quorum/simulation/quorum.ts'
 import * as kind from '../../../../src/labs/quorum/trace/events.ts'

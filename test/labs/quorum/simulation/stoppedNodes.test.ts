@@ -1,9 +1,9 @@
 // If a limit stops a quorum run, the result first says so and when. It covers only the events until then.
 
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../../src/core/text/richText.ts'
-import { ms } from '../../../../src/core/time.ts'
-import type { Trace } from '../../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import { ms } from '../../../../src/base/core/time.ts'
+import type { Trace } from '../../../../src/base/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { instant } from '../../../../src/core/time.ts'
+import { instant } from '../../../../src/base/core/time.ts'
 import {
   armedByOf,
   causeOf,
@@ -13,7 +13,7 @@ import {
   subjectOf,
   type Trace,
   timeOfRow,
-} from '../../../../src/core/trace/trace.ts'
+} from '../../../../src/base/core/trace/trace.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../../../src/labs/replication/behavior/behavior.ts'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { fullText } from '../../../../src/labs/replication/results/sentences.ts'

@@ -1,11 +1,9 @@
 // Checks whether a record has the time and the retries to outlast a change of leader.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import type { Check, Configuration, SettingChange, Setup } from '../../../../doctor/check.ts'
-import { FAILOVER } from '../../../../doctor/cluster.ts'
-import { deliveryTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
-import { settingIn } from '../../../../doctor/sentences.ts'
+import type { Check, Configuration, SettingChange, Setup } from '../../../../analysis/doctor/check.ts'
+import { FAILOVER } from '../../../../analysis/doctor/cluster.ts'
+import { deliveryTimeoutTexts } from '../../../../analysis/doctor/rejectionTexts.ts'
+import { settingIn } from '../../../../analysis/doctor/sentences.ts'
 import {
   changeTo,
   FIXED,
@@ -15,11 +13,13 @@ import {
   runTrial,
   scenarioOf,
   withChanges,
-} from '../../../../doctor/trial.ts'
-import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
-import { releasesOf } from '../../../../kafka/verdicts/definitions.ts'
-import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict.ts'
-import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
+} from '../../../../analysis/doctor/trial.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { INT_MAX, settingOf } from '../../../../base/kafka/settings/settings.ts'
+import { releasesOf } from '../../../../base/kafka/verdicts/definitions.ts'
+import { numberIn, valueIn, verdictOf } from '../../../../base/kafka/verdicts/verdict.ts'
+import { compareVersions, minorOf } from '../../../../base/kafka/versions.ts'
 import { FIRST_WITH_SETUP_TIMEOUT } from '../../doctor/parts.ts'
 import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
 import {

@@ -1,7 +1,7 @@
 // The part of the `requests` lab in the configuration check.
 
-import type { LabDoctor } from '../../../../doctor/check.ts'
-import { unitCheckWith } from '../../../../doctor/units.ts'
+import type { LabDoctor } from '../../../../analysis/doctor/check.ts'
+import { unitCheckWith } from '../../../../analysis/doctor/units.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'

@@ -1,14 +1,19 @@
 // Checks whether the client closes an idle connection before a load balancer or the broker does.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import type { CheckRunner, SettingChange } from '../../../../doctor/check.ts'
-import { type Check, type CheckResult, type Configuration, defaultAssumptions } from '../../../../doctor/check.ts'
-import { evidenceOf, settingIn } from '../../../../doctor/sentences.ts'
-import type { FixResult } from '../../../../doctor/trial.ts'
-import { changeTo, runTrial } from '../../../../doctor/trial.ts'
-import { settingOf } from '../../../../kafka/settings/settings.ts'
-import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import type { CheckRunner, SettingChange } from '../../../../analysis/doctor/check.ts'
+import {
+  type Check,
+  type CheckResult,
+  type Configuration,
+  defaultAssumptions,
+} from '../../../../analysis/doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../../analysis/doctor/sentences.ts'
+import type { FixResult } from '../../../../analysis/doctor/trial.ts'
+import { changeTo, runTrial } from '../../../../analysis/doctor/trial.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { settingOf } from '../../../../base/kafka/settings/settings.ts'
+import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
 import type { RecordResult } from './recordTrial.ts'
 import {

@@ -1,14 +1,14 @@
 // What the producer's checks share: a world in which a record meets a fault, and what becomes of that record.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { ceilToSeconds } from '../../../../core/time.ts'
-import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import type { Configuration, Setup } from '../../../../doctor/check.ts'
-import { evidenceOf } from '../../../../doctor/sentences.ts'
-import type { FixResult } from '../../../../doctor/trial.ts'
-import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import type { Configuration, Setup } from '../../../../analysis/doctor/check.ts'
+import { evidenceOf } from '../../../../analysis/doctor/sentences.ts'
+import type { FixResult } from '../../../../analysis/doctor/trial.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { ceilToSeconds } from '../../../../base/core/time.ts'
+import { type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../../base/scenario/faults.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
-import type { Fault } from '../../../../scenario/faults.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
 import { attemptCountOf, endRule } from '../results/recordEnds.ts'
 

@@ -1,10 +1,10 @@
 // Whether a client works with a healthy broker. Times are in ms.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import { rowsOfKind, wordAt } from '../../../../core/trace/trace.ts'
-import type { Configuration, SmokeTest } from '../../../../doctor/check.ts'
-import { SLOW_LATENCY } from '../../../../doctor/units.ts'
+import type { Configuration, SmokeTest } from '../../../../analysis/doctor/check.ts'
+import { SLOW_LATENCY } from '../../../../analysis/doctor/units.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { rowsOfKind, wordAt } from '../../../../base/core/trace/trace.ts'
 import { connectionAttemptsIn } from '../../../../models/client/results/connectionAttempts.ts'
 import { SEND } from '../../../../models/client/trace/events.ts'
 import { world } from '../../presets/world.ts'

@@ -1,10 +1,10 @@
 // Reduces a run to the facts that the reason is about.
 
-import { memoize } from '../../../../core/memoize.ts'
-import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { memoize } from '../../../../base/core/memoize.ts'
+import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { limits } from '../../../../base/scenario/limits.ts'
+import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
-import { limits } from '../../../../scenario/limits.ts'
-import { endOf, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'

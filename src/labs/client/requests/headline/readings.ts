@@ -1,11 +1,11 @@
 // Reads the measures of a run in the Requests lab, and whether its outcome is known.
 
-import { arrayOf } from '../../../../core/arrays.ts'
-import type { Progress, Reading, Readings, Severity } from '../../../../core/measure.ts'
-import { countReading } from '../../../../core/measure.ts'
-import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
-import type { Trace } from '../../../../core/trace/trace.ts'
-import { timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
+import type { Progress, Reading, Readings, Severity } from '../../../../base/core/measure.ts'
+import { countReading } from '../../../../base/core/measure.ts'
+import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
+import { timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'

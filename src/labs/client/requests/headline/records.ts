@@ -1,8 +1,8 @@
 // What became of each record of a run. The worker uses it too.
 
-import { arrayOf } from '../../../../core/arrays.ts'
-import { rules } from '../../../../core/trace/rules.ts'
-import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
+import { rules } from '../../../../base/core/trace/rules.ts'
+import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { MEMORY_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 

@@ -1,10 +1,10 @@
 // The lane of a producer's application: each send(), partitionsFor(), flush() and close(), from the call to its
 // outcome. Sends that share a batch are one mark. If too many calls overlap, they are stacked.
 
-import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { Lane, Track } from '../../../../core/lanes/lane.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import type { Lane, Track } from '../../../../base/core/lanes/lane.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 
 /** The maximum number of overlapping calls drawn on separate tracks. */
 const MAX_CALL_TRACKS = 4

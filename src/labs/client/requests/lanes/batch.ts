@@ -1,10 +1,10 @@
 // The timeline of one batch, or of records that never got into a batch: its waits, attempts, brackets and outcome.
 // A phase is labeled when it ends, because the label depends on how it ended.
 
-import { MemoizedLabel } from '../../../../core/lanes/columns.ts'
-import type { Tone } from '../../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../../core/text/duration.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { MemoizedLabel } from '../../../../base/core/lanes/columns.ts'
+import type { Tone } from '../../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
 

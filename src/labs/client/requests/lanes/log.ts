@@ -1,7 +1,7 @@
 // The lane of the brokers' logs. A batch that is appended again has a second bar below the first.
 
-import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { Lane } from '../../../../core/lanes/lane.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../../base/core/lanes/lane.ts'
 
 /** Further copies of a batch share the last row. */
 const MAX_ROWS = 3

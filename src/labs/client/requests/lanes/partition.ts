@@ -1,10 +1,10 @@
 // Stacks the batches of a partition in one lane, which can be expanded into one lane per batch.
 
-import { Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../core/lanes/lane.ts'
-import { tones } from '../../../../core/lanes/lane.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
+import { Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../base/core/lanes/lane.ts'
+import { tones } from '../../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { BatchTimeline, TimelineEntry } from './batch.ts'
 
 type InnerTrack = InnerLaneColumns['tracks'][number]

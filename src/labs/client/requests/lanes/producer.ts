@@ -1,10 +1,10 @@
 // The lanes that only a producer's run has: the application and the batches. Each batch gets its own lane. If there are
 // too many, they share one lane per partition.
 
-import { groupBy } from '../../../../core/groupBy.ts'
-import { innerLanesOf, MAX_INNER_LANES } from '../../../../core/lanes/innerLanes.ts'
-import type { Lane } from '../../../../core/lanes/lane.ts'
-import { rules } from '../../../../core/trace/rules.ts'
+import { groupBy } from '../../../../base/core/groupBy.ts'
+import { innerLanesOf, MAX_INNER_LANES } from '../../../../base/core/lanes/innerLanes.ts'
+import type { Lane } from '../../../../base/core/lanes/lane.ts'
+import { rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -15,8 +15,8 @@ import {
   subjectOf,
   type Trace,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import { type Word, words } from '../../../../core/trace/words.ts'
+} from '../../../../base/core/trace/trace.ts'
+import { type Word, words } from '../../../../base/core/trace/words.ts'
 import type { ProducerWorld } from '../../../../models/client/compile/world.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'

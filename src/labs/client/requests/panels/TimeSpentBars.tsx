@@ -5,9 +5,9 @@ import { Icon } from '../../../../app/controls/Icon.tsx'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import { type Run, useAppState } from '../../../../app/state/state.ts'
 import { selectEvent, selectedEvent } from '../../../../app/state/view/view.ts'
-import { formatMillis } from '../../../../core/text/duration.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import type { Rule } from '../../../../core/trace/rules.ts'
+import { formatMillis } from '../../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
+import type { Rule } from '../../../../base/core/trace/rules.ts'
 import { DELIVERY } from '../presets/parts.ts'
 import {
   type BarSegment,

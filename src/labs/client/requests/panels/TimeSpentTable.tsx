@@ -1,8 +1,8 @@
+import { variantName } from '../../../../analysis/results/variantNames.ts'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import type { Run } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import { variantName } from '../../../../results/variantNames.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
 import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
 import {
   decidedByLabel,

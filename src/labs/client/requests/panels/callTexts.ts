@@ -1,7 +1,7 @@
 // Texts for the lists of calls.
 
-import { formatDuration, formatPreciseDuration } from '../../../../core/text/duration.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
+import { formatDuration, formatPreciseDuration } from '../../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
 

@@ -2,7 +2,7 @@
 // time slices, so that the page stays responsive.
 
 import type { Run } from '../../../../app/state/state.ts'
-import { causeOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import { causeOf, ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
 import { RunLifetimes } from '../timeSpent/lifetimes.ts'
 
 /** The number of records per variant that are always computed synchronously. */

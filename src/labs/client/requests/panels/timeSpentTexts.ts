@@ -1,8 +1,8 @@
 // Labels for the intervals in the lifetime of a record or call.
 
-import { formatMillis } from '../../../../core/text/duration.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import type { DecidedBy, Rule } from '../../../../core/trace/rules.ts'
+import { formatMillis } from '../../../../base/core/text/duration.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
+import type { DecidedBy, Rule } from '../../../../base/core/trace/rules.ts'
 import type { IntervalKind, WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
 import { DELIVERY } from '../presets/parts.ts'
 import type { BarSegment, LifetimeGroup, TimeShare } from '../timeSpent/lifetimes.ts'

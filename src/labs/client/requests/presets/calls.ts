@@ -1,10 +1,10 @@
 // Presets about consumer and admin client calls: how long they block and how many attempts they make.
 
-import type { Config } from '../../../../kafka/settings/types.ts'
-import type { Fault } from '../../../../scenario/faults.ts'
-import type { Preset } from '../../../../scenario/preset.ts'
-import { preset } from '../../../../scenario/preset.ts'
-import type { Variant } from '../../../../scenario/scenario.ts'
+import type { Config } from '../../../../base/kafka/settings/types.ts'
+import type { Fault } from '../../../../base/scenario/faults.ts'
+import type { Preset } from '../../../../base/scenario/preset.ts'
+import { preset } from '../../../../base/scenario/preset.ts'
+import type { Variant } from '../../../../base/scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
 import { CALL_TIMES_OUT } from './parts.ts'
 

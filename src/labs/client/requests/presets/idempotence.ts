@@ -1,6 +1,6 @@
 // Presets about the waits that idempotence adds.
 
-import type { Preset } from '../../../../scenario/preset.ts'
+import type { Preset } from '../../../../base/scenario/preset.ts'
 import { variant } from '../../presets/world.ts'
 import {
   DELIVERY,

@@ -1,8 +1,8 @@
 // Presets about common incidents, in which the error names a timeout but the cause is elsewhere.
 
-import type { Fault } from '../../../../scenario/faults.ts'
-import type { Preset } from '../../../../scenario/preset.ts'
-import type { Variant } from '../../../../scenario/scenario.ts'
+import type { Fault } from '../../../../base/scenario/faults.ts'
+import type { Preset } from '../../../../base/scenario/preset.ts'
+import type { Variant } from '../../../../base/scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
 import {
   CALL_TIMES_OUT,

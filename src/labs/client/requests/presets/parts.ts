@@ -1,9 +1,9 @@
 // The worlds, setting keys and search terms that presets about records share.
 
+import type { Fault } from '../../../../base/scenario/faults.ts'
+import { type Preset, preset } from '../../../../base/scenario/preset.ts'
+import type { World } from '../../../../base/scenario/scenario.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
-import type { Fault } from '../../../../scenario/faults.ts'
-import { type Preset, preset } from '../../../../scenario/preset.ts'
-import type { World } from '../../../../scenario/scenario.ts'
 import { world } from '../../presets/world.ts'
 
 /** A workload that makes the given calls on a known topic with one partition. */

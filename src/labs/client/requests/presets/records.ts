@@ -1,8 +1,8 @@
 // Presets about what happens to a record when its broker does not respond, and which setting ends the wait.
 
-import type { Fault } from '../../../../scenario/faults.ts'
-import type { Preset } from '../../../../scenario/preset.ts'
-import type { Variant } from '../../../../scenario/scenario.ts'
+import type { Fault } from '../../../../base/scenario/faults.ts'
+import type { Preset } from '../../../../base/scenario/preset.ts'
+import type { Variant } from '../../../../base/scenario/scenario.ts'
 import { variant } from '../../presets/world.ts'
 import {
   DELIVERY,

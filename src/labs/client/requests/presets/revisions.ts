@@ -1,6 +1,6 @@
 // Revision 2 of presets about records. Most of them replace short timeouts with Kafka's defaults.
 
-import type { Revisions } from '../../../../scenario/preset.ts'
+import type { Revisions } from '../../../../base/scenario/preset.ts'
 import { variant } from '../../presets/world.ts'
 import { DELIVERY, MAX_BLOCK, produceWorkload, REQUEST } from './parts.ts'
 

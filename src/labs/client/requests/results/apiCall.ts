@@ -1,17 +1,17 @@
 // The result of a consumer or admin client call: when it returned or threw, what ended it, and how many attempts it
 // made.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount } from '../../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
-import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import type { VariantResult } from '../../../../analysis/results/result.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { code, linkedNumber, type RichTextPart } from '../../../../base/core/text/richText.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { settingCode } from '../../../../models/client/explain/settingValue.ts'
 import { callEndRow, callStartRow } from '../../../../models/client/results/headlineEvent.ts'
 import * as callKind from '../../../../models/client/trace/callEvents.ts'
 import { API_RETURNS, NOT_ASSIGNED } from '../../../../models/client/trace/callRules.ts'
-import type { VariantResult } from '../../../../results/result.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
 import { joinSentences } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {

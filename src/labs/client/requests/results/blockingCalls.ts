@@ -1,7 +1,7 @@
 // Finds the producer calls other than send() in a run: partitionsFor(), flush() and close().
 
-import { memoize } from '../../../../core/memoize.ts'
-import { causeOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
+import { memoize } from '../../../../base/core/memoize.ts'
+import { causeOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 
 export type BlockingCall = {

@@ -1,6 +1,6 @@
 // How long the requests that wait at a broker keep it busy.
 
-import { fieldOf, rowsOfKind, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
+import { fieldOf, rowsOfKind, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import { QUEUED } from '../../../../models/client/trace/events.ts'
 
 /**

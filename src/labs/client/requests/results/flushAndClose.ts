@@ -1,9 +1,9 @@
 // Describes the outcomes of producer calls other than send(): partitionsFor(), flush() and close().
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../../core/text/richText.ts'
-import { type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../../base/core/text/richText.ts'
+import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { BlockingCall } from './blockingCalls.ts'
 import { blockingCallsOf } from './blockingCalls.ts'
 import { joinSentences } from './phrases.ts'

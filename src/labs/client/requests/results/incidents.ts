@@ -1,9 +1,9 @@
 // Says where to look if a fault that no timeout can fix has caused a bad result.
 
-import type { RichTextParts } from '../../../../core/text/richText.ts'
-import { code } from '../../../../core/text/richText.ts'
-import type { LabModel } from '../../../../results/labModel.ts'
-import { isFaultEnabledIn } from '../../../../scenario/variantWorld.ts'
+import type { LabModel } from '../../../../analysis/results/labModel.ts'
+import type { RichTextParts } from '../../../../base/core/text/richText.ts'
+import { code } from '../../../../base/core/text/richText.ts'
+import { isFaultEnabledIn } from '../../../../base/scenario/variantWorld.ts'
 import { outcomeOf } from '../headline/outcome.ts'
 
 const hints: { readonly [kind: string]: RichTextParts } = {

@@ -1,10 +1,10 @@
 // Finds a leader that stays down for so long that a real cluster would replace it. This lab has no controller.
 
-import { START } from '../../../../core/time.ts'
-import type { LabModel, RunTraces } from '../../../../results/labModel.ts'
-import type { Node } from '../../../../scenario/declared/nodes.ts'
-import type { Fault } from '../../../../scenario/faults.ts'
-import { worldOf } from '../../../../scenario/variantWorld.ts'
+import type { LabModel, RunTraces } from '../../../../analysis/results/labModel.ts'
+import { START } from '../../../../base/core/time.ts'
+import type { Node } from '../../../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../../../base/scenario/faults.ts'
+import { worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { compile } from '../compile.ts'
 
 /** The default of broker.session.timeout.ms. */

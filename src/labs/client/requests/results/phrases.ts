@@ -1,8 +1,13 @@
 // Phrases that the results of the requests lab share.
 
-import { formatCount } from '../../../../core/text/grammar.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import { capitalized, joinRichText, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
+import {
+  capitalized,
+  joinRichText,
+  type RichTextPart,
+  type RichTextParts,
+} from '../../../../base/core/text/richText.ts'
 
 /** `the record`, `both records`, `all 5 records`, `1 of 5 records`, `no records`. */
 export function formatRecords(count: number, total: number): string {

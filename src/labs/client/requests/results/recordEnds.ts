@@ -1,8 +1,8 @@
 // Explains which setting ended a record, or would end it.
 
-import { formatDuration } from '../../../../core/text/duration.ts'
-import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
-import { type Rule, rules } from '../../../../core/trace/rules.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { code, linkedNumber, type RichTextPart } from '../../../../base/core/text/richText.ts'
+import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -12,7 +12,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
+} from '../../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../../models/client/results/producerId.ts'
@@ -20,7 +21,6 @@ import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../../models
 import * as kind from '../../../../models/client/trace/events.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
 
 type RecordsByOutcome = {
   readonly count: number

@@ -1,9 +1,9 @@
 // Computes the result of a client's run, depending on its workload.
 
-import type { Trace } from '../../../../core/trace/trace.ts'
+import type { VariantResult } from '../../../../analysis/results/result.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
-import type { VariantResult } from '../../../../results/result.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
 import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
 import { apiCallResult } from './apiCall.ts'
 import { producerResult } from './records.ts'

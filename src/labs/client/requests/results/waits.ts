@@ -1,12 +1,12 @@
 // The waits of the slowest record and of the caller.
 
-import type { Trace } from '../../../../core/trace/trace.ts'
-import { ruleOf, subjectOf, timeOfRow } from '../../../../core/trace/trace.ts'
+import type { Wait } from '../../../../analysis/results/wait.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
+import { ruleOf, subjectOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { asPart } from '../../../../models/client/results/recordTime.ts'
-import type { Wait } from '../../../../results/wait.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'

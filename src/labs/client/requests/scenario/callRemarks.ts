@@ -1,13 +1,13 @@
 // Remarks on calls that have no effect or only a partial effect. They are not errors: the calls are kept and run.
 
-import { formatPreciseDuration } from '../../../../core/text/duration.ts'
-import { formatCount, formatList } from '../../../../core/text/grammar.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
-import { releaseName } from '../../../../kafka/releases.ts'
+import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
+import { releaseName } from '../../../../base/kafka/releases.ts'
+import { limits } from '../../../../base/scenario/limits.ts'
+import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
 import { producerBehaviorOf } from '../../../../models/client/behavior/resolveProducer.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
-import { limits } from '../../../../scenario/limits.ts'
-import { endOf, type Scenario } from '../../../../scenario/scenario.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { callIndicesByTime, produceOf } from './editCalls.ts'
 

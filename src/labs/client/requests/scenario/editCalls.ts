@@ -1,15 +1,14 @@
-// Edits to a client's calls. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
+// Edits to a client's calls. Like those in src/base/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
-import { consumerCall, produceCall, producerMethods } from '../../../../models/client/scenario/calls.ts'
+import type { ValuesOf } from '../../../../base/scenario/fields/field.ts'
+import { withFields } from '../../../../base/scenario/fields/records.ts'
+import { setWorkload } from '../../../../base/scenario/inputs/fieldInputs.ts'
+import { limits } from '../../../../base/scenario/limits.ts'
+import type { Patch, Scenario } from '../../../../base/scenario/scenario.ts'
+import { consumerCall, produceCall, type producerMethods } from '../../../../models/client/scenario/calls.ts'
 import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { requestWorkload } from '../../../../models/client/scenario/workloads.ts'
-import type { ValuesOf } from '../../../../scenario/fields/field.ts'
-import { withFields } from '../../../../scenario/fields/records.ts'
-import { setWorkload } from '../../../../scenario/inputs/fieldInputs.ts'
-import { limits } from '../../../../scenario/limits.ts'
-import type { Patch } from '../../../../scenario/scenario.ts'
-import { type Scenario } from '../../../../scenario/scenario.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
 export type CallFields = Pick<ProduceCall, 'at' | 'what'> &

@@ -1,12 +1,12 @@
 // The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
 
+import type { RecordField } from '../../../../base/scenario/fields/records.ts'
+import { objectInputs, workloadInputs } from '../../../../base/scenario/inputs/fieldInputs.ts'
+import type { Input } from '../../../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { consumerCall, produceCall } from '../../../../models/client/scenario/calls.ts'
-import { type ConsumerCall, type ProduceCall } from '../../../../models/client/scenario/types.ts'
+import type { ConsumerCall, ProduceCall } from '../../../../models/client/scenario/types.ts'
 import { requestWorkload } from '../../../../models/client/scenario/workloads.ts'
-import type { RecordField } from '../../../../scenario/fields/records.ts'
-import { objectInputs, workloadInputs } from '../../../../scenario/inputs/fieldInputs.ts'
-import type { Input } from '../../../../scenario/inputs/input.ts'
-import type { Scenario } from '../../../../scenario/scenario.ts'
 import { consumerCallsOf, produceOf, updateCall, updateConsumerCall } from './editCalls.ts'
 
 const callsOf = (scenario: Scenario): readonly (ProduceCall | ConsumerCall)[] =>

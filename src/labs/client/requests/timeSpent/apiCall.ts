@@ -2,7 +2,7 @@
 // its attempts, the backoffs between them, and an admin client's initial wait for metadata. They add up exactly to the
 // call's lifetime.
 
-import { type Rule, ruleByNumber, rules } from '../../../../core/trace/rules.ts'
+import { type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -13,8 +13,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+} from '../../../../base/core/trace/trace.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import { previousPoll } from '../../../../models/client/explain/previousPoll.ts'
 import {
   IntervalBuilder,

@@ -1,16 +1,16 @@
 // The lifetimes of a run's records, or of its single call. Similar records are grouped. Large runs are processed
 // incrementally, so that the page stays responsive.
 
-import type { Trace } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../core/trace/trace.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import type { Share, WaitPart } from '../../../../analysis/results/wait.ts'
+import { sharesOf } from '../../../../analysis/results/wait.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
+import { wordAt } from '../../../../base/core/trace/trace.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
+import { limits } from '../../../../base/scenario/limits.ts'
 import type { WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { asPart } from '../../../../models/client/results/recordTime.ts'
-import type { Share, WaitPart } from '../../../../results/wait.ts'
-import { sharesOf } from '../../../../results/wait.ts'
-import { limits } from '../../../../scenario/limits.ts'
 import { apiCallIn, type CallRows, callIntervalsOf } from './apiCall.ts'
 
 /**

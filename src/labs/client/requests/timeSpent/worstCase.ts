@@ -1,13 +1,13 @@
 // Computes the longest time that a record or call can take under a release's settings, regardless of faults.
 
-import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
-import { effectiveValueOf } from '../../../../kafka/settings/validation.ts'
+import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
+import { effectiveValueOf } from '../../../../base/kafka/settings/validation.ts'
+import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
 import type { ProducerBehavior } from '../../../../models/client/behavior/producer.ts'
 import { producerBehaviorOf } from '../../../../models/client/behavior/resolveProducer.ts'
 import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
 import { isLocalMethod } from '../../../../models/client/scenario/consumerMethods.ts'
 import { isIdempotent } from '../../../../models/client/scenario/settings.ts'
-import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
 import { compile } from '../compile.ts'
 
 /** One term of the sum: a setting's value in ms, multiplied by `times`. */

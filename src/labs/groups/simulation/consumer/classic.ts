@@ -2,7 +2,7 @@
 // Kafka       AbstractCoordinator, ConsumerCoordinator.onJoinPrepare, KIP-429.
 // Leaves out  the leader's work, which the coordinator does here; changes of the subscription.
 
-import { LATENCY } from '../../../../core/trace/rules.ts'
+import { LATENCY } from '../../../../base/core/trace/rules.ts'
 import {
   ASSIGNMENT_COMPLETE,
   EAGER_REVOKE,

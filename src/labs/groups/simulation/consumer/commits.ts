@@ -2,8 +2,8 @@
 // Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler.
 // Leaves out  the wait for the synchronous commit before a join, which arrives first in any case.
 
-import { INJECTED_FAULT, LATENCY } from '../../../../core/trace/rules.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { INJECTED_FAULT, LATENCY } from '../../../../base/core/trace/rules.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { COMMIT_FAILED, REQUEST } from '../../trace/events.ts'
 import { COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../../trace/rules.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'

@@ -1,6 +1,6 @@
 // A consumer as the run drives it: its processes start and end, and faults act on them.
 
-import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import { AT_START, JOIN } from '../../trace/rules.ts'
 import type { Consumer, GroupContext, Membership } from '../context.ts'
 import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay } from './heartbeats.ts'

@@ -2,7 +2,7 @@
 // Kafka       AbstractMembershipManager.maybeReconcile, AsyncKafkaConsumer.poll, KIP-848.
 // Leaves out  topic IDs and metadata; commits with a stale member epoch.
 
-import { LATENCY } from '../../../../core/trace/rules.ts'
+import { LATENCY } from '../../../../base/core/trace/rules.ts'
 import {
   ACKNOWLEDGE,
   ASSIGNMENT_COMPLETE,

@@ -2,7 +2,7 @@
 // Kafka       AbstractCoordinator.HeartbeatThread (HeartbeatTask before KIP-62), AbstractHeartbeatRequestManager.poll.
 // Leaves out  FindCoordinator requests; request timeouts.
 
-import { LATENCY } from '../../../../core/trace/rules.ts'
+import { LATENCY } from '../../../../base/core/trace/rules.ts'
 import type { GroupWorld } from '../../scenario/world.ts'
 import { POLL_TIMEOUT } from '../../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL, NO_COORDINATOR, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'

@@ -2,7 +2,7 @@
 // Kafka       ConsumerCoordinator.onJoinPrepare, ConsumerRebalanceListener, KIP-429.
 // Leaves out  the time that the listener takes.
 
-import { word } from '../../../../core/trace/words.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { ASSIGNED, COMMIT_FAILED, LOST, REVOKED } from '../../trace/events.ts'
 import { INCREMENTAL_REVOKE, JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
 import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH } from '../messages.ts'

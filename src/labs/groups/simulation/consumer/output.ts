@@ -1,6 +1,6 @@
 // What a consumer process puts out: trace rows and requests.
 
-import { word } from '../../../../core/trace/words.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING, REQUEST, RESPONSE } from '../../trace/events.ts'
 import { PROCESSING } from '../../trace/rules.ts'
 import type { Api, GroupRequest, GroupResponse } from '../messages.ts'

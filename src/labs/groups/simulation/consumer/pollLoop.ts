@@ -2,7 +2,7 @@
 // Kafka       KafkaConsumer.poll and close, ConsumerCoordinator.poll.
 // Leaves out  empty polls: an idle application stays inside poll(), and its poll timer starts with the batch.
 
-import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'
 import { BATCH_SIZE, CLOSING, PROCESSING, REMAIN_IN_GROUP, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'

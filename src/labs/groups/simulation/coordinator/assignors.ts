@@ -11,7 +11,7 @@
 //             Older releases of CooperativeStickyAssignor. 2.4.1 and 2.8.2 move as many partitions, but not the same
 //             ones, and other members can get the extra partitions. 3.1.2, 3.9.1 and 4.4.0 match.
 
-import { arrayOf } from '../../../../core/arrays.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
 import { union, without } from '../partitions.ts'
 
 type Assignment = readonly (readonly number[])[]

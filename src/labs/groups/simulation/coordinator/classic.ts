@@ -2,8 +2,8 @@
 // Kafka       coordinator/group/GroupMetadataManager and ClassicGroup (GroupCoordinator before 4.0).
 // Leaves out  subscription changes and group.max.size. The leader's assignor runs here, when its SyncGroup arrives.
 
-import { NEVER } from '../../../../core/time.ts'
-import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { NEVER } from '../../../../base/core/time.ts'
+import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import type { GroupConfig } from '../../scenario/world.ts'
 import type { GroupState } from '../../trace/events.ts'
 import {

@@ -4,8 +4,8 @@
 // Leaves out  stale member epochs. Kafka rejects a static member that returns after a crash with
 //             UNRELEASED_INSTANCE_ID until its old session expires. Here its join waits that long.
 
-import { NEVER } from '../../../../core/time.ts'
-import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { NEVER } from '../../../../base/core/time.ts'
+import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import { COORDINATOR_SUBJECT, type GroupState, TARGET } from '../../trace/events.ts'
 import {
   ASSIGNMENT_COMPLETE,

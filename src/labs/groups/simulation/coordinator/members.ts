@@ -2,8 +2,8 @@
 // Kafka       coordinator/group/GroupMetadataManager, OffsetMetadataManager.
 // Leaves out  the time to write to __consumer_offsets.
 
-import { FOREVER, NEVER } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { FOREVER, NEVER } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import {
   ADDED,
   COORDINATOR_SUBJECT,

@@ -2,7 +2,7 @@
 // Kafka       raft/ReplicatedLog (validateOffsetAndEpoch, endOffsetForEpoch, truncateToEndOffset), LeaderEpochFileCache.
 // Leaves out  snapshots, batches, the records themselves.
 
-import { lowerBound, upperBound } from '../../../../core/binarySearch.ts'
+import { lowerBound, upperBound } from '../../../../base/core/binarySearch.ts'
 
 /** The start offset of each epoch, in ascending order. */
 export type Epochs = readonly { readonly epoch: number; readonly from: number }[]

@@ -4,9 +4,9 @@
 // Kafka       raft/QuorumState and its states (FollowerState, CandidateState, ...), KafkaRaftClient.
 // Leaves out  snapshots, dynamic voters, listeners.
 
-import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { uniformIntBelow } from '../../../../base/core/engine/randomSource.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import * as kind from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import { CANDIDATE, FOLLOWER, LEADER, messageWords, PROSPECTIVE, RESIGNED, roleWords, UNSET } from '../codes.ts'

@@ -3,9 +3,9 @@
 // Kafka       raft/KafkaRaftClient.poll, maybeCompleteShutdown; KafkaRaftClientDriver.
 // Leaves out  processing time.
 
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { LATENCY } from '../../../../core/trace/rules.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { LATENCY } from '../../../../base/core/trace/rules.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { ARRIVED, DISCONNECTED, HANDLED, HAPPENED, SPIN, WAIT } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import { ABSENT, NOT_AVAILABLE, RESPONSE, UNSET } from '../codes.ts'

@@ -2,7 +2,7 @@
 // Kafka       raft/RequestManager and its ConnectionState: keyed by id up to 3.7, by node from 3.8.
 // Leaves out  the underlying connections.
 
-import { arrayOf } from '../../../../core/arrays.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
 
 export const READY = 0
 export const AWAITING = 1

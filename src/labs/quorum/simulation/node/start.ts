@@ -2,7 +2,7 @@
 //
 // Kafka       raft/QuorumState.initialize.
 
-import { assert } from '../../../../core/assert.ts'
+import { assert } from '../../../../base/core/assert.ts'
 import type { RecordedNode, RecordedStart } from '../../scenario/world.ts'
 import * as rule from '../../trace/rules.ts'
 import {

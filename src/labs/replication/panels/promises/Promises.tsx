@@ -1,7 +1,7 @@
 import type { CheckProgress } from '../../promises/search.ts'
 import '../sections.css'
 import './promises.css'
-import { formatNumber } from '../../../../core/text/number.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
 import { type BoundOverrides, describeBounds, promiseColumns } from '../../promises/table.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import {

@@ -2,9 +2,9 @@
 // in the browser.
 
 import { create } from 'zustand'
-import { errorMessage } from '../../../../core/errorMessage.ts'
-import { pool } from '../../../../worker/pagePool.ts'
-import type { Task } from '../../../../worker/pool.ts'
+import { pool } from '../../../../analysis/workers/pagePool.ts'
+import type { Task } from '../../../../analysis/workers/pool.ts'
+import { errorMessage } from '../../../../base/core/errorMessage.ts'
 import type { PromiseResult } from '../../promises/promise.ts'
 import type { CheckProgress } from '../../promises/search.ts'
 import { maxCheckBytes } from '../../promises/search.ts'

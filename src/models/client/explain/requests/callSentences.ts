@@ -1,9 +1,9 @@
 // Describes the events of a consumer or admin client call: its timeout, its attempts, and how it ends.
 
-import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
-import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { formatDuration, formatMillis } from '../../../../base/core/text/duration.ts'
+import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { BLOCKED } from '../../trace/events.ts'

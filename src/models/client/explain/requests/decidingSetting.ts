@@ -1,8 +1,8 @@
 // What decided a wait in the requests lab: as in the client lab, plus the waits of batches and records.
 
-import type { Rule } from '../../../../core/trace/rules.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../core/trace/trace.ts'
-import type { LabEvents } from '../../../../results/labModel.ts'
+import type { LabEvents } from '../../../../analysis/results/labModel.ts'
+import type { Rule } from '../../../../base/core/trace/rules.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { batchIntervalsOf } from '../../results/recordIntervals.ts'
 import { describeRecordLifetime } from '../../results/recordTime.ts'
 import * as producerKind from '../../trace/producerEvents.ts'

@@ -10,8 +10,8 @@ import {
   subjectOf,
   type Trace,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+} from '../../../../base/core/trace/trace.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import { isSynLost } from '../../results/connectionAttempts.ts'
 import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { lastBatchRow, lastSendRow, recordIndexOf } from '../../results/recordIndex.ts'

@@ -1,8 +1,8 @@
 // Describes producer events: application calls, batches, and log appends on the brokers.
 
-import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
-import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
+import { formatDuration, formatMillis } from '../../../../base/core/text/duration.ts'
+import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../../base/core/text/number.ts'
 import {
   armedByOf,
   causeOf,
@@ -15,8 +15,8 @@ import {
   type Trace,
   timeOfRow,
   wordAt,
-} from '../../../../core/trace/trace.ts'
-import { words } from '../../../../core/trace/words.ts'
+} from '../../../../base/core/trace/trace.ts'
+import { words } from '../../../../base/core/trace/words.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'

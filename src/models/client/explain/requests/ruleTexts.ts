@@ -1,6 +1,6 @@
 // The text and source of each rule that only the requests lab has.
 
-import type { RuleIds, RuleTexts } from '../../../../core/trace/rules.ts'
+import type { RuleIds, RuleTexts } from '../../../../base/core/trace/rules.ts'
 import type { NewProducerRuleId } from '../../trace/ruleTexts.ts'
 
 type Ids = RuleIds<typeof import('../../trace/producerRules.ts')> | RuleIds<typeof import('../../trace/callRules.ts')>

@@ -1,6 +1,6 @@
 // One sentence per event in the requests lab. Events of connections and metadata are described by the client lab.
 
-import { hasRule, kindOf, type Trace, wordAt } from '../../../../core/trace/trace.ts'
+import { hasRule, kindOf, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import * as kind from '../../trace/events.ts'
 import { WAIT_BUSY } from '../../trace/producerRules.ts'
 import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../sentences.ts'

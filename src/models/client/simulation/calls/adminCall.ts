@@ -2,9 +2,9 @@
 // Kafka       KafkaAdminClient.AdminClientRunnable.processRequests and Call.fail; internals/AdminMetadataManager.
 // Leaves out  the rebootstrap trigger (KIP-1102), calls to the controller or to a specific broker, shutdown.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
-import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../../core/time.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
+import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../../base/core/time.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'

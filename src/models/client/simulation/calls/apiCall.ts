@@ -1,6 +1,6 @@
 // Creates the consumer or admin client that makes an API call.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
 import type { TraceContext } from '../subjects.ts'

@@ -4,10 +4,10 @@
 //             between them.
 // Leaves out  concurrent calls, response contents.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
-import { type Instant, type Ms, plus } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { type Word, word } from '../../../../core/trace/words.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
+import { type Instant, type Ms, plus } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { type Word, word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'

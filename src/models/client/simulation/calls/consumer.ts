@@ -4,9 +4,9 @@
 // Leaves out  heartbeats, rebalances, automatic commits, prefetching, the coordinator's own connection, and the
 //             background thread of group.protocol=consumer. Joining the group is one request.
 
-import { type Instant, NEVER } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { type Word, word } from '../../../../core/trace/words.ts'
+import { type Instant, NEVER } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { type Word, word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall, ConsumerWorld, Leaders, PlannedCall } from '../../compile/world.ts'
 import type { ClientFaultKind } from '../../faults.ts'
 import { isLocalMethod } from '../../scenario/consumerMethods.ts'

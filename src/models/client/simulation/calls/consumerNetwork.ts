@@ -3,8 +3,8 @@
 //             awaitMetadataUpdate.
 // Leaves out  concurrent requests.
 
-import { type Instant, ms, NEVER, plus, remaining, START } from '../../../../core/time.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { type Instant, ms, NEVER, plus, remaining, START } from '../../../../base/core/time.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'

@@ -1,8 +1,8 @@
 // Models      the API_VERSIONS exchange that makes a new connection ready.
 // Kafka       clients/NetworkClient.handleInitiateApiVersionRequests and handleApiVersionsResponse.
 
-import { JavaHashMap } from '../../../../core/javaHashMap.ts'
-import type { Ms } from '../../../../core/time.ts'
+import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
+import type { Ms } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'

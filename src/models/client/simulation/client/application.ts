@@ -3,10 +3,10 @@
 // Kafka       producer/internals/Sender.runOnce (ready, pollDelay, poll); KafkaProducer.waitOnMetadata (max.block.ms).
 // Leaves out  records and batches.
 
-import { type Engine, RANK_CALLER } from '../../../../core/engine/engine.ts'
-import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { type Engine, RANK_CALLER } from '../../../../base/core/engine/engine.ts'
+import { type Instant, type Ms, NEVER, plus } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { Call, ClientWorld } from '../../compile/world.ts'
 import { BLOCKED, CALL, UNBLOCKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

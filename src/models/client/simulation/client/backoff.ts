@@ -3,7 +3,7 @@
 //             to 2.6).
 // Leaves out  nothing.
 
-import { log, powerOfTwo } from '../../../../core/javaMath.ts'
+import { log, powerOfTwo } from '../../../../base/core/javaMath.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 
 export type BackoffFormula = ClientBehavior['backoff']

@@ -2,8 +2,8 @@
 // Kafka       clients/ClusterConnectionStates. NetworkClient triggers the transitions.
 // Leaves out  DNS results that change over time.
 
-import type { Rules } from '../../../../core/engine/stateMachine.ts'
-import { elapsed, type Instant, type Ms, ms, remaining } from '../../../../core/time.ts'
+import type { Rules } from '../../../../base/core/engine/stateMachine.ts'
+import { elapsed, type Instant, type Ms, ms, remaining } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { Backoff } from './backoff.ts'
 

@@ -2,10 +2,10 @@
 // Kafka       clients/ClusterConnectionStates: its map of states and its set of connecting nodes.
 // Leaves out  nothing. The transitions are in connection.ts.
 
-import { happen } from '../../../../core/engine/stateMachine.ts'
-import { JavaHashMap } from '../../../../core/javaHashMap.ts'
-import type { Instant } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { happen } from '../../../../base/core/engine/stateMachine.ts'
+import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
+import type { Instant } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { STATE } from '../../trace/events.ts'

@@ -2,7 +2,7 @@
 // Kafka       clients/InFlightRequests.
 // Leaves out  nothing.
 
-import { elapsed, type Instant, type Ms, plus } from '../../../../core/time.ts'
+import { elapsed, type Instant, type Ms, plus } from '../../../../base/core/time.ts'
 import type { Sequence } from '../producer/batch.ts'
 
 export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE' | 'INIT_PRODUCER_ID'

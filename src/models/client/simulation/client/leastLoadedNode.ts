@@ -2,7 +2,7 @@
 // Kafka       clients/NetworkClient.leastLoadedNode (since 2.3: ready, preparing, connectable); LeastLoadedNode (3.8).
 // Leaves out  nothing.
 
-import type { Instant } from '../../../../core/time.ts'
+import type { Instant } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import { type Connection, canConnect, isDisconnected, isReady } from './connection.ts'
 

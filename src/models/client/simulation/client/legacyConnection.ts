@@ -2,8 +2,8 @@
 // Kafka       clients/ClusterConnectionStates, 0.8.2 to 0.10.1.
 // Leaves out  nothing.
 
-import { ignored, type Rules } from '../../../../core/engine/stateMachine.ts'
-import { elapsed, FOREVER, type Instant, type Ms, ms, remaining } from '../../../../core/time.ts'
+import { ignored, type Rules } from '../../../../base/core/engine/stateMachine.ts'
+import { elapsed, FOREVER, type Instant, type Ms, ms, remaining } from '../../../../base/core/time.ts'
 import type { LegacyBehavior } from '../../behavior/connections.ts'
 
 export type LegacyState = 'ABSENT' | 'DISCONNECTED' | 'CONNECTING' | 'CONNECTED'

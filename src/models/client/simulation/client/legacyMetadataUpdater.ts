@@ -1,9 +1,9 @@
 // Models      metadata updates of a client before 0.10.2: when one is due and which node gets the request.
 // Kafka       clients/NetworkClient.maybeUpdateMetadata and leastLoadedNode, clients/Metadata (0.8.2 to 0.10.1).
 
-import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
-import { type Instant, ms, remaining } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { uniformIntBelow } from '../../../../base/core/engine/randomSource.ts'
+import { type Instant, ms, remaining } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { LegacyBehavior } from '../../behavior/connections.ts'
 import { CHOSEN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

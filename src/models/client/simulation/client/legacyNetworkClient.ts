@@ -4,12 +4,12 @@
 //             the KIP-19 draft.
 // Leaves out  the throttling metrics of 0.10.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
-import type { RandomSource } from '../../../../core/engine/randomSource.ts'
-import { happen } from '../../../../core/engine/stateMachine.ts'
-import { FOREVER, type Instant, plus, remaining } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
+import type { RandomSource } from '../../../../base/core/engine/randomSource.ts'
+import { happen } from '../../../../base/core/engine/stateMachine.ts'
+import { FOREVER, type Instant, plus, remaining } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { LegacyBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { EXPIRED, STATE } from '../../trace/events.ts'

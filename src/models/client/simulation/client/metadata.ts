@@ -2,7 +2,7 @@
 // Kafka       clients/Metadata (timeToNextUpdate, timeToAllowUpdate, failedUpdate, update, rebootstrap).
 // Leaves out  topic metadata (see producer/topicMetadata.ts).
 
-import { elapsed, type Instant, type Ms, ms } from '../../../../core/time.ts'
+import { elapsed, type Instant, type Ms, ms } from '../../../../base/core/time.ts'
 import type { ClientConfig } from '../../compile/world.ts'
 import { type Backoff, nominalBackoff } from './backoff.ts'
 

@@ -2,10 +2,10 @@
 // Kafka       clients/NetworkClient.DefaultMetadataUpdater; Metadata.rebootstrap (KIP-899, KIP-1102).
 // Leaves out  the admin client's own updater (see calls/adminCall.ts).
 
-import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
-import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { uniformIntBelow } from '../../../../base/core/engine/randomSource.ts'
+import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import { CHOSEN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

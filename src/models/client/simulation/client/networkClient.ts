@@ -2,10 +2,10 @@
 // Kafka       clients/NetworkClient.poll and its handlers.
 // Leaves out  telemetry, the asynchronous DNS bootstrap of 4.4.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
-import type { RandomSource } from '../../../../core/engine/randomSource.ts'
-import { JavaHashMap } from '../../../../core/javaHashMap.ts'
-import { FOREVER, later, type Ms, ms, plus, remaining } from '../../../../core/time.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
+import type { RandomSource } from '../../../../base/core/engine/randomSource.ts'
+import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
+import { FOREVER, later, type Ms, ms, plus, remaining } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'

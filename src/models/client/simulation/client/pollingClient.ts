@@ -3,14 +3,14 @@
 // Kafka       clients/NetworkClient: poll, doSend, completeResponses. KafkaClient is the interface for callers.
 // Leaves out  the release-specific steps of poll, which subclasses implement.
 
-import { clear } from '../../../../core/arrays.ts'
-import { type Engine, RANK_PROCESS } from '../../../../core/engine/engine.ts'
-import { jittered, type RandomSource } from '../../../../core/engine/randomSource.ts'
-import { JavaHashMap } from '../../../../core/javaHashMap.ts'
-import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { RUN_SUBJECT } from '../../../../core/trace/trace.ts'
-import { type Word, word } from '../../../../core/trace/words.ts'
+import { clear } from '../../../../base/core/arrays.ts'
+import { type Engine, RANK_PROCESS } from '../../../../base/core/engine/engine.ts'
+import { jittered, type RandomSource } from '../../../../base/core/engine/randomSource.ts'
+import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
+import { type Instant, type Ms, ms, plus } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { RUN_SUBJECT } from '../../../../base/core/trace/trace.ts'
+import { type Word, word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { CLOSE, COMPLETED, DRAW, METADATA, POLL, SEND, THROWN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

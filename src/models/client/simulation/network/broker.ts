@@ -3,9 +3,9 @@
 //             (with acks=0, a NoOpResponse). Selector.close keeps reading a closed connection until a send fails.
 // Leaves out  the limits of handler threads and socket buffers. Connections do not delay each other.
 
-import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { type Engine, RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
+import { type Instant, later, type Ms, NEVER, plus } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import { QUEUED, REACHED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

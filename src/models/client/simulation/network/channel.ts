@@ -1,8 +1,8 @@
 // A client socket and the data in transit on it.
 
-import { elapsed, type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
-import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
-import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
+import { elapsed, type Instant, later, type Ms, ms, NEVER } from '../../../../base/core/time.ts'
+import type { DataTimer } from '../../../../base/kafka/kernel/dataSchedule.ts'
+import type { SynSchedule } from '../../../../base/kafka/kernel/types.ts'
 import type { HostCondition, Leaders } from '../../compile/world.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 

@@ -2,9 +2,9 @@
 // Kafka       no client code, only the network (transport.ts) and the broker (broker.ts).
 // Leaves out  windows and congestion. The broker's kernel has the same sysctls as the client's.
 
-import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import type { Instant } from '../../../../core/time.ts'
-import type { KernelTimers } from '../../../../kafka/kernel/types.ts'
+import { type Engine, RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
+import type { Instant } from '../../../../base/core/time.ts'
+import type { KernelTimers } from '../../../../base/kafka/kernel/types.ts'
 import type { ScriptedBroker } from '../../compile/world.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { TraceContext } from '../subjects.ts'

@@ -2,11 +2,11 @@
 // Kafka       no Kafka code. A broker is modeled only as far as a client can observe it.
 // Leaves out  how a broker spends its service time.
 
-import { type Engine, RANK_WORLD } from '../../../../core/engine/engine.ts'
-import type { Instant, Ms } from '../../../../core/time.ts'
-import { FAULT, HEALED } from '../../../../core/trace/eventKinds.ts'
-import { RUN_SUBJECT } from '../../../../core/trace/trace.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { type Engine, RANK_WORLD } from '../../../../base/core/engine/engine.ts'
+import type { Instant, Ms } from '../../../../base/core/time.ts'
+import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
+import { RUN_SUBJECT } from '../../../../base/core/trace/trace.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { activeCondition, workDoneAt } from '../../compile/hostConditions.ts'
 import type {
   ClientWorld,

@@ -1,4 +1,4 @@
-import { word } from '../../../../core/trace/words.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { Api } from '../client/inFlightRequests.ts'
 
 const apiWords: { readonly [api in Api]: number } = {

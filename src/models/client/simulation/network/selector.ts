@@ -2,13 +2,13 @@
 // Kafka       common/network/Selector (what one select reports); the kernel: RFC 9293, Linux tcp_retransmit_timer.
 // Leaves out  differences between releases in how idle connections are closed.
 
-import { clear } from '../../../../core/arrays.ts'
-import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../../../core/engine/engine.ts'
-import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
-import { attemptSchedule } from '../../../../kafka/kernel/synSchedule.ts'
-import { timersOf } from '../../../../kafka/kernel/timerWheel.ts'
-import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
+import { clear } from '../../../../base/core/arrays.ts'
+import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../../../base/core/engine/engine.ts'
+import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
+import { attemptSchedule } from '../../../../base/kafka/kernel/synSchedule.ts'
+import { timersOf } from '../../../../base/kafka/kernel/timerWheel.ts'
+import type { SynSchedule } from '../../../../base/kafka/kernel/types.ts'
 import type { ClientWorld, HostCondition, Reset } from '../../compile/world.ts'
 import * as event from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

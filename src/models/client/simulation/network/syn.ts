@@ -1,7 +1,7 @@
 // The outcome of one SYN (lost, ignored, refused or accepted), and the kernel rule that sends it.
 
-import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { type Instant, type Ms, NEVER, plus } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, HostCondition } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Channel } from './channel.ts'

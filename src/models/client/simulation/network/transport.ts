@@ -5,12 +5,17 @@
 // Leaves out  the loss of a single ACK; selective ACKs, which recover a loss before the timer fires; retransmission
 //             after the client has closed the connection.
 
-import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { elapsed, type Instant, instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
-import { dataTimer, fireDataTimer, retransmissionTimeout, timesOutNext } from '../../../../kafka/kernel/dataSchedule.ts'
-import { type Timers, timersOf } from '../../../../kafka/kernel/timerWheel.ts'
-import type { KernelTimers } from '../../../../kafka/kernel/types.ts'
+import { type Engine, RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
+import { elapsed, type Instant, instant, later, type Ms, NEVER, plus } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
+import {
+  dataTimer,
+  fireDataTimer,
+  retransmissionTimeout,
+  timesOutNext,
+} from '../../../../base/kafka/kernel/dataSchedule.ts'
+import { type Timers, timersOf } from '../../../../base/kafka/kernel/timerWheel.ts'
+import type { KernelTimers } from '../../../../base/kafka/kernel/types.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import { LOST, RETRANSMIT } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'

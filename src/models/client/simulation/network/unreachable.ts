@@ -4,9 +4,9 @@
 // Leaves out  garbage collection of entries, gc_stale_time; limits other than by destination; sending a queued SYN
 //             when the ARP reply arrives (the next SYN gets through instead).
 
-import { type Instant, instant, ms, plus } from '../../../../core/time.ts'
-import { word } from '../../../../core/trace/words.ts'
-import type { Timers } from '../../../../kafka/kernel/timerWheel.ts'
+import { type Instant, instant, ms, plus } from '../../../../base/core/time.ts'
+import { word } from '../../../../base/core/trace/words.ts'
+import type { Timers } from '../../../../base/kafka/kernel/timerWheel.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import type { HostAddress } from './hosts.ts'
 

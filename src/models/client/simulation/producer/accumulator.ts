@@ -3,11 +3,11 @@
 //             reenqueue.
 // Leaves out  the partitioner, transactions.
 
-import { arrayOf } from '../../../../core/arrays.ts'
-import { happen } from '../../../../core/engine/stateMachine.ts'
-import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { word } from '../../../../core/trace/words.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
+import { happen } from '../../../../base/core/engine/stateMachine.ts'
+import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'

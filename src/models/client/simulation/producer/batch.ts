@@ -3,8 +3,8 @@
 //             transitions.
 // Leaves out  sizes in bytes, compression, splitting.
 
-import type { Rules } from '../../../../core/engine/stateMachine.ts'
-import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
+import type { Rules } from '../../../../base/core/engine/stateMachine.ts'
+import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../../../base/core/time.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import type { ClientConfig, ProducerConfig } from '../../compile/world.ts'
 

@@ -2,7 +2,7 @@
 // Kafka       Sender.sendProducerData polls with a timeout of 0 whenever a node is ready, even if nothing was drained.
 // Leaves out  the iterations in which nothing can change. One poll stands for all of them.
 
-import { type Ms, ms } from '../../../../core/time.ts'
+import { type Ms, ms } from '../../../../base/core/time.ts'
 import * as producing from '../../trace/producerRules.ts'
 import type { PollingClient, Wait } from '../client/pollingClient.ts'
 

@@ -2,8 +2,8 @@
 // Kafka       no Kafka code.
 // Leaves out  the time that the application needs between two calls.
 
-import { type Engine, RANK_CALLS } from '../../../../core/engine/engine.ts'
-import { later, NEVER } from '../../../../core/time.ts'
+import { type Engine, RANK_CALLS } from '../../../../base/core/engine/engine.ts'
+import { later, NEVER } from '../../../../base/core/time.ts'
 import type { ProducerCall } from '../../compile/world.ts'
 
 export type CallThreads = {

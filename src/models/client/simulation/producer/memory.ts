@@ -2,10 +2,10 @@
 // Kafka       KafkaProducer.ensureValidRecordSize; RecordAccumulator.append, deallocate; BufferPool.
 // Leaves out  max.request.size; compression and splitting; records of different sizes.
 
-import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, NEVER } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { type Engine, RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
+import { type Instant, NEVER } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import type { MemoryConfig, ProducerWorld } from '../../compile/world.ts'
 import { AWAITS_MEMORY, CALLBACK, FREED, THREW } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'

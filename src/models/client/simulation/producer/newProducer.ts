@@ -3,7 +3,7 @@
 // Kafka       Sender.runOnce; KafkaProducer: doSend, waitOnMetadata.
 // Leaves out  the record itself, and leader changes.
 
-import { type Instant, START } from '../../../../core/time.ts'
+import { type Instant, START } from '../../../../base/core/time.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { UPDATE_REQUESTED } from '../../trace/rules.ts'
 import { Application } from '../client/application.ts'

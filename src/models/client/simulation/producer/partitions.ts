@@ -4,8 +4,8 @@
 // Leaves out  replication and acks=all; leader epochs in requests. A broker always has the producer's state, and it
 //             rejects an old producer epoch as out of order.
 
-import type { Engine } from '../../../../core/engine/engine.ts'
-import type { Instant } from '../../../../core/time.ts'
+import type { Engine } from '../../../../base/core/engine/engine.ts'
+import type { Instant } from '../../../../base/core/time.ts'
 import type { ClientWorld, Leaders, ProducerWorld } from '../../compile/world.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'

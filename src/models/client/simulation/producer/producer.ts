@@ -2,10 +2,10 @@
 // Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; the exit condition of Sender.run.
 // Leaves out  interceptors, serializers, the partitioner.
 
-import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, NEVER, plus, START } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import { type Word, word } from '../../../../core/trace/words.ts'
+import { type Engine, RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
+import { type Instant, NEVER, plus, START } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { type Word, word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/world.ts'
 import {
   APPEND,

@@ -3,8 +3,8 @@
 //             NetworkClientUtils.awaitReady.
 // Leaves out  error responses, authentication failures, transactions, the different loop of releases before 2.5.
 
-import { type Instant, ms, plus, remaining, START } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
+import { type Instant, ms, plus, remaining, START } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { AWAITS_PRODUCER_ID, PRODUCER_ID, SLEEP } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'

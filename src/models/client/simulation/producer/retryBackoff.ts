@@ -2,9 +2,9 @@
 // Kafka       producer/internals/RecordAccumulator.retryBackoff; common/utils/ExponentialBackoff.
 // Leaves out  nothing.
 
-import { jittered } from '../../../../core/engine/randomSource.ts'
-import { FOREVER, type Ms, ms } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
+import { jittered } from '../../../../base/core/engine/randomSource.ts'
+import { FOREVER, type Ms, ms } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
 import type { PollingClient } from '../client/pollingClient.ts'

@@ -2,10 +2,10 @@
 // Kafka       producer/internals/Sender: runOnce, sendProducerData, completeBatch, canRetry, failBatch.
 // Leaves out  transactions, batch splitting, node latency statistics.
 
-import { arrayOf } from '../../../../core/arrays.ts'
-import { type Instant, ms, NEVER, remaining } from '../../../../core/time.ts'
-import { NONE } from '../../../../core/trace/eventKinds.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
+import { type Instant, ms, NEVER, remaining } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'

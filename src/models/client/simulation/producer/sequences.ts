@@ -3,7 +3,7 @@
 // Leaves out  UNKNOWN_PRODUCER_ID, epoch overflow, transactions. Releases before 2.5 (KIP-360) request a new producer ID
 //             where this model bumps the epoch.
 
-import { arrayOf } from '../../../../core/arrays.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
 import * as producing from '../../trace/producerRules.ts'
 import type { Batch, Sequence } from './batch.ts'
 

@@ -3,8 +3,8 @@
 //             Metadata.updateLatestMetadata, requestUpdateForNewTopics.
 // Leaves out  metadata.max.idle.ms.
 
-import { elapsed, type Instant } from '../../../../core/time.ts'
-import type { Word } from '../../../../core/trace/words.ts'
+import { elapsed, type Instant } from '../../../../base/core/time.ts'
+import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ClientConfig, Leaders, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import type { Metadata } from '../client/metadata.ts'

@@ -1,0 +1,22 @@
+// The whole analysis of a run: its table, and then what to set. The page loads this file once the table is complete.
+
+import type { Experiment } from '../../base/runs/trial.ts'
+import { together } from '../../base/runs/trial.ts'
+import type { Advice, Analysis } from '../results/analysis.ts'
+import type { Compared } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+import { variantAlone } from '../trials/tester.ts'
+import { adviceFor } from './advice.ts'
+import type { TestedTable } from './testTable.ts'
+import { testTable } from './testTable.ts'
+
+export function* withAdvice({ model, scenario }: Run, { table, variants }: TestedTable): Experiment<Analysis> {
+  function* adviceOf(isTested: boolean, index: number): Experiment<Advice[]> {
+    return isTested ? yield* adviceFor(model, { ...variantAlone(scenario, index), until: scenario.until }) : []
+  }
+  return { ...table, advice: yield* together(variants.map(adviceOf)) }
+}
+
+export function* analysisOf(run: Run, compared: Compared): Experiment<Analysis> {
+  return yield* withAdvice(run, yield* testTable(run, compared))
+}

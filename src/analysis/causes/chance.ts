@@ -1,0 +1,124 @@
+// Says how much a result depends on the seed and on the start of the faults.
+
+import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { toPlainText } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Analysis } from '../results/analysis.ts'
+import { withVariant } from '../results/headline.ts'
+import { measureOf } from '../results/measures.ts'
+import type { ComparedVariant } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+import { formatRange } from '../results/table.ts'
+import { readingGain } from './gain.ts'
+import type { Gap } from './gap.ts'
+import type { Sample } from './samples.ts'
+import { badRunsOf, spreadOf, spreadsOf, worstOf } from './samples.ts'
+import type { Subject } from './subject.ts'
+
+type Sampled = { readonly subject: Subject; readonly samples: readonly Sample[] }
+
+/** The seed decides a result if the largest value is this many times the smallest. */
+const DECIDING_RATIO = 2
+/** A bad run is typical if this fraction of the runs is like it. */
+const TYPICAL = 0.8
+
+/** The range of the headline's measure, and the worst run. Undefined if chance hardly matters. */
+function variationOf(run: Run, samples: readonly Sample[], main: string): { range: string; worst: Sample } | undefined {
+  const spread = spreadsOf(samples)[main]
+  const share = describeBadRuns(run, samples)
+  if (!spread || !(spread.isWide || share)) return undefined
+  const { measures } = labOf(run.scenario)
+  const range = formatRange(measures[main], spread)
+  return { range: share ? `${range} (${share})` : range, worst: worstOf(samples, measures, main) }
+}
+
+/** `a failure in 12 of 50 runs`. Undefined if all runs have the same kind of outcome. */
+function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefined {
+  const bad = badRunsOf(samples, measureOf(run))
+  if (!bad) return undefined
+  const { unit, column } = labOf(run.scenario).measures[bad.id]
+  const { fails, atLeast } = bad.runs[0].readings[bad.id] ?? {}
+  const what = unit === 'count' ? lowerFirst(column) : fails ? 'a failure' : atLeast ? 'unfinished' : 'a long wait'
+  return `${what} in ${bad.runs.length} of ${samples.length} runs`
+}
+
+/** A phrase for a variant's row, if the run that is shown could mislead. */
+export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichTextParts[] {
+  const { runs = [] } = badRunsOf(samples, measureOf(run)) ?? {}
+  const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length
+  const share = !isTypical && describeBadRuns(run, samples)
+  return share ? [[`chance: ${share}`]] : isWorseByChance ? [['chance decides the difference']] : []
+}
+
+/** A sentence, unless the same variant does better in nearly all runs. */
+export function describeChanceIn(
+  { holds, tally: { wins, runs }, differences }: Gap,
+  variants: readonly ComparedVariant[],
+): string | undefined {
+  if (differences.at(0)?.id === 'seed')
+    return 'Chance decides the difference, because the variants have different seeds.'
+  if (holds === 'always') return undefined
+  const [a, b] = variants.map(({ name }) => withVariant(name))
+  return holds === 'chance'
+    ? `Chance decides the difference: better ${a} in ${wins[0]} of ${runs} runs, ${b} in ${wins[1]}.`
+    : `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
+}
+
+/** `variants` are the compared ones, and `sides` those of them that were tested. */
+export function chanceOf(
+  run: Run,
+  variants: readonly ComparedVariant[],
+  sides: readonly Sampled[],
+  gap: Gap | undefined,
+): NonNullable<Analysis['tested']> {
+  const { scenario, model } = run
+  const { measures } = labOf(scenario)
+  const main = measureOf(run)
+  const runs = Math.min(...sides.map(({ samples }) => samples.length))
+  const varying = sides.flatMap((side) => {
+    const variation = variationOf(run, side.samples, main)
+    return variation ? { subject: side.subject, samples: side.samples, ...variation } : []
+  })
+  const chanceDecides =
+    (gap !== undefined && gap.holds !== 'always') ||
+    varying.some(({ samples }) => {
+      const { min = 0, max = 0 } = spreadOf(samples, main) ?? {}
+      return badRunsOf(samples, main) !== undefined || (!gap && max > DECIDING_RATIO * min)
+    })
+  const isMoved = sides.some(({ samples }) => samples.some(({ delay }) => delay > 0))
+  const varied = `${runs} ${isMoved ? 'seeds and fault times' : 'random seeds'}`
+  const limits = new Set(
+    sides.flatMap(({ subject: { trace, scenario: alone } }) =>
+      model
+        .statements(trace, alone, main)
+        .flatMap(({ about, text }) => (about.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
+    ),
+  )
+  const limit = limits.size === 1 ? [...limits][0] : ''
+  if (varying.length === 0) {
+    const isSame = sides.every(({ samples }) =>
+      samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
+    )
+    // The seeds may agree on this measure, and still decide the difference in another.
+    const chance =
+      sides.length > 0 && runs > 1 && !chanceDecides
+        ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'} for the ${lowerFirst(measures[main].label)}.`
+        : ''
+    return { chance: chance + limit, chanceDecides, worst: undefined }
+  }
+  const nameOf = ({ index }: Subject): string =>
+    variants.length > 1 ? ` ${withVariant(variants.find((each) => each.index === index)?.name ?? '')}` : ''
+  const isShared = varying.length > 1 && varying[0].range === varying[1].range
+  const ranges = isShared
+    ? [`${varying[0].range} in both variants`]
+    : varying.map(({ range, subject }) => range + nameOf(subject))
+  const [{ worst }] = varying.toSorted((a, b) =>
+    readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
+  )
+  return {
+    chance: `${measures[main].column}, over ${varied}: ${ranges.join(', and ')}.${limit}`,
+    chanceDecides,
+    worst: worst.index === 0 ? undefined : worst,
+  }
+}

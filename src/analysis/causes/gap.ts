@@ -1,0 +1,198 @@
+// Finds why 2 variants have different results, by carrying their differences over one at a time.
+
+import type { Reading } from '../../base/core/measure.ts'
+import { compareVersions } from '../../base/kafka/versions.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { settingInput } from '../../base/scenario/inputs/settings.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withWorld } from '../../base/scenario/scenario.ts'
+import { setSwitch, switchesOf, switchNamed, switchValue } from '../../base/scenario/switches.ts'
+import { formatSwitchValue } from '../../base/scenario/switchLabels.ts'
+import { differenceOf, endAlike } from '../results/measures.ts'
+import { faultsOf } from '../trials/faults.ts'
+import type { Tester } from '../trials/tester.ts'
+import { defaultValues, factorsOf } from './changes.ts'
+import { median, readingGain } from './gain.ts'
+import type { Sample, WinCount } from './samples.ts'
+import { isWide, pairsOf, spreadOf, tallyOf, variationIn } from './samples.ts'
+
+/** A setting, a switch or a part of the world in which 2 variants differ. */
+export type GapDifference = {
+  readonly id: string
+  readonly kind: 'setting' | 'switch' | 'world'
+  readonly label: string
+  /** As text, for both variants. */
+  readonly values: readonly string[]
+  /** Whether each value is the release's own. */
+  readonly isDefault: boolean
+  /** Gives a scenario the value of the variant `from`, which is 0 or 1. */
+  carry(to: Scenario, from: number): Scenario
+}
+
+export type Gap = {
+  /** The id of the measure that differs. */
+  readonly measure: string
+  /** 0 or 1: the variant with the worse result in the shown runs. */
+  readonly worse: number
+  readonly tally: WinCount
+  /** `chance`: other seeds reverse it. `sometimes`: with many seeds there is no difference. */
+  readonly holds: 'always' | 'sometimes' | 'chance'
+  /** The difference that explains it, or those that only explain it together. Empty if none was found. */
+  readonly differences: readonly GapDifference[]
+}
+
+export type Side = { readonly scenario: Scenario; readonly samples: readonly Sample[] }
+
+/** A difference explains a gap if it closes this fraction of it. */
+const CLOSED = 0.7
+/** The fraction of the seeds with which a difference must hold. */
+const MOST_SEEDS = 0.9
+const CONFIRMING_SEEDS = 4
+const MAX_CONFIRMED = 4
+
+/** What the seeds say about a gap. */
+export function judgeGap(sides: readonly Side[], id: string): Omit<Gap, 'differences'> {
+  const [a, b] = sides
+  const measure = labOf(a.scenario).measures[id]
+  const worse = Number(readingGain(measure, a.samples[0].readings[id], b.samples[0].readings[id]) < 0)
+  const tally = tallyOf(a.samples, b.samples, measure, id)
+  const [against, inFavor] = [tally.wins[worse], tally.wins[1 - worse]]
+
+  const isSteady = inFavor === 0 || inFavor >= MOST_SEEDS * tally.runs
+  const holds = isSteady ? 'always' : against === 0 ? 'sometimes' : 'chance'
+  return { measure: id, worse, tally, holds }
+}
+
+/** The differences that close the gap in a measure. Those with an id of `proposed` are tried first. */
+export function* explainGap(
+  sides: readonly Side[],
+  id: string,
+  tester: Tester,
+  proposed: readonly string[],
+): Experiment<readonly GapDifference[]> {
+  const all = differencesOf(sides[0].scenario, sides[1].scenario)
+  if (all.length === 1 && sides[0].scenario.variants[0].kafka === sides[1].scenario.variants[0].kafka) return all
+  const pairs = pairsOf(sides[0].samples, sides[1].samples).filter(
+    ([x, y]) => distanceOf(x.readings[id], y.readings[id], 1) > 0,
+  )
+  // Chance can close a gap only if the ranges of the variants overlap.
+  const [ofA, ofB] = sides.map(({ samples }) => spreadOf(samples, id))
+  const isRandom =
+    sides.some(({ samples }) => isWide(samples, id)) && ofA && ofB && ofA.min <= ofB.max && ofB.min <= ofA.max
+
+  /** How much of the gap each set closes in the variant `to`, on average over the first `count` seeds. */
+  function* closedBy(sets: readonly (readonly GapDifference[])[], to: number, count = 1): Experiment<number[]> {
+    const used = pairs.slice(0, count)
+    const cases = sets.flatMap((set) => {
+      const scenario = set.reduce((before, { carry }) => carry(before, 1 - to), sides[to].scenario)
+      return used.map((pair, n) => (n > 0 ? variationIn(pair[to], scenario) : { scenario }))
+    })
+    const results = yield* tester.measure(cases)
+    const scores = results.map((result, n) => {
+      const [from, goal] = [to, 1 - to].map((side) => used[n % used.length][side].readings[id])
+      const scale = Math.abs((from?.value ?? 0) - (goal?.value ?? 0))
+      return result ? Math.max(0, 1 - distanceOf(result.readings[id], goal, scale) / distanceOf(from, goal, scale)) : 0
+    })
+    return sets.map((_, n) => median(scores.slice(n * used.length, (n + 1) * used.length)))
+  }
+
+  // The newer release has most of the settings of the older one, so it is changed first.
+  const newer = Number(compareVersions(sides[1].scenario.variants[0].kafka, sides[0].scenario.variants[0].kafka) >= 0)
+  const [likely, others] = [true, false].map((is) => all.filter(({ id }) => proposed.includes(id) === is))
+  for (const [some, to] of [likely, others].flatMap((each) =>
+    [newer, 1 - newer].map((side) => [each, side] as const),
+  )) {
+    const scores = yield* closedBy(
+      some.map((each) => [each]),
+      to,
+    )
+    const best = some.filter((_, n) => scores[n] >= CLOSED).slice(0, MAX_CONFIRMED)
+    const sets = best.map((each) => [each])
+    const sure = isRandom
+      ? yield* closedBy(sets, to, 1 + CONFIRMING_SEEDS)
+      : best.map((each) => scores[some.indexOf(each)])
+    const back = best.length > 1 ? yield* closedBy(sets, 1 - to) : [0]
+    const ranked = [...best.keys()]
+      .filter((n) => sure[n] >= CLOSED)
+      .sort((x, y) => sure[y] + back[y] - sure[x] - back[x])
+    if (ranked.length > 0) return sets[ranked[0]]
+  }
+  for (const to of [newer, 1 - newer]) {
+    if ((yield* closedBy([all], to))[0] < CLOSED) continue
+    let needed = all
+    for (const each of all.toReversed()) {
+      const fewer = needed.filter((other) => other !== each)
+      if ((yield* closedBy([fewer], to))[0] >= CLOSED) needed = fewer
+    }
+    return tester.allows(1) ? needed : []
+  }
+  return []
+}
+
+/** With this, a result of the right kind closes a gap whatever its value. */
+const KIND_DISTANCE = 3
+
+/** `KIND_DISTANCE` for another kind of result, plus the difference of the values in units of `scale`. */
+function distanceOf(a: Reading | undefined, b: Reading | undefined, scale: number): number {
+  if (!a || !b) return Number(a !== b)
+  const isOtherKind = differenceOf(a, b) === 2 || (!endAlike(a, b) && (scale === 0 || a.value === b.value))
+  return isOtherKind
+    ? KIND_DISTANCE + Math.min(1, Math.abs(a.value - b.value) / (scale || 1))
+    : (a.atLeast && b.atLeast) || scale === 0
+      ? 0
+      : Math.min(1, Math.abs(a.value - b.value) / scale)
+}
+
+/** Both scenarios have 1 variant. Settings come first, including those whose default differs. */
+function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
+  const both = [a, b]
+  const inputs = [
+    ...factorsOf(b),
+    ...factorsOf(a).filter((input) => input.get(b, 0) === undefined),
+    ...inputsOf(b).filter(({ id }) => ['kernel', 'jitter', 'seed'].includes(id)),
+  ]
+  const ofInputs = inputs.flatMap((input): GapDifference[] => {
+    // A release that lacks a setting behaves about as its default does.
+    const usual = both.flatMap((each) => (input.get(each, 0) === undefined ? [] : defaultValues(each, input))).at(0)
+    const values = both.map((each) => input.get(each, 0) ?? usual)
+    if (values[0] === values[1] || values.includes(undefined)) return []
+    const isSetting = !input.isFactor && input.keyIn !== undefined
+    return [
+      {
+        id: input.id,
+        kind: isSetting ? 'setting' : 'world',
+        label: input.keyIn ? input.id : input.label.toLowerCase(),
+        values: values.map((value = '') => (input.keyIn ? String(value) : formatInputValue(input, value))),
+        isDefault: isSetting && both.every((each) => defaultValues(each, input).length === 0),
+        carry: (to, from) =>
+          (isSetting ? settingInput(to, input.id, { isLiteral: true }) : input).set(to, [0], values[from]),
+      },
+    ]
+  })
+  const ofSwitches = switchesOf(a, a.variants[0].kafka).flatMap((name): GapDifference[] => {
+    const values = both.map(({ variants }) => switchValue(variants[0], name))
+    if (values[0] === values[1] || values.includes(undefined)) return []
+    return [
+      {
+        id: name,
+        kind: 'switch',
+        label: switchNamed(name).label,
+        values: values.map(formatSwitchValue),
+        isDefault: both.every(({ variants }) => variants[0].knobs?.[name] === undefined),
+        carry: (to, from) => setSwitch(to, 0, name, values[from]),
+      },
+    ]
+  })
+  const ofFaults: GapDifference = {
+    id: 'faults',
+    kind: 'world',
+    label: 'faults',
+    values: [],
+    isDefault: false,
+    carry: (to, from) => withWorld(to, { faults: both[from].world.faults }),
+  }
+  return [...ofInputs, ...(faultsOf(a).join() === faultsOf(b).join() ? [] : [ofFaults]), ...ofSwitches]
+}

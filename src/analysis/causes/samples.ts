@@ -1,0 +1,113 @@
+// Repeats a variant in other cases, to show what is chance.
+
+import type { Measure, Measures, Reading, Readings } from '../../base/core/measure.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Spread, VariantAnswer } from '../results/analysis.ts'
+import { rankOf } from '../results/measures.ts'
+import type { Case, Cases } from '../trials/cases.ts'
+import type { Tester, TrialRequest } from '../trials/tester.ts'
+import { median, readingGain } from './gain.ts'
+
+/** A run of a variant. The first sample of a list is the run that is shown. */
+export type Sample = Case & {
+  readonly index: number
+  readonly readings: Readings
+  arrange(scenario: Scenario): Scenario
+}
+
+/** The seed matters if it changes a measure by more than this fraction. */
+const NOTABLE_SPREAD = 0.1
+
+/** A scenario in the case of a sample. */
+export const variationIn = ({ arrange, seed, delay }: Omit<Sample, 'readings'>, scenario: Scenario): TrialRequest => ({
+  scenario: arrange(scenario),
+  seed,
+  delay,
+})
+
+/** Adds the next cases, until `count` are tried. */
+export function* addSamples(
+  cases: Cases,
+  tester: Tester,
+  known: readonly Sample[],
+  count: number,
+): Experiment<readonly Sample[]> {
+  const added = cases
+    .first(count)
+    .map((each, index) => ({ ...each, index, arrange: (scenario: Scenario) => cases.arranged(each, scenario) }))
+    .slice(known[known.length - 1].index + 1, count)
+  const results = yield* tester.measure(added.map((each) => variationIn(each, cases.scenario)))
+  return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
+}
+
+export function spreadOf(samples: readonly Sample[], id: string): Spread | undefined {
+  const values = samples.flatMap(({ readings }) => readings[id]?.value ?? [])
+  return values.length > 0
+    ? { runs: values.length, min: Math.min(...values), median: median(values), max: Math.max(...values) }
+    : undefined
+}
+
+export function isWide(samples: readonly Sample[], id: string): boolean {
+  const { min = 0, max = 0 } = spreadOf(samples, id) ?? {}
+  return max - min > NOTABLE_SPREAD * min
+}
+
+export function spreadsOf(samples: readonly Sample[]): VariantAnswer['spreads'] {
+  const all = Object.keys(samples[0].readings).map((id) => {
+    const spread = spreadOf(samples, id)
+    const open = samples.flatMap(({ readings: { [id]: reading } }) => (reading?.atLeast ? reading.value : []))
+    const occurs = samples.some(({ readings }) => rankOf(readings[id]) > 0) && open.length < samples.length
+    return [id, spread && { ...spread, isWide: occurs && isWide(samples, id), isOpen: open.includes(spread.max) }]
+  })
+  return Object.fromEntries(all)
+}
+
+/** 0 if a run is fine, 1 if it has a problem, 2 for a failure. Only the shown run knows what a longer one shows. */
+const outcomeOf = (reading: Reading | undefined): number => (reading?.isCutOff ? 2 : Math.max(0, rankOf(reading) - 1))
+
+/** If the seed changes the outcome: the measure that shows it, and the runs with the worst outcome. */
+export function badRunsOf(
+  samples: readonly Sample[],
+  main: string,
+): { id: string; runs: readonly Sample[] } | undefined {
+  const overall = samples.map(({ readings }) => Math.max(...Object.values(readings).map(outcomeOf)))
+  const ids = new Set(overall).size > 1 ? Object.keys(samples[0].readings) : [main]
+  // A count or an error says best what goes wrong.
+  const isClear = (id: string): number =>
+    Number(samples.some(({ readings }) => readings[id]?.value === 0 || readings[id]?.fails))
+  for (const id of [...ids].sort((a, b) => isClear(b) - isClear(a))) {
+    const outcomes = samples.map(({ readings }) => outcomeOf(readings[id]))
+    const worst = id === main ? Math.max(...outcomes) : Math.max(...overall)
+    const runs = samples.filter((_, n) => outcomes[n] === worst)
+    if (runs.length > 0 && runs.length < samples.length) return { id, runs }
+  }
+  // Next to a problem that all runs have, another one may occur only in some.
+  const runsWith = (id: string): Sample[] => samples.filter(({ readings }) => outcomeOf(readings[id]) > 0)
+  const [{ readings }] = samples
+  const id = Object.keys(readings).find((each) => readings[each]?.value === 0 && runsWith(each).length > 0)
+  return id === undefined ? undefined : { id, runs: runsWith(id) }
+}
+
+/** Of equally bad runs, the first. */
+export function worstOf(samples: readonly Sample[], measures: Measures, main: string): Sample {
+  const { id, runs } = badRunsOf(samples, main) ?? { id: main, runs: samples }
+  return runs.reduce((worst, each) =>
+    readingGain(measures[id], worst.readings[id], each.readings[id]) < 0 ? each : worst,
+  )
+}
+
+/** In how many runs with the same seed each of 2 variants does better. */
+export type WinCount = { readonly runs: number; readonly wins: readonly [number, number] }
+
+export function tallyOf(a: readonly Sample[], b: readonly Sample[], measure: Measure, id: string): WinCount {
+  const gains = pairsOf(a, b).map(([x, y]) => readingGain(measure, x.readings[id], y.readings[id]))
+  return {
+    runs: gains.length,
+    wins: [gains.filter((gain) => gain < 0).length, gains.filter((gain) => gain > 0).length],
+  }
+}
+
+/** The runs of the same cases. */
+export const pairsOf = (a: readonly Sample[], b: readonly Sample[]): (readonly [Sample, Sample])[] =>
+  a.flatMap((x) => b.filter(({ index }) => index === x.index).map((y) => [x, y] as const))

@@ -1,0 +1,97 @@
+// The result of a variant that an analysis explains.
+
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { worldOf } from '../../base/scenario/variantWorld.ts'
+import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
+import type { Run } from '../results/run.ts'
+import { isStopped } from '../results/run.ts'
+import { explainedIn } from '../results/table.ts'
+import { faultsOf, withoutFaults } from '../trials/faults.ts'
+import type { Length } from '../trials/tester.ts'
+import { trialOf, variantAlone } from '../trials/tester.ts'
+
+export type Subject = {
+  readonly index: number
+  /** The variant alone. */
+  readonly scenario: Scenario
+  /** The id of the measure to explain. */
+  readonly measure: string
+  readonly isTime: boolean
+  readonly base: Measurement
+  readonly trace: Trace
+  readonly length: Length
+  /** The events of its run. */
+  readonly cost: number
+  /** The shown run ends too early, so this is the result of a longer one. */
+  readonly isLonger: boolean
+  /** The measure counts a problem that repeats without end. */
+  readonly repeats: boolean
+  /** The outcome is open, and a longer run has too many events to repeat. */
+  readonly isCutOff: boolean
+}
+
+/** By the id of each measure that gets a cause. Undefined if the run reaches a limit or has more than `maxEvents` events. */
+export function* subjectsOf(run: Run, index: number, maxEvents: number): Experiment<Map<string, Subject> | undefined> {
+  if (run.events[index] > maxEvents || isStopped(run, index)) return undefined
+  const alone = variantAlone(run.scenario, index)
+  // A fault after the end of the run has no part in the problems that the run shows.
+  const hasProblem = Object.values(run.readings[index]).some(isBad)
+  const later = faultsOf(alone).filter((fault) => hasProblem && alone.world.faults[fault].at > run.until)
+  const scenario = withoutFaults(alone, later)
+  const length = later.length > 0 ? { until: run.until, extend: true } : lengthOf(run, index)
+
+  const shown = { readings: run.readings[index], until: run.until, isSettled: 'settledAt' in run.progress[index] }
+  const withTrace = length.until > run.until || (length.extend && !shown.isSettled)
+  const [{ events, measured: base }]: readonly TrialResult[] = withTrace
+    ? yield [trialOf(run.model, { scenario, withTrace }, length, maxEvents)]
+    : [{ events: run.events[index], measured: shown }]
+  if (!base) return undefined
+  const [worst] = measuresBySeverity({ scenario, readings: [base.readings] })
+  const subjectFor = (id: string): Subject => {
+    // A pending record ends in another measure, and a single record's count says less than its time.
+    const isElsewhere =
+      rankOf(base.readings[id]) <= 0 &&
+      (isProblem(labOf(scenario).measures[id], shown.readings[id]) || isBad(base.readings[worst]))
+    const measure = isElsewhere ? worst : id
+    const isTime = labOf(scenario).measures[measure].unit === 'ms'
+    const laterCount = withTrace ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
+    const subject = {
+      ...{ index, scenario, measure, isTime, base, length },
+      trace: base.trace ?? run.traces[index],
+      cost: events,
+      repeats: !base.isSettled && !isTime && laterCount > (base.readings[measure]?.value ?? 0),
+      isLonger: base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
+      isCutOff: run.longer !== undefined && !withTrace && !base.isSettled,
+    }
+    // Later failures can have another cause than those in the table.
+    const now = shown.readings[measure]
+    const failsMore = !isTime && subject.isLonger && now?.severity === 'failure'
+    return failsMore
+      ? {
+          ...subject,
+          base: shown,
+          trace: run.traces[index],
+          length: { until: run.until, extend: false },
+          isLonger: false,
+        }
+      : subject
+  }
+  return new Map(explainedIn(run, index).map((id) => [id, subjectFor(id)]))
+}
+
+/** A longer run that never settles is used if it has at most this many events. */
+const SMALL_LONGER_RUN = 10_000
+
+/** Runs that never settle are compared over the same time, unless a change may need longer to end a wait. */
+function lengthOf(run: Run, index: number): Length {
+  const { until, progress, longer, scenario, readings } = run
+  if ('settledAt' in progress[index]) return { until, extend: true }
+  if (longer && 'settledAt' in longer.progress[index]) return { until: longer.until, extend: true }
+  const isDuringFault = worldOf(scenario, index).faults.some(({ on, at, until: last = at }) => on && last > until)
+  if (longer && isDuringFault) return { until: longer.until, extend: false }
+  const isWaiting = readings[index][measureOf(run)]?.atLeast === true
+  return { until, extend: isWaiting && longer !== undefined && longer.events[index] <= SMALL_LONGER_RUN }
+}

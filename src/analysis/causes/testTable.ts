@@ -1,0 +1,106 @@
+// Establishes by running what a result depends on. The work is bounded by a count of events, never by the clock.
+
+import { code } from '../../base/core/text/richText.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { together } from '../../base/runs/trial.ts'
+import type { Analysis, VariantAnswer } from '../results/analysis.ts'
+import { nameCompared, topicsOf, withWorstVariant } from '../results/headline.ts'
+import type { Compared } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+import { isStopped } from '../results/run.ts'
+import { Tester } from '../trials/tester.ts'
+import { chanceNoteOf, chanceOf, describeChanceIn } from './chance.ts'
+import type { Gap } from './gap.ts'
+import { explainGap, judgeGap } from './gap.ts'
+import { releaseNoteOf } from './releases.ts'
+import { spreadsOf } from './samples.ts'
+import { VariantTest } from './variantTest.ts'
+
+/** The events for the search of the difference that explains a gap. */
+const GAP_BUDGET = 300_000
+/** The compared variants share a budget, and each other variant gets this fraction of it. */
+const OTHER_SHARE = 0.25
+
+/** `variants` says for each whether it could be tested. */
+export type TestedTable = { readonly table: Analysis; readonly variants: readonly boolean[] }
+
+/** Analyzes all variants of a run for the answer's table. `onPart` gets the causes before the ranges are ready. */
+export function* testTable(
+  run: Run,
+  compared: Compared,
+  onPart?: (analysis: Analysis) => void,
+): Experiment<TestedTable> {
+  const { model, scenario, until } = run
+  const { variants } = nameCompared(scenario, withWorstVariant(run, compared))
+  const indexes = variants.map(({ index }) => index)
+  const shareOf = (index: number): number => (indexes.includes(index) ? 1 / indexes.length : OTHER_SHARE)
+  const tests = yield* together(run.traces.map((_, index) => VariantTest.begin(run, index, shareOf(index))))
+  onPart?.({ answers: tests.map((test) => ({ explanations: test?.explanations() ?? {}, spreads: {}, notes: [] })) })
+
+  yield* together(tests.flatMap((test) => (test ? [test.addSeeds()] : [])))
+  const sides = indexes.flatMap((index) => tests[index] ?? [])
+  const tester = new Tester(
+    model,
+    { until, extend: false },
+    Math.max(1, ...sides.map(({ subject }) => subject.cost)),
+    GAP_BUDGET,
+  )
+  const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
+  const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
+  const answers = tests.map((test, index) => answerOf(run, test, index, indexes, gap))
+  const { chance, ...rest } = chanceOf(run, variants, sides, gap)
+  const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
+  const table = {
+    answers,
+    difference: gap && describeChanceIn(gap, variants),
+    tested: { ...rest, chance: `${chance} ${scope}`.trim() },
+  }
+  return { table, variants: tests.map(Boolean) }
+}
+
+function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<Gap> {
+  const pair = sides.map(({ subject, samples }) => ({ scenario: subject.scenario, samples }))
+  const judged = judgeGap(pair, measure)
+  const proposed = sides.flatMap(({ keys }) => keys)
+  return { ...judged, differences: judged.holds === 'chance' ? [] : yield* explainGap(pair, measure, tester, proposed) }
+}
+
+/** `compared` are the variants that have the gap. */
+function answerOf(
+  run: Run,
+  test: VariantTest | undefined,
+  index: number,
+  compared: readonly number[],
+  gap: Gap | undefined,
+): VariantAnswer {
+  if (!test)
+    return {
+      explanations: {},
+      spreads: {},
+      notes: [[isStopped(run, index) ? 'no result to test' : 'too many events to test']],
+    }
+  const side = compared.indexOf(index)
+  const own = side < 0 ? undefined : gap
+  const explanations = test.explanations(own, side === own?.worse)
+  const keys = Object.values(explanations).flatMap(({ deciders }) => deciders.flatMap(({ key }) => key ?? []))
+  const other = compared[1 - side] ?? compared[0]
+  const unnamed =
+    side === own?.worse
+      ? own.differences.filter(({ id, kind, isDefault }) => kind === 'setting' && !isDefault && !keys.includes(id))
+      : []
+  const notes = [
+    ...releaseNoteOf(run, test.subject, other, own?.differences ?? [], keys),
+    ...unnamed.map(({ id }) => [code(id), ' makes the difference']),
+    ...chanceNoteOf(run, test.samples, own?.holds === 'chance' && side === own.worse),
+  ]
+  return { explanations, spreads: spreadsOf(test.samples), notes }
+}
+
+/** Empty if the budget allowed nearly all runs. */
+function describeScope(testers: readonly Tester[]): string {
+  const runs = testers.reduce((sum, tester) => sum + tester.runs, 0)
+  const skipped = testers.reduce((sum, tester) => sum + tester.skipped, 0)
+  return skipped > runs / 10
+    ? `The scenario is large, so only ${runs} of ${runs + skipped} planned runs were made.`
+    : ''
+}

@@ -1,0 +1,139 @@
+// Finds a run that has a cause, the user's numbers, and the event behind a message. Times are in ms.
+
+import { declarationOf, fieldAt, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { words } from '../../base/core/trace/words.ts'
+import { listedRelease } from '../../base/kafka/releases.ts'
+import { releasesWith, settingOf } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { compareVersions } from '../../base/kafka/versions.ts'
+import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
+import { fromValue } from '../../base/scenario/file.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Run } from '../results/run.ts'
+import { Cases } from '../trials/cases.ts'
+import type { CauseSetup, Times, UsualCause } from './causes.ts'
+import type { Occurrence } from './readLog.ts'
+import { type Stage, situations } from './situations.ts'
+import type { Symptom } from './types.ts'
+
+export type CauseRunner = (scenario: Scenario) => Promise<Run>
+
+/** The scenario opens with the event selected. */
+export type Reproduction = { readonly scenario: Scenario; readonly at: number; readonly sentence: string }
+
+/** `differs`: the cause was simulated, but no run has the event. */
+export type Attempt = Reproduction | 'not simulated' | 'differs'
+
+/** What is known about the process that logged a message. */
+export type Known = { readonly kafka: string | undefined; readonly config: { readonly [key: string]: string | number } }
+
+const REQUEST = 'request.timeout.ms'
+const DELIVERY = 'delivery.timeout.ms'
+/** The length of a fault if the message has no timer. */
+const USUAL_TIMEOUT = 20_000
+/** The run goes on for this long after the last timer or fault. */
+const AFTERWARDS = 10_000
+/** The seeds and fault times that are tried before a setup is said not to give a message. */
+const CASES = 4
+
+export async function reproduce(
+  occurrence: Occurrence,
+  cause: UsualCause,
+  known: Known,
+  run: CauseRunner,
+): Promise<Attempt> {
+  let attempt: Attempt = 'not simulated'
+  const { endsIn = [] } = occurrence.message.run ?? {}
+  for (const given of scenariosOf(occurrence, cause, known)) {
+    attempt = 'differs'
+    const first = await run(given)
+    const cases = new Cases(first.model, given)
+    for (const [n, each] of cases.first(CASES).entries()) {
+      const { scenario, traces, model } = n === 0 ? first : await run(cases.shown(each))
+      const row = firstRowWith(traces[0], endsIn)
+      if (row < 0) continue
+      const at = timeOfRow(traces[0], row)
+      const view = { playhead: at, selected: [0, row] as const }
+      return { scenario: { ...scenario, view }, at, sentence: model.events.sentence(traces[0], row) }
+    }
+  }
+  return attempt
+}
+
+/** A message of the network layer is shown with the kind of client that logged it. */
+function stagesOf({ message: { run, process: own }, process }: Occurrence): readonly Stage[] {
+  if (!run || (!own && process === 'server')) return []
+  if (own || process === 'producer') return situations[run.situation]
+  if (process === 'admin') return situations.admin
+  return run.situation === 'records' ? situations.poll : situations.partitionsFor
+}
+
+function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): Iterable<Scenario> {
+  const { settings, run } = occurrence.message
+  for (const stage of stagesOf(occurrence)) {
+    const { lab, component, runningAt, inFlightAfter = 0 } = stage
+    const kafka = releaseFor(stage, known.kafka ?? run?.kafka)
+    if (!kafka) continue
+    const defaultOf = (key: string): Value | undefined => settingOf(kafka, key, component)?.default
+    const given = Object.entries(known.config).filter(([key, value]) => differs(value, defaultOf(key)))
+    const config = Object.fromEntries(given)
+    const numberOf = (key: string): number => Number(config[key] ?? defaultOf(key) ?? 0)
+    // The producer rejects a delivery timeout that does not cover a request.
+    if (DELIVERY in config && numberOf(DELIVERY) < numberOf(REQUEST) + numberOf('linger.ms'))
+      config[REQUEST] = Math.floor(numberOf(DELIVERY) / 2)
+
+    const timeout = settings.map(numberOf).find((value) => value > 0) ?? USUAL_TIMEOUT
+    const at = runningAt && runningAt + numberOf('linger.ms') + inFlightAfter
+    // The longest timers expire at 1.5 times their setting.
+    const after = (key?: string): number => runningAt + Math.ceil(1.5 * (key ? numberOf(key) : timeout)) + 2000
+    const times: Times = { at, after, timeout }
+    for (const setup of cause.setups?.(times)[lab] ?? []) {
+      if (setup.needsAcksAll && run?.situation !== 'records with acks=all') continue
+      const variant = { name: 'your settings', kafka, config: { ...config, ...stage.config, ...setup.config } }
+      const read = fromValue({ title: cause.text, variants: [variant], ...fileOf(stage, setup, times, numberOf) })
+      if ('scenario' in read && configRejectionsOf(read.scenario).length === 0) yield read.scenario
+    }
+  }
+}
+
+/** False for a setting that the stage lacks. */
+const differs = (value: string | number, usual: Value | undefined): boolean =>
+  usual !== undefined && String(value).replace(/^-1$/, 'all') !== String(usual).replace(/^-1$/, 'all')
+
+/** The newest release if none is known. A client must have its own release, and a server gets the next listed one. */
+function releaseFor({ component }: Stage, kafka: string | undefined): string | undefined {
+  const releases = releasesWith(component)
+  if (kafka === undefined) return releases.findLast(({ id }) => /^\d/.test(id))?.id
+  if (listedRelease(releases, kafka)) return kafka
+  return component === 'controller' ? releases.find(({ id }) => compareVersions(id, kafka) > 0)?.id : undefined
+}
+
+function fileOf(stage: Stage, setup: CauseSetup, { after }: Times, numberOf: (key: string) => number): object {
+  const { faults = [], sendAt = stage.runningAt, burst } = setup
+  const ends = [after() + sendAt - stage.runningAt, ...faults.map(({ until = 0 }) => until)]
+  const until = Math.min(Math.max(...ends) + AFTERWARDS, limits.untilMs)
+  const { workload, ...world } = stage.world({ sendAt, until, numberOf, ...(burst && { burst }) })
+  return {
+    lab: stage.lab,
+    until,
+    world: { ...world, ...setup.world, faults, workload: { ...workload, ...setup.workload } },
+  }
+}
+
+/** -1 if the trace has none of the events. */
+function firstRowWith(trace: Trace, symptoms: readonly Symptom[]): number {
+  for (let row = 0; row < trace.rows; row++) if (symptoms.some((symptom) => isSymptom(trace, row, symptom))) return row
+  return -1
+}
+
+function isSymptom(trace: Trace, row: number, { kind, rule, word }: Symptom): boolean {
+  const { name, fields, rest } = declarationOf(trace, row)
+  if ((kind && name !== kind) || (rule && ruleOf(trace, row).id !== rule)) return false
+  if (!word) return true
+  // A state that is left is no symptom.
+  const named = fields.flatMap(([field, type], n) =>
+    type === 'word' && field !== 'from' ? fieldAt(trace, row, n) : [],
+  )
+  return [...named, ...(rest === 'word' ? restFieldsOf(trace, row) : [])].some((each) => words[each] === word)
+}

@@ -1,0 +1,226 @@
+// Checks the sections of a configuration file, and puts the report together.
+
+import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { allOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Run } from '../results/run.ts'
+import { barsOf } from './bars.ts'
+import { unreadNotes, withCertainty } from './certainty.ts'
+import { type CheckRunner, type Configuration, defaultAssumptions, type Finding, NO_FIX_FOUND } from './check.ts'
+import type { Recheck } from './combinedFix.ts'
+import { withCombinedFix } from './combinedFix.ts'
+import { bySeverity, type RunContext, rankFindings, runChecks } from './findings.ts'
+import { componentNames, headlineOf } from './headline.ts'
+import { ignoredFindings } from './ignoredSettings.ts'
+import { diffOf } from './input/diff.ts'
+import type { ConfigInput, Section } from './input/types.ts'
+import { withIntendedRun } from './intendedRun.ts'
+import { librdkafkaReport, librdkafkaVersionOf } from './librdkafka/report.ts'
+import { namesCheck } from './names.ts'
+import { repair } from './repair.ts'
+import type { Options, Report, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
+import { settingLinesOf, withOrigins } from './settingLines.ts'
+import { withoutHarm } from './trial.ts'
+import { unknownKeyFindings } from './unknownKeys.ts'
+import { unpinnedImageFindings } from './unpinnedImage.ts'
+import { behaviorChanges } from './upgrade/behavior.ts'
+import { hasComponent, isNewer } from './upgrade/releases.ts'
+import { settingChanges } from './upgrade/settings.ts'
+import { verifiedRepair } from './verifiedRepair.ts'
+
+type Subject = { readonly section: Section; readonly config: Configuration }
+type Found = { readonly findings: readonly Finding[]; readonly upgrade: readonly UpgradeChange[] }
+type Frame = Omit<Report, 'sections'>
+
+/** A section's report before its findings are weighed. */
+type Draft = Omit<SectionReport, 'headline' | 'severity'>
+
+function describeMissing({ component, kafka }: GivenConfig): string {
+  const releases = releasesOf(component)
+  return `Kafka ${kafka} has no ${componentNames[component]}. Use a release from ${releases[0]} to ${releases.at(-1)}.`
+}
+
+/** The sections that the release can have, and the rest of the report. */
+function prepare(
+  input: ConfigInput,
+  options: Options,
+): { readonly subjects: readonly Subject[]; readonly frame: Frame } {
+  const { kafka = input.context.kafka.value, to } = options
+  const assumed = { ...defaultAssumptions, ...options.assumed }
+  const configs = input.sections.map(({ component, entries, defaults, context }) => ({
+    component,
+    kafka,
+    defaults,
+    brokers: context.brokers,
+    framework: context.framework.value,
+    given: Object.fromEntries([...defaults, ...entries].map(({ key, value }) => [key, value])),
+  }))
+  const librdkafka = input.context.library.value === 'librdkafka' ? librdkafkaVersionOf(options) : undefined
+  const existing = configs.filter((config) => librdkafka || hasComponent(config))
+  const subjects = existing.map((config) => ({
+    section: input.sections[configs.indexOf(config)],
+    config: { ...config, assumed, others: existing.filter((other) => other !== config) },
+  }))
+  const failures = [...new Set(configs.filter((config) => !existing.includes(config)).map(describeMissing))]
+  const isUpgrade = to !== undefined && !librdkafka && isNewer(to, kafka)
+  if (to !== undefined && librdkafka) failures.push('The upgrade is not checked, because the file is for librdkafka.')
+  else if (to !== undefined && !isUpgrade)
+    failures.push(`The upgrade is not checked, because Kafka ${to} is not newer than Kafka ${kafka}.`)
+  const [unread] = unreadNotes(input)
+  if (unread && subjects.length > 0)
+    failures.push(`Only a part of the file was read. See the note on line ${unread.line}.`)
+  return {
+    subjects,
+    frame: {
+      context: input.context,
+      kafka,
+      ...(librdkafka && { librdkafka }),
+      ...(isUpgrade && { to }),
+      complete: false,
+      notes: input.notes,
+      failures,
+    },
+  }
+}
+
+function withDiff(finding: ReportedFinding, section: Section): ReportedFinding {
+  if (!finding.fix) return finding
+  const { changes, action } = finding.fix
+  return { ...finding, diff: [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n') }
+}
+
+function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draft {
+  const lines = new Map(section.entries.map(({ key, line }) => [key, line]))
+  const lineOf = (keys: readonly string[] = []): { line?: number } => {
+    const line = keys.map((key) => lines.get(key)).find(Boolean)
+    return line === undefined ? {} : { line }
+  }
+  const verdict = verdictOf(config)
+  const findings = rankFindings(found.findings).map((finding) =>
+    withDiff({ ...finding, ...lineOf(finding.keys) }, section),
+  )
+  const changes = [...(frame.to ? settingChanges(config, frame.to) : []), ...found.upgrade]
+  const upgrade = bySeverity(changes).map((change) => ({ ...change, ...lineOf(change.keys) }))
+  return {
+    section,
+    verdict,
+    settings: settingLinesOf(section, config, verdict),
+    bars: barsOf(config),
+    findings,
+    upgrade,
+  }
+}
+
+/** Adds what holds for every library: ignored settings, doubts, the checks that the user leaves out, and the headline. */
+function sectionReport(draft: Draft, config: Configuration, frame: Frame, { ignore = [] }: Options): SectionReport {
+  const { section } = draft
+  const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
+  const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
+  const all = [...dropped, ...unpinnedImageFindings(config, frame.context), ...draft.findings]
+  const weighed = withCertainty(all, frame, section, config)
+  const judged = {
+    ...draft,
+    findings: bySeverity(weighed.filter(({ id }) => isWanted(id))),
+    upgrade: isWanted('upgrade') ? draft.upgrade : [],
+  }
+  return {
+    ...judged,
+    headline: headlineOf(config, judged, weighed, frame),
+    severity: bySeverity([...judged.findings, ...judged.upgrade]).at(0)?.severity ?? 'fine',
+    settings: withOrigins(section, draft.settings),
+    // The bars would show defaults for the settings that were not read.
+    bars: unreadNotes(frame).length > 0 ? [] : draft.bars,
+  }
+}
+
+/** All that needs no run. The releases of `options` must exist. */
+export function quickReport(input: ConfigInput, options: Options): Report {
+  const { subjects, frame } = prepare(input, options)
+  const sections = subjects.map((subject) => {
+    if (frame.librdkafka)
+      return sectionReport(
+        librdkafkaReport(subject.section, options),
+        subject.config,
+        { ...frame, complete: true },
+        options,
+      )
+    const { config, findings } = repair(subject.config)
+    const found = { findings: [...findings, ...unknownKeyFindings(config)], upgrade: [] }
+    return sectionReport(draftOf(subject, found, frame), subject.config, frame, options)
+  })
+  return { ...frame, sections }
+}
+
+/** Says why a problem has no run or no fix, unless its check does. */
+function withReasons(finding: Finding, noRun: string): Finding {
+  if (finding.severity === 'fine') return finding
+  return {
+    ...(!finding.scenario && { noRun }),
+    ...(finding.scenario && !finding.fix && { noFix: NO_FIX_FOUND }),
+    ...finding,
+  }
+}
+
+/** A rejected configuration cannot run, so the checks get the repaired one. */
+async function examine(given: Configuration, to: string | undefined, context: RunContext): Promise<Found> {
+  const repaired = await verifiedRepair(given, context).catch((error) => context.fail('Fixes of errors', error))
+  const { config, findings: rejections } = repaired ?? repair(given)
+  const findings = rejections.map((finding) => withReasons(finding, 'Kafka does not run with this configuration.'))
+  const unknown = unknownKeyFindings(config)
+  if (verdictOf(config).verdict === 'rejected') return { findings: [...findings, ...unknown], upgrade: [] }
+  const checked = await runChecks(config, context)
+  const isChecked = ({ id, keys }: Finding): boolean =>
+    checked.some((each) => each.id === id && each.keys[0] === keys[0])
+  for (const finding of [...checked, ...unknown.filter((each) => !isChecked(each))]) {
+    const shown = await withIntendedRun(finding, config, context).catch((error) => context.fail(finding.title, error))
+    findings.push(withReasons(shown ?? finding, 'No run of this check depends on this setting.'))
+  }
+  return { findings, upgrade: to ? await behaviorChanges(config, to, checked, context) : [] }
+}
+
+/** A run that stops early could look harmless, so it counts as failed. */
+function completeRuns(run: CheckRunner): CheckRunner {
+  const complete = async (scenario: Scenario): Promise<Run> => {
+    const result = await run(scenario)
+    const { traces } = result
+    if (traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
+      throw new Error('the run reached an event limit')
+    return result
+  }
+  return Object.assign(complete, { trials: run.trials })
+}
+
+/**
+ * The report with all runs, one after another. All labs must be loaded. A check that throws is listed in `failures`.
+ * With `rewrite`, the fixes are applied to the file and checked. Rejects if a script cannot be fetched.
+ */
+export async function fullReport(
+  input: ConfigInput,
+  options: Options,
+  run: CheckRunner,
+  rewrite?: Recheck['rewrite'],
+): Promise<Report> {
+  const check = (each: ConfigInput): Promise<Report> =>
+    reportWithRuns(each, { ...options, kafka: options.kafka ?? input.context.kafka.value, to: undefined }, run)
+  const report = await reportWithRuns(input, options, run)
+  // What a fix does to the part that was not read is unknown.
+  return rewrite && unreadNotes(input).length === 0 ? withCombinedFix(report, { rewrite, check }) : report
+}
+
+async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {
+  const { subjects, frame } = prepare(input, options)
+  if (frame.librdkafka) return { ...quickReport(input, options), complete: true }
+  const failures = [...frame.failures]
+  const sections: SectionReport[] = []
+  for (const subject of subjects) {
+    const failedBefore = failures.length
+    const fail = (title: string, error: unknown): undefined =>
+      void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
+    const found = await examine(subject.config, frame.to, { doctors: allOf('doctor'), run: completeRuns(run), fail })
+    const complete = failures.length === failedBefore
+    sections.push(sectionReport(draftOf(subject, found, frame), subject.config, { ...frame, complete }, options))
+  }
+  return { ...frame, complete: true, sections, failures: [...new Set(failures)] }
+}

@@ -1,0 +1,104 @@
+// Keeps findings from claiming more than the check knows about the file.
+
+import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import { configComponents } from '../../base/kafka/verdicts/types.ts'
+import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
+import { componentWithArticle } from './headline.ts'
+import type { Fact } from './input/context.ts'
+import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
+import { hasKey } from './input/keys.ts'
+import type { ConfigInput, InputNote, Section } from './input/types.ts'
+import type { ReportedFinding } from './report.ts'
+import { hasComponent } from './upgrade/releases.ts'
+
+export const unreadNotes = ({ notes }: Pick<ConfigInput, 'notes'>): InputNote[] => notes.filter(({ unread }) => unread)
+
+/** Something that is not known. `mattersFor` is false for a finding that holds in any case. */
+type Doubt = { readonly says: string; mattersFor(finding: ReportedFinding): boolean }
+
+function doubtsOf(
+  input: Pick<ConfigInput, 'context' | 'notes'>,
+  { context, component, entries, unresolved = [] }: Section,
+  config: GivenConfig,
+): Doubt[] {
+  const { syntax, library, kafka } = input.context
+  const isCompletedElsewhere = input.notes.some(({ elsewhere }) => elsewhere)
+  const always = (): boolean => true
+  /** Only a rejection can be compared without a run. */
+  const unlessAllReject =
+    (others: readonly GivenConfig[]) =>
+    ({ keys }: ReportedFinding): boolean =>
+      library.value !== 'java' ||
+      !others.every((other) => rejectionsOf(other).some(({ involved }) => involved[0] === keys[0]))
+  const components = configComponents
+    .filter((each) => each === component || (!each.startsWith('old-') && entries.every(({ key }) => hasKey(each, key))))
+    .map((each) => ({ ...config, component: each }))
+    .filter(hasComponent)
+  const newest = { ...config, kafka: releasesOf(component).at(-1) ?? config.kafka }
+  const guesses: readonly [Fact<unknown>, string, Doubt['mattersFor']][] = [
+    [syntax, `the file is ${syntaxNames[syntax.value]}`, always],
+    [library, `the library is ${libraryNames[library.value]}`, always],
+    [
+      context.framework,
+      context.framework.value === 'none'
+        ? 'Kafka gets the settings as they are written'
+        : `the framework is ${frameworkNames[context.framework.value]}`,
+      always,
+    ],
+    [context.component, `the settings are for ${componentWithArticle(component)}`, unlessAllReject(components)],
+    [kafka, `the release is ${config.kafka}`, unlessAllReject([config, newest])],
+  ]
+  return [
+    ...guesses.flatMap(([{ basis }, what, mattersFor]) =>
+      basis === 'guess' ? { says: `This rests on the guess that ${what}.`, mattersFor } : [],
+    ),
+    {
+      says: 'This depends on a value that is not in this file.',
+      mattersFor: (finding) =>
+        // A rejection that remains holds for any value of a placeholder.
+        (finding.keys.some((key) => unresolved.includes(key)) && unlessAllReject([config])(finding)) ||
+        (isCompletedElsewhere && finding.keys.some((key) => entries.every((entry) => entry.key !== key))),
+    },
+    {
+      says: 'If the application fills in the empty address, this does not apply.',
+      mattersFor: ({ keys }) => keys[0] === 'bootstrap.servers' && config.given[keys[0]] === '',
+    },
+    ...(unreadNotes(input).length > 0
+      ? [{ says: 'The part of the file that was not read can change this.', mattersFor: always }]
+      : []),
+  ]
+}
+
+/** A fix must not replace a value that the check has not seen. */
+function withoutBlindFix(finding: ReportedFinding, { unresolved }: Section): ReportedFinding {
+  const { fix, diff, withFix, ...rest } = finding
+  const unseen = fix?.changes.find(({ key }) => unresolved?.includes(key))
+  return unseen ? { ...rest, noFix: `The fix needs ${unseen.key}, whose value is not in this file.` } : finding
+}
+
+/** A finding that rests on a guess says so, and is at most risky. A check does not pass on a value that it has not seen. */
+export function withCertainty(
+  findings: readonly ReportedFinding[],
+  input: Pick<ConfigInput, 'context' | 'notes'>,
+  section: Section,
+  config: GivenConfig,
+): ReportedFinding[] {
+  const doubts = doubtsOf(input, section, config)
+  return findings
+    .map((finding) => withoutBlindFix(finding, section))
+    .flatMap((finding): ReportedFinding[] => {
+      const { severity, keys, sentence } = finding
+      if (severity === 'fine') return keys.some((key) => section.unresolved?.includes(key)) ? [] : [finding]
+      const doubt = doubts.find((each) => each.mattersFor(finding))
+      return [
+        doubt
+          ? {
+              ...finding,
+              severity: severity === 'broken' ? 'risky' : severity,
+              sentence: [...sentence, ` ${doubt.says}`],
+            }
+          : finding,
+      ]
+    })
+}

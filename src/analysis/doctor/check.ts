@@ -1,0 +1,139 @@
+// The interface of a check, and of a lab's part in the configuration check. Times are in ms.
+
+import type { Reading } from '../../base/core/measure.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { ConfigComponent, GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
+import type { Trial, TrialResult } from '../../base/runs/trial.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
+import type { Run } from '../results/run.ts'
+import type { Fact, FrameworkId } from './input/context.ts'
+import type { Default } from './input/types.ts'
+
+/** What a file does not tell. A sentence that depends on one of these names it. */
+export type Assumptions = {
+  /** One way. */
+  readonly latency: number
+  /** TCP, TLS and SASL together. */
+  readonly handshake: number
+  /** When a load balancer or NAT forgets an idle connection. */
+  readonly idleLimit: number
+  readonly timePerRecord: number
+  /** When the application itself sends a record again. */
+  readonly resendAfter?: number
+}
+
+/** The upper limit of each assumption. */
+export const MAX_ASSUMED_MS = 86_400_000
+
+export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idleLimit: 240_000, timePerRecord: 100 }
+
+export type Configuration = GivenConfig & {
+  readonly assumed: Assumptions
+  /** The other components in the same file. */
+  readonly others: readonly GivenConfig[]
+  /** The values of a framework or an image. `given` includes those that the file does not override. */
+  readonly defaults?: readonly Default[]
+  /** The size of the cluster. Absent if it is unknown. */
+  readonly brokers?: Fact<number> | undefined
+  readonly framework?: FrameworkId
+}
+
+/** Both functions reject if a simulation fails. */
+export type CheckRunner = {
+  (scenario: Scenario): Promise<Run>
+  trials(trials: readonly Trial[]): Promise<readonly TrialResult[]>
+}
+
+export const severities = ['broken', 'risky', 'notable', 'fine'] as const
+export type Severity = (typeof severities)[number]
+
+export const isAtLeast = (severity: Severity, least: Severity): boolean =>
+  severities.indexOf(severity) <= severities.indexOf(least)
+
+/** Without a value, the key is removed. */
+export type SettingChange = { readonly key: string; readonly value?: string }
+
+export type Fix = {
+  readonly changes: readonly SettingChange[]
+  /** A step outside the file, as a sentence: `Upgrade to Kafka 4.0.` */
+  readonly action?: string
+  /** `verdict`: Kafka accepts it, and no run shows its effect. */
+  readonly verifiedBy: 'run' | 'verdict'
+  /** Sentences with the numbers that it makes worse. A finding has them in `withFix` instead. */
+  readonly tradeOffs?: readonly string[]
+}
+
+export type CheckResult = {
+  readonly severity: Severity
+  /** The settings concerned. The first that the file sets gives the line. */
+  readonly keys: readonly string[]
+  readonly sentence: RichTextParts
+  readonly scenario?: Scenario | undefined
+  /** Why no run shows it. */
+  readonly noRun?: string
+  readonly fix?: Fix | undefined
+  /** Why no fix is offered. */
+  readonly noFix?: string
+  /** What happens with the fix. */
+  readonly withFix?: RichTextParts | undefined
+}
+
+export const NO_FIX_FOUND = 'None of the tried changes helps, so no fix is offered.'
+
+export type CheckTexts = {
+  readonly id: string
+  /** Fits every severity: `Retries and the delivery timeout`. */
+  readonly title: string
+  readonly rule: string
+  /** Kafka's class and method, or the KIP. */
+  readonly source: string
+}
+
+export type Finding = CheckTexts & CheckResult
+
+export type Check = CheckTexts & {
+  readonly components: readonly ConfigComponent[]
+  /** A risky finding stays risky if it comes from defaults alone, because they do not fit the cluster. */
+  readonly judgesDefaults?: true
+  /** Kafka accepts `config`. Resolves to undefined if the check does not apply. */
+  examine(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined>
+}
+
+/** A world with its faults, in which configurations are compared. */
+export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'> & {
+  /** The id of the measure that shows the finding, if that is not the most serious one. */
+  readonly comparedOn?: string
+  /** The settings to simulate, if not the given ones. Those that the lab lacks are left out. */
+  settings?(config: Configuration): Settings
+  /** False for a setting of the lab that cannot affect this run. */
+  uses?(key: string): boolean
+  /** For settings that the lab expresses otherwise, such as by another fault or a behavior switch. */
+  adapt?(config: Configuration): Partial<Pick<Variant, 'world' | 'knobs' | 'name' | 'kafka'>>
+}
+
+/** The readings of a run. A check uses only those that apply to its scenario. */
+export type AllReadings = { readonly [id: string]: Reading }
+
+/** `statement` is a sentence about the run. */
+export type SmokeResult = { readonly works: boolean; readonly statement: string }
+
+/** A run that every usable configuration passes. */
+export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario, measured: AllReadings): SmokeResult }
+
+/** The name of the only variant in a smoke test of a fix. */
+export const CORRECTED = 'your corrected configuration'
+
+export type LabDoctor = {
+  readonly checks: readonly Check[]
+  /** Empty if the lab is not about the component. */
+  smokeTests(config: Configuration): readonly SmokeTest[]
+  /** The fault that hurts this component most. Undefined if the lab is not about the component. */
+  baseline(config: Configuration): Setup | undefined
+}
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly doctor: LabDoctor | undefined
+  }
+}

@@ -1,0 +1,77 @@
+// What a file tells about the cluster.
+
+import type { GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
+import { compareVersions } from '../../base/kafka/versions.ts'
+import type { Configuration } from './check.ts'
+import { isSetByFile } from './frameworkDefaults.ts'
+
+/** The assumed time until a partition has a new leader, in ms. */
+export const FAILOVER = 15_000
+
+/** The broker in the same file, or else one of the same release with default settings. */
+export const brokerFor = ({ kafka, others }: Configuration): GivenConfig =>
+  others.find(({ component }) => component === 'broker') ?? { component: 'broker', kafka, given: {} }
+
+/** A file without process.roles may be a fragment of any server's configuration. */
+export const mayHaveRole = ({ given }: GivenConfig, role: 'broker' | 'controller'): boolean =>
+  (given['process.roles'] || role).includes(role)
+
+export const KRAFT_KEY = /^(controller\.quorum|broker\.(heartbeat|session))\./
+
+/** Whether the release or a setting shows KRaft. */
+export const showsKRaft = ({ kafka, given }: GivenConfig): boolean =>
+  compareVersions(kafka, '4.0') >= 0 ||
+  Boolean(given['process.roles']) ||
+  Object.keys(given).some((key) => KRAFT_KEY.test(key))
+
+/** A file that shows neither mode counts as KRaft from 3.3, when that became ready for production. */
+export function usesZooKeeper(config: GivenConfig): boolean {
+  if (config.given['process.roles']) return false
+  return 'zookeeper.connect' in config.given || (compareVersions(config.kafka, '3.3') < 0 && !showsKRaft(config))
+}
+
+/** Whether the quorum has 1 voter. Without a list of voters, a single broker is taken to be its own controller. */
+export function hasOneVoter(config: Configuration): boolean {
+  const voters = config.given['controller.quorum.voters']?.match(/@/g)?.length
+  return voters === undefined ? config.brokers?.value === 1 && mayHaveRole(config, 'broker') : voters === 1
+}
+
+export const MIN_ISR = 'min.insync.replicas'
+export const OFFSETS_FACTOR = 'offsets.topic.replication.factor'
+export const TRANSACTION_FACTOR = 'transaction.state.log.replication.factor'
+const DEFAULT_FACTOR = 'default.replication.factor'
+
+export const factorKeys = ['replication.factor', DEFAULT_FACTOR, OFFSETS_FACTOR, TRANSACTION_FACTOR]
+
+/** A topic inherits the settings of the broker. */
+export const topicSettings = (config: Configuration): Settings => ({
+  ...(config.component === 'topic' && brokerFor(config).given),
+  ...config.given,
+})
+
+export const minIsrOf = (config: Configuration): number => Number(topicSettings(config)[MIN_ISR] ?? 1)
+
+export const factorKey = ({ component }: Configuration): string =>
+  component === 'topic' ? 'replication.factor' : DEFAULT_FACTOR
+
+/** The replication factor, if the file has one. -1 stands for the broker's default. */
+export function givenFactor(config: Configuration): number | undefined {
+  const settings = topicSettings(config)
+  return [settings[factorKey(config)], settings[DEFAULT_FACTOR]].map(Number).find((factor) => factor > 0)
+}
+
+/** The number of brokers, unless it is unknown or a guess. */
+export const certainBrokers = ({ brokers }: Configuration): number | undefined =>
+  brokers?.basis === 'guess' ? undefined : brokers?.value
+
+/** The number of brokers that a fix may count on. If it is not certain, the file's replication factors limit it. */
+export function shownBrokers(config: Configuration): number {
+  const factors = [config, ...config.others]
+    .filter(({ component }) => component === 'broker' || component === 'topic')
+    .flatMap((each) => factorKeys.map((key) => (isSetByFile(each, key) && Number(each.given[key])) || 1))
+  return certainBrokers(config) ?? Math.min(Math.max(1, ...factors), config.brokers?.value ?? Number.POSITIVE_INFINITY)
+}
+
+/** Sentences to append to a finding that rests on the number of brokers. Empty unless that is a guess. */
+export const describeGuess = ({ brokers }: Configuration): string =>
+  brokers?.basis === 'guess' ? ` The number of brokers is a guess. ${brokers.evidence}` : ''

@@ -1,0 +1,159 @@
+// Joins the fixes of a report into one diff. It applies them to the file, and checks the changed file again.
+
+import { formatCount } from '../../base/core/text/grammar.ts'
+import type { Verdict } from '../../base/kafka/verdicts/types.ts'
+import { unreadNotes } from './certainty.ts'
+import type { SettingChange } from './check.ts'
+import { isAtLeast } from './check.ts'
+import { bySeverity } from './findings.ts'
+import { countFindings } from './headline.ts'
+import type { Edit } from './input/diff.ts'
+import { describeChanges, editsOf } from './input/diff.ts'
+import type { Rewritten } from './input/rewrite.ts'
+import type { ConfigInput, Section } from './input/types.ts'
+import { rejectionTexts } from './rejectionTexts.ts'
+import type { Report, ReportedFinding } from './report.ts'
+
+export type Recheck = {
+  /** Applies edits to the text of the file. */
+  rewrite(edits: readonly Edit[]): Promise<Rewritten>
+  check(input: ConfigInput): Promise<Report>
+}
+
+type Offer = {
+  readonly section: Section
+  readonly finding: ReportedFinding
+  readonly changes: readonly SettingChange[]
+}
+
+/** Why fixes cannot be applied together. `title` is that of the finding that gets worse. */
+type Objection = { readonly kind: 'syntax' } | { readonly kind: 'worse'; readonly title: string }
+
+type Attempt = { readonly diff: string; readonly after: Report } | Objection
+
+const problemsOf = (report: Report): (ReportedFinding & { readonly component: string })[] =>
+  report.sections.flatMap(({ section: { component }, findings }) =>
+    findings.filter(({ severity }) => severity !== 'fine').map((finding) => ({ ...finding, component })),
+  )
+
+/** A new or more severe finding. A notable one is a fair price for a fix, unless the number of findings grows. */
+function worseFinding(before: Report, after: Report): ReportedFinding | undefined {
+  const [old, now] = [problemsOf(before), problemsOf(after)]
+  return now.find(
+    ({ id, component, severity }) =>
+      (severity !== 'notable' || now.length > old.length) &&
+      !old.some((each) => each.id === id && each.component === component && isAtLeast(each.severity, severity)),
+  )
+}
+
+/** Whether the changed file has a section with the settings of `section`, its changes, and nothing else that is new. */
+function isWritten({ sections }: ConfigInput, section: Section, offers: readonly Offer[]): boolean {
+  const changes = offers.flatMap((offer) => (offer.section === section ? offer.changes : []))
+  // A shared line also changes the other sections that use it.
+  const isTouched = (key: string): boolean => offers.some((offer) => offer.changes.some((change) => change.key === key))
+  return sections.some(({ component, entries }) => {
+    const values = new Map(entries.map(({ key, value }) => [key, value]))
+    return (
+      component === section.component &&
+      changes.every(({ key, value }) => values.get(key) === value) &&
+      section.entries.every(({ key, value }) => isTouched(key) || values.get(key) === value)
+    )
+  })
+}
+
+/** The other checks assume that a rejection is fixed, so their value for the same setting replaces that of its fix. */
+const withoutReplaced = (offers: readonly Offer[]): Offer[] =>
+  offers.map((offer, index) => {
+    const later = offers.slice(index + 1).flatMap(({ section, changes }) => (section === offer.section ? changes : []))
+    return { ...offer, changes: offer.changes.filter(({ key }) => later.every((change) => change.key !== key)) }
+  })
+
+async function attempt(report: Report, all: readonly Offer[], { rewrite, check }: Recheck): Promise<Attempt> {
+  const offers = withoutReplaced(all)
+  const { diff, input } = await rewrite(offers.flatMap(({ section, changes }) => editsOf(section, changes)))
+  // A section disappears if its only setting is removed.
+  const isEmptied = (section: Section): boolean =>
+    section.entries.every(
+      ({ key, hidden }) =>
+        hidden || offers.some(({ changes }) => changes.some((each) => each.key === key && each.value === undefined)),
+    )
+  const isReadable = report.sections.every(({ section }) => isWritten(input, section, offers) || isEmptied(section))
+  if (diff === '' || !isReadable || unreadNotes(input).length > unreadNotes(report).length) return { kind: 'syntax' }
+  const after = await check(input)
+  const worse = worseFinding(report, after)
+  return worse ? { kind: 'worse', title: worse.title } : { diff, after }
+}
+
+/** A rejection that rests on a guess is only risky, so the severity does not always tell. */
+const isRejection = ({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean =>
+  severity === 'broken' || rejections.some((each) => rejectionTexts(each).id === id && each.involved[0] === keys[0])
+
+/** The most severe first. Of 2 fixes that give a setting different values, only the first counts, unless it repairs a rejection. */
+function offersIn(report: Report): Offer[] {
+  const all = report.sections.flatMap(({ section, findings, verdict }) =>
+    findings.flatMap((finding) => {
+      const { fix, severity } = finding
+      if (!fix || fix.action || fix.changes.length === 0) return []
+      return { section, finding, severity, changes: fix.changes, isRepair: isRejection(finding, verdict) }
+    }),
+  )
+  const conflicts = (a: (typeof all)[number], b: Offer): boolean =>
+    a.section === b.section &&
+    !a.isRepair &&
+    a.changes.some(({ key, value }) => b.changes.some((each) => each.key === key && each.value !== value))
+  const kept: typeof all = []
+  for (const offer of bySeverity(all)) if (!kept.some((each) => conflicts(each, offer))) kept.push(offer)
+  return kept
+}
+
+function withObjection(finding: ReportedFinding, objection: Objection | undefined): ReportedFinding {
+  if (!objection) return finding
+  const { fix, diff, withFix, ...rest } = finding
+  if (objection.kind === 'syntax') return { ...finding, diff: describeChanges(fix?.changes ?? []) }
+  return {
+    ...rest,
+    noFix: `No fix is offered, because the one that helps makes another check worse: ${objection.title}.`,
+  }
+}
+
+function describeResult(after: Report, leftOut: number): string {
+  const remaining = countFindings(problemsOf(after))
+  const clean = after.librdkafka ? 'It has no findings, but it was not simulated' : 'The checks find no problem'
+  return [
+    `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : clean}.`,
+    ...(leftOut > 0
+      ? [`The diff leaves out ${formatCount(leftOut, 'fix', 'fixes')} that must be made separately.`]
+      : []),
+  ].join(' ')
+}
+
+/**
+ * Adds the diff of all fixes to a complete report. A fix that makes another finding worse is withdrawn, and one that
+ * cannot be written is described instead.
+ */
+export async function withCombinedFix(report: Report, recheck: Recheck): Promise<Report> {
+  const offers = offersIn(report)
+  if (offers.length === 0) return report
+  const objections = new Map<ReportedFinding, Objection>()
+  let accepted = offers
+  let result = await attempt(report, offers, recheck)
+  if ('kind' in result) {
+    accepted = []
+    for (const offer of offers) {
+      const next = await attempt(report, [...accepted, offer], recheck)
+      if ('kind' in next) objections.set(offer.finding, next)
+      else [accepted, result] = [[...accepted, offer], next]
+    }
+  }
+  const sections = report.sections.map((section) => ({
+    ...section,
+    findings: section.findings.map((finding) => withObjection(finding, objections.get(finding))),
+  }))
+  if ('kind' in result) return { ...report, sections }
+  const offered = sections.flatMap(({ findings }) => findings).filter(({ fix }) => fix).length
+  return {
+    ...report,
+    sections,
+    fix: { diff: result.diff, says: describeResult(result.after, offered - accepted.length) },
+  }
+}

@@ -1,0 +1,37 @@
+// A report as JSON (docs/doctor.md). Sentences are plain text, and runs are links.
+
+import { toPlainText } from '../../../base/core/text/richText.ts'
+import { version } from '../../export/version.ts'
+import type { CheckResult } from '../check.ts'
+import { nameOf } from '../names.ts'
+import type { CheckedFile, FormatOptions } from './format.ts'
+import { runLink } from './format.ts'
+
+function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
+  const { kafka, librdkafka, to, context, sections, fix, notes, failures } = report
+  const plain = ({ sentence, withFix, scenario, ...rest }: Pick<CheckResult, 'sentence' | 'withFix' | 'scenario'>) => ({
+    ...rest,
+    sentence: toPlainText(sentence),
+    withFix: withFix && toPlainText(withFix),
+    link: scenario && runLink(scenario, pageUrl),
+  })
+  const plainSections = sections.map(({ section, headline, severity, findings, upgrade, ...rest }) => ({
+    title: section.title,
+    component: section.component,
+    format: section.format,
+    context: section.context,
+    count: section.copies.length + 1,
+    headline,
+    severity,
+    ...rest,
+    findings: findings.map((finding) => ({ name: nameOf(finding.id), ...plain(finding) })),
+    upgrade: upgrade.map(plain),
+  }))
+  return { version, file: path, kafka, librdkafka, to, context, sections: plainSections, fix, notes, failures }
+}
+
+/** Several files give a list. */
+export function toJson(files: readonly CheckedFile[], { pageUrl }: FormatOptions): string {
+  const reports = files.map((file) => plainReport(file, pageUrl))
+  return `${JSON.stringify(reports.length === 1 ? reports[0] : reports, undefined, 2)}\n`
+}

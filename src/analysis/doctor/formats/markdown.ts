@@ -1,0 +1,40 @@
+// A report as Markdown, for a pull request or an issue.
+
+import {
+  escapeMarkdown,
+  markdownCodeBlock,
+  markdownLine,
+  markdownLink,
+  markdownTable,
+} from '../../../base/core/text/markdown.ts'
+import type { CheckedFile, FormatOptions } from './format.ts'
+import { runLink } from './format.ts'
+import { type Block, type Item, outlineOf } from './outline.ts'
+
+function writeItem({ text, depth = 0, scenario }: Item, pageUrl: string): string {
+  const link = scenario ? ` ${markdownLink('Show the run', runLink(scenario, pageUrl))}` : ''
+  return `${'  '.repeat(depth)}- ${markdownLine(text)}${link}`
+}
+
+function writeBlock(block: Block, pageUrl: string): string {
+  switch (block.kind) {
+    case 'title':
+      return `## ${escapeMarkdown(block.text)}`
+    case 'heading':
+      return `### ${escapeMarkdown(block.text)}`
+    case 'paragraph':
+      return markdownLine(block.text)
+    case 'diff':
+      return markdownCodeBlock(block.text, 'diff')
+    case 'list':
+      return block.items.map((item) => writeItem(item, pageUrl)).join('\n')
+    case 'table':
+      return markdownTable(block.rows)
+  }
+}
+
+export const blocksToMarkdown = (blocks: readonly Block[], pageUrl: string): string =>
+  blocks.map((block) => `${writeBlock(block, pageUrl)}\n`).join('\n')
+
+export const toMarkdown = (files: readonly CheckedFile[], options: FormatOptions): string =>
+  blocksToMarkdown(outlineOf(files, options), options.pageUrl)

@@ -1,0 +1,214 @@
+// A report as a list of blocks. Text and Markdown differ only in how they write each kind of block.
+
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { code, joinWithAnd, type RichTextParts, strong } from '../../../base/core/text/richText.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { formatLimit } from '../bars/parts.ts'
+import type { Fix, Severity } from '../check.ts'
+import { CORRECTED, isAtLeast } from '../check.ts'
+import { contextLinesOf } from '../contextLines.ts'
+import { nameOf } from '../names.ts'
+import type { Bar, Report, ReportedFinding, SectionReport, SettingLine } from '../report.ts'
+import { hasSeveralFixes } from '../report.ts'
+import type { CheckedFile, FormatOptions } from './format.ts'
+
+export type Item = { readonly text: RichTextParts; readonly depth?: number; readonly scenario?: Scenario | undefined }
+
+export type Block =
+  | { readonly kind: 'title' | 'heading' | 'diff'; readonly text: string }
+  | { readonly kind: 'paragraph'; readonly text: RichTextParts }
+  | { readonly kind: 'list'; readonly items: readonly Item[] }
+  | { readonly kind: 'table'; readonly rows: readonly (readonly RichTextParts[])[] }
+
+const MAX_SHORT_NOTES = 5
+
+const verification: { readonly [by in Fix['verifiedBy']]: string } = {
+  run: 'Fix, verified by a run:',
+  verdict: 'Fix, verified against the validation rules:',
+}
+
+const paragraph = (...text: RichTextParts): Block => ({ kind: 'paragraph', text })
+const plainItem = (text: string): Item => ({ text: [text] })
+const labelOf = (severity: Severity, line?: number): string => `${capitalize(severity)}${line ? `, line ${line}` : ''}:`
+
+function titledList(title: string, items: readonly Item[]): Block[] {
+  const heading: Block = { kind: 'heading', text: title }
+  return items.length === 0 ? [] : [heading, { kind: 'list', items }]
+}
+
+function findingBlocks(finding: ReportedFinding, isVerbose: boolean): Block[] {
+  const { id, severity, line, title, sentence, fix, diff, withFix, scenario, noRun, noFix, rule, source } = finding
+  const blocks: Block[] = [
+    { kind: 'heading', text: `${labelOf(severity, line)} ${title} [${nameOf(id)}]` },
+    paragraph(...sentence),
+  ]
+  if (fix && diff) blocks.push(paragraph(verification[fix.verifiedBy]), { kind: 'diff', text: diff })
+  if (withFix) blocks.push(paragraph(...withFix))
+  if (noFix) blocks.push(paragraph(noFix))
+  const items = isVerbose ? [`Rule: ${rule}`, `Source: ${source}`].map(plainItem) : []
+  const isFixAlone = fix && scenario?.variants[0].name === CORRECTED
+  if (scenario) items.push({ text: [`${isFixAlone ? 'Run with the fix' : 'Run'}: ${scenario.title}.`], scenario })
+  else if (noRun && isVerbose) items.push(plainItem(noRun))
+  return items.length > 0 ? [...blocks, { kind: 'list', items }] : blocks
+}
+
+function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: number): Item[] {
+  const text = [
+    `${label}: ${ms === undefined ? 'no limit' : formatLimit(ms)}`,
+    ...(key ? [' (', code(key), origin === 'file' ? ')' : `, ${origin})`] : []),
+    ...(conflict ? ['. ', strong('Conflict:'), ` ${conflict}`] : []),
+  ]
+  return [{ text, depth }, ...inside.flatMap((bar) => barItems(bar, depth + 1))]
+}
+
+function settingsTable(settings: readonly SettingLine[]): Block[] {
+  if (settings.length === 0) return []
+  const rows = settings.map(({ line = '', key, given = '', used = '', from = '', status, says }) => [
+    String(line),
+    ...[key, given, used].map(code),
+    from,
+    `${capitalize(status)}${says ? `. ${says}` : ''}`,
+  ])
+  const header = ['Line', 'Setting', 'Given', 'Used', 'From', 'Status']
+  return [
+    { kind: 'heading', text: 'What Kafka uses' },
+    { kind: 'table', rows: [header, ...rows].map((row) => row.map((cell) => [cell])) },
+  ]
+}
+
+/** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
+function shortFix({ fix, withFix }: ReportedFinding): RichTextParts {
+  const changes = (fix?.changes ?? []).map(({ key, value }) =>
+    value === undefined ? ['remove ', code(key)] : [code(`${key}=${value}`)],
+  )
+  return changes.length > 0 ? [' Fix: ', ...joinWithAnd(changes), '.', ...(withFix ? [' ', ...withFix] : [])] : []
+}
+
+/** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
+function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose: boolean): Block[] {
+  const { section, headline, verdict, findings, upgrade } = report
+  const changes = upgrade
+    .filter(({ severity }) => isVerbose || severity !== 'fine')
+    .map(({ severity, line, sentence, scenario }) => ({
+      text: severity === 'fine' ? sentence : [strong(labelOf(severity, line)), ' ', ...sentence],
+      scenario,
+    }))
+  const noChange =
+    upgrade.length > 0
+      ? `${capitalize(formatCount(upgrade.length, 'change needs', 'changes need'))} no action.`
+      : 'Nothing that is checked changes for this configuration.'
+  const inFull = findings.filter(({ severity }) => isAtLeast(severity, isVerbose ? 'notable' : 'risky'))
+  const inShort = findings
+    .filter((finding) => finding.severity === 'notable' && !inFull.includes(finding))
+    .map((finding) => ({
+      text: [
+        strong(labelOf(finding.severity, finding.line)),
+        ' ',
+        ...finding.sentence,
+        ...shortFix(finding),
+        ` [${nameOf(finding.id)}]`,
+      ],
+    }))
+  const assumesFix =
+    verdict.rejections.length > 0 &&
+    findings.some(({ severity, scenario }) => scenario && severity !== 'broken' && (isVerbose || severity !== 'fine'))
+  const isOneOfSeveral = sections.some((other) => other !== report && other.section.component === section.component)
+  const ownLine = section.entries.find(({ line }) =>
+    sections.every((other) => other === report || other.section.entries.every((entry) => entry.line !== line)),
+  )?.line
+  const where = isOneOfSeveral && ownLine ? `, line ${ownLine}` : ''
+  const copies = section.copies.length > 0 ? ` (${section.copies.length + 1} with the same settings)` : ''
+  return [
+    { kind: 'title', text: `${sections.length > 1 ? `${section.title}${where}: ` : ''}${headline}${copies}` },
+    ...(assumesFix ? [paragraph('The runs and the other checks assume that the rejected settings are fixed.')] : []),
+    ...inFull.flatMap((finding) => findingBlocks(finding, isVerbose)),
+    ...(inFull.length > 0
+      ? titledList('Also', inShort)
+      : inShort.length > 0
+        ? [{ kind: 'list', items: inShort } as const]
+        : []),
+    ...(to ? titledList(`Upgrade to Kafka ${to}`, changes.length > 0 ? changes : [plainItem(noChange)]) : []),
+  ]
+}
+
+function detailBlocks({ verdict, findings, bars, settings }: SectionReport): Block[] {
+  const errors = verdict.rejections.map(({ exception, involved: [key], says }, index) => {
+    const subject = key && !says.includes(key) ? ` for ${key}` : ''
+    return `${index === 0 ? 'First error' : 'Also'}: ${exception.join(', caused by ')}${subject}. ${says}`
+  })
+  const timeouts = bars.flatMap((group) => [
+    { text: [strong(`${group.title}:`), ` ${group.worstCase}`] },
+    ...group.bars.flatMap((bar) => barItems(bar, 1)),
+  ])
+  const fine = findings.flatMap(({ severity, title, sentence }) =>
+    severity === 'fine' ? { text: [strong(`${title}:`), ' ', ...sentence] } : [],
+  )
+  return [
+    ...titledList(
+      'What Kafka reports',
+      [...errors, ...verdict.warns.map(({ says }) => `Warning: ${says}`)].map(plainItem),
+    ),
+    ...settingsTable(settings),
+    ...titledList('Timeouts at a glance', timeouts),
+    ...titledList('Checked and fine', fine),
+  ]
+}
+
+/** It would only repeat the diff of a single finding that is shown in full. */
+function fixBlocks(report: Report, isVerbose: boolean): Block[] {
+  const { fix, sections } = report
+  if (!fix) return []
+  const first = sections.flatMap(({ findings }) => findings).find((finding) => finding.fix)
+  const repeats = sections.length === 1 && !hasSeveralFixes(report) && (isVerbose || first?.severity !== 'notable')
+  return repeats
+    ? [paragraph(fix.says)]
+    : [{ kind: 'heading', text: 'All fixes' }, { kind: 'diff', text: fix.diff }, paragraph(fix.says)]
+}
+
+/** What all sections share is listed once. */
+function contextItems(report: Report): Item[] {
+  const texts = report.sections.flatMap(({ section }) =>
+    contextLinesOf(report, section).map(({ label, value, evidence }) => ({
+      label,
+      text: `${label}: ${value}. ${evidence}`,
+    })),
+  )
+  const labels = texts.map(({ label }) => label)
+  return [
+    ...new Set(texts.sort((a, b) => labels.indexOf(a.label) - labels.indexOf(b.label)).map(({ text }) => text)),
+  ].map(plainItem)
+}
+
+function fileBlocks(report: Report, isVerbose: boolean): Block[] {
+  const notes = report.notes.map(({ line, says }) => plainItem(`Line ${line}: ${says}`))
+  const shown = isVerbose
+    ? notes
+    : report.notes.flatMap(({ unread }, n) => (unread || n < MAX_SHORT_NOTES ? notes[n] : []))
+  const more = notes.length - shown.length
+  return [
+    ...report.sections.flatMap((section) => [
+      ...resultBlocks(section, report, isVerbose),
+      ...(isVerbose ? detailBlocks(section) : []),
+    ]),
+    ...fixBlocks(report, isVerbose),
+    ...titledList(
+      'Notes on the file',
+      more > 0 ? [...shown, plainItem(`${formatCount(more, 'more note')} with --verbose.`)] : shown,
+    ),
+    ...titledList('Not checked', report.failures.map(plainItem)),
+    ...titledList('Read as', contextItems(report)),
+  ]
+}
+
+/** With several files, each title starts with the name of its file. */
+export const outlineOf = (files: readonly CheckedFile[], { isVerbose }: FormatOptions): readonly Block[] =>
+  files.flatMap(({ path, report }) => {
+    const blocks = fileBlocks(report, isVerbose)
+    if (files.length === 1) return blocks
+    const unchecked: Block[] = [
+      { kind: 'title', text: 'Not checked' },
+      { kind: 'list', items: report.failures.map(plainItem) },
+    ]
+    const titled = report.sections.length > 0 ? blocks : unchecked
+    return titled.map((block) => (block.kind === 'title' ? { ...block, text: `${path}: ${block.text}` } : block))
+  })

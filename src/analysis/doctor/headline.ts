@@ -1,0 +1,62 @@
+// The first sentence of a section's report.
+
+import { formatList, withArticle } from '../../base/core/text/grammar.ts'
+import type { ConfigComponent, GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import type { Severity } from './check.ts'
+import type { Report, SectionReport } from './report.ts'
+
+/** For use in a sentence. */
+export const componentNames: { readonly [component in ConfigComponent]: string } = {
+  producer: 'producer',
+  consumer: 'consumer',
+  admin: 'admin client',
+  broker: 'broker',
+  topic: 'topic',
+  'old-producer': 'Scala producer',
+  'old-consumer': 'Scala consumer',
+}
+
+/** `a producer`, `an admin client`. */
+export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
+
+/** `1 risky and 2 notable findings`. Undefined if all are fine. */
+export function countFindings(findings: readonly { readonly severity: Severity }[]): string | undefined {
+  const counts = ['broken', 'risky', 'notable']
+    .map((word) => ({ word, count: findings.filter(({ severity }) => severity === word).length }))
+    .filter(({ count }) => count > 0)
+  if (counts.length === 0) return undefined
+  const list = formatList(counts.map(({ word, count }) => `${count} ${word}`))
+  return `${list} ${counts.at(-1)?.count === 1 ? 'finding' : 'findings'}`
+}
+
+const isBroken = ({ severity }: { readonly severity: Severity }): boolean => severity === 'broken'
+
+type Judged = Pick<SectionReport, 'verdict' | 'findings' | 'upgrade'>
+
+/**
+ * Without a period. It counts the findings only if the report is complete. `allFindings` includes those that the user
+ * leaves out, because they still show whether a rejection is certain.
+ */
+export function headlineOf(
+  config: GivenConfig,
+  judged: Judged,
+  allFindings: Judged['findings'],
+  frame: Omit<Report, 'sections'>,
+): string {
+  const reader = frame.librdkafka ? `librdkafka ${frame.librdkafka}` : `Kafka ${config.kafka}`
+  const name = config.given['process.roles']?.trim() === 'controller' ? 'controller' : componentNames[config.component]
+  const { verdict, findings, upgrade } = judged
+  const counts = countFindings(findings)
+  if (frame.notes.some(({ unread }) => unread))
+    return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
+  if (verdict.verdict === 'rejected')
+    return `${reader} ${allFindings.some(isBroken) ? 'rejects' : 'may reject'} this ${name} configuration`
+  const accepts = `${reader} accepts this ${name} configuration`
+  if (verdict.later) return `${accepts}, but fails later`
+  if (findings.some(isBroken)) return `${accepts}, but it does not work`
+  if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`
+  if (!frame.complete) return accepts
+  if (counts) return `${accepts}, with ${counts}`
+  // Without runs, most checks do not apply.
+  return frame.librdkafka ? accepts : `${accepts}, and the checks find no problem`
+}

@@ -1,0 +1,41 @@
+// The finding about settings that an image or a framework does not pass on to Kafka.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { code } from '../../base/core/text/richText.ts'
+import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
+import type { CheckTexts } from './check.ts'
+import { isChecked } from './input/keys.ts'
+import type { Ignored, Section } from './input/types.ts'
+import type { ReportedFinding } from './report.ts'
+
+const texts: CheckTexts = {
+  id: 'not-passed-on',
+  title: 'Settings that do not reach Kafka',
+  rule: 'An image or a framework passes on only the names that it knows, and sets some settings itself.',
+  source: 'The start script of the image, or the source of the framework',
+}
+
+const MAX_NAMED = 3
+
+/** One finding for each reason. It is risky if a setting that the checks use has another value than the file says. */
+export function ignoredFindings({ ignored, entries }: Section, config: GivenConfig): ReportedFinding[] {
+  return [...groupBy(ignored, ({ says }) => says)].map(([says, group]): ReportedFinding => {
+    const names = group.slice(0, MAX_NAMED).flatMap(({ written }, n) => [n > 0 ? ', ' : '', code(written)])
+    const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : ''
+    const isUnset = ({ key }: Ignored): boolean => entries.every((entry) => entry.key !== key)
+    const differing = group.filter(
+      (each) => isChecked(each.key) && isUnset(each) && each.value !== valueIn(config, each.key),
+    )
+    const changes = differing.flatMap(({ key, value, rename, hidden }) => (rename && !hidden ? { key, value } : []))
+    return {
+      ...texts,
+      severity: differing.length > 0 ? 'risky' : 'notable',
+      keys: group.map(({ key }) => key),
+      line: group[0].line,
+      sentence: [...names, `${more} ${group.length > 1 ? 'have' : 'has'} no effect. ${says}`],
+      noRun: 'The runs use the values that reach Kafka.',
+      ...(changes.length > 0 && changes.length === differing.length && { fix: { changes, verifiedBy: 'verdict' } }),
+    }
+  })
+}

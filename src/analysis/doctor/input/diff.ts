@@ -1,0 +1,140 @@
+// Turns the changes of a fix into edits in the spelling of the file.
+
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { SettingChange } from '../check.ts'
+import type { Entry, Section } from './types.ts'
+
+type Spelling = Pick<Entry, 'written' | 'template'>
+
+/** `entry` is the setting that changes, or the one that a new setting is written next to. `value` is as it is written. */
+export type Edit =
+  | { readonly kind: 'remove'; readonly entry: Entry }
+  | ({ readonly kind: 'set' | 'add'; readonly entry: Entry; readonly value: string } & Spelling)
+
+const asVariable = (key: string): string => key.toUpperCase().replaceAll('.', '_')
+const asProperty = (name: string): string => name.split(/[._-]/).map(capitalize).join('')
+
+/** As in the .NET client: `SessionTimeoutMs`. */
+const isProperty = ({ written }: Spelling): boolean => /^[A-Z][a-z][A-Za-z]*$/.test(written)
+
+/** The settings whose property has the name of an alias. */
+const DOTNET_ALIASES: { readonly [key: string]: string } = {
+  'request.required.acks': 'acks',
+  'queue.buffering.max.ms': 'linger.ms',
+  'max.in.flight.requests.per.connection': 'max.in.flight',
+  'delivery.timeout.ms': 'message.timeout.ms',
+  retries: 'message.send.max.retries',
+}
+
+/** How the file would spell `key` next to `model`. Undefined if the name of the model has no such pattern. */
+function spellLike(model: Entry, key: string): string | undefined {
+  if (model.written.includes(model.key)) return model.written.replace(model.key, key)
+  const variable = asVariable(model.key)
+  return model.written.endsWith(variable) ? model.written.slice(0, -variable.length) + asVariable(key) : undefined
+}
+
+/** The longest prefix is that of the most specific layer. Of equal ones, the last with a visible value is the model. */
+function modelsIn(entries: readonly Entry[]): Entry[] {
+  const prefixOf = ({ written, key }: Entry): number => written.length - key.length
+  return entries.toReversed().sort((a, b) => prefixOf(b) - prefixOf(a) || Number(a.hidden ?? 0) - Number(b.hidden ?? 0))
+}
+
+/** Undefined if the section has no line to write it next to. */
+function spellNew(
+  { format, component, context }: Section,
+  entries: readonly Entry[],
+  key: string,
+): (Spelling & { readonly entry: Entry }) | undefined {
+  const models = modelsIn(entries)
+  const [first] = models
+  if (!first) return undefined
+  const isStreams = context.framework.value === 'streams'
+  const springKey = `spring.kafka.${isStreams ? `streams.properties.${component}` : `${component}.properties`}.${key}`
+  // Spring Boot also takes a complete name at the top level of a YAML document.
+  if (format === 'spring-yaml') return { entry: first, written: springKey, template: '%k: %v' }
+  if (format === 'spring-properties') return { entry: first, written: springKey }
+  if (first.written.startsWith('SPRING_')) return { ...first, entry: first, written: asVariable(springKey) }
+  if (context.framework.value === 'bitnami-image' && first.written.startsWith('KAFKA_'))
+    return { ...first, entry: first, written: `KAFKA_CFG_${asVariable(key)}` }
+  if (isProperty(first))
+    return {
+      entry: first,
+      written: asProperty(DOTNET_ALIASES[key] ?? key),
+      template: first.template?.replace('"%v"', '%v') ?? '%k = %v,',
+    }
+  if (format === 'code') {
+    // Kafka takes a string for a setting of any type.
+    const quote = first.written.startsWith("'") ? "'" : '"'
+    const template = (first.template ?? '%k: %v').replace(/["']?%v["']?/, `${quote}%v${quote}`)
+    return { entry: first, written: `${quote}${isStreams ? `${component}.` : ''}${key}${quote}`, template }
+  }
+  const entry = models.find((model) => spellLike(model, key)) ?? first
+  const spelling = { ...entry, entry, written: spellLike(entry, key) ?? key }
+  return format === 'json' ? { ...spelling, template: `${entry.template?.replace(/,$/, '') ?? '"%k": %v'},` } : spelling
+}
+
+const ACKS_OF_DOTNET: { readonly [acks: string]: string } = { '-1': 'all', 0: 'none', 1: 'leader' }
+
+function spellValue({ format }: Section, spelling: Spelling, value: string): string {
+  const isPlain = /^(-?\d+|true|false)$/.test(value)
+  if (isProperty(spelling)) {
+    const word = spelling.written === 'Acks' ? (ACKS_OF_DOTNET[value] ?? value) : isPlain ? undefined : value
+    if (!word) return value
+    if (format === 'code') return `${spelling.written}.${asProperty(word)}`
+    return /%v["']/.test(spelling.template ?? '') ? asProperty(word) : `"${asProperty(word)}"`
+  }
+  const needsQuotes = ['code', 'json', 'hocon'].includes(format) && !/%v["']/.test(spelling.template ?? '')
+  if (!needsQuotes) return value
+  // Python writes `True`, and every library takes the word as a string.
+  return /^-?\d+$/.test(value) || (isPlain && format !== 'code') ? value : `"${value}"`
+}
+
+/** A placeholder stays, and its default changes. */
+const inPlaceholder = ({ writtenValue = '' }: Entry, value: string): string =>
+  /^\$\{[\w.-]+:[-=]?/.exec(writtenValue)?.[0].concat(value, '}') ?? value
+
+function editOf(section: Section, entries: readonly Entry[], { key, value }: SettingChange): Edit | undefined {
+  const entry = entries.find((each) => each.key === key)
+  if (value === undefined) return entry && { kind: 'remove', entry }
+  const ignored =
+    entries === section.entries ? section.ignored.find((each) => each.key === key && each.rename) : undefined
+  const known = entry ?? ignored
+  const spelling = known
+    ? { ...known, entry: known, written: entry?.written ?? ignored?.rename ?? key }
+    : spellNew(section, entries, key)
+  if (!spelling) return undefined
+  const { written, template } = spelling
+  const text = spellValue(section, spelling, known ? inPlaceholder(known, value) : value)
+  return { kind: known ? 'set' : 'add', entry: spelling.entry, written, ...(template && { template }), value: text }
+}
+
+/** The edits of the section and of its copies. A change that has no place in the file has no edit. */
+export const editsOf = (section: Section, changes: readonly SettingChange[]): Edit[] =>
+  [section.entries, ...section.copies].flatMap((entries) =>
+    changes.flatMap((change) => editOf(section, entries, change) ?? []),
+  )
+
+export const lineOf = ({ written, template = '%k=%v' }: Spelling, value: string): string =>
+  template.replace(/%[kv]/g, (mark) => (mark === '%k' ? written : value))
+
+/** A hidden value is `…`. */
+export const shownValueOf = (entry: Entry): string => (entry.hidden ? '…' : (entry.writtenValue ?? entry.value))
+
+/** The changes as comments, for a fix that cannot be written in the syntax of the file. */
+export const describeChanges = (changes: readonly SettingChange[]): string =>
+  changes.map(({ key, value }) => (value === undefined ? `# Remove ${key}.` : `# Set ${key} to ${value}.`)).join('\n')
+
+/** The lines to remove (`-`) and to add (`+`). */
+export function diffOf(section: Section, changes: readonly SettingChange[]): string {
+  const signed = (sign: string, line: string): string => line.replace(/^/gm, sign)
+  return changes
+    .flatMap((change) => {
+      const edit = editOf(section, section.entries, change)
+      if (!edit) return change.value === undefined ? [] : describeChanges([change])
+      return [
+        ...(edit.kind === 'add' ? [] : [signed('-', lineOf(edit.entry, shownValueOf(edit.entry)))]),
+        ...(edit.kind === 'remove' ? [] : [signed('+', lineOf(edit, edit.value))]),
+      ]
+    })
+    .join('\n')
+}

@@ -1,0 +1,110 @@
+// Kafka Connect's workers and connectors (Worker), and MirrorMaker 2 (MirrorMakerConfig).
+
+import { formatList } from '../../../../base/core/text/grammar.ts'
+import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
+import type { Group } from '../components.ts'
+import { isChecked } from '../keys.ts'
+import type { AddNote, Pair } from '../pair.ts'
+import { clientGroups, type Framework, type Placed, place, shownBy } from './layers.ts'
+
+const WORKER_ONLY = /^((offset|config|status)\.storage\.(topic|file\.filename|replication\.factor)|plugin\.path)$/
+const SIGN = /^(connector\.class|(key|value)\.converter)$/
+const CLIENT = '(?<client>producer|consumer|admin)'
+const layer = (prefix: string): RegExp => new RegExp(`^${prefix}\\.(?<key>.+)`)
+
+const LAYERS = [layer(CLIENT), layer(`(?:source|target)\\.${CLIENT}`), layer(`${CLIENT}\\.override`)]
+const MIRROR_LAYERS = [
+  layer(CLIENT),
+  layer(`(?<unit>[\\w-]+)\\.${CLIENT}`),
+  layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?:source\\.)?(?<client>consumer)'),
+  layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?<client>producer)\\.override'),
+]
+/** The timeouts of WorkerConfig and DistributedConfig. */
+const OWN_TIMEOUT =
+  /^((session|rebalance|request|worker\.sync|offset\.flush|task\.shutdown\.graceful)\.timeout|(heartbeat|offset\.flush)\.interval|(retry|reconnect|worker\.unsync)\.backoff(\.max)?|scheduled\.rebalance\.max\.delay|connections\.max\.idle|metadata\.max\.age)\.ms$/
+
+const OWN_FACTOR =
+  /^((offset|config|status)\.storage\.|(checkpoints|heartbeats|offset-syncs)\.topic\.)?replication\.factor$/
+
+export const isConnectKey = (key: string): boolean => SIGN.test(key) || WORKER_ONLY.test(key)
+
+function noteOwnSettings(pairs: readonly Pair[], note: AddNote): void {
+  const own = pairs.filter(
+    ({ key, value }) => (OWN_TIMEOUT.test(key) || OWN_FACTOR.test(key)) && /^\d{1,19}$/.test(value?.trim() ?? ''),
+  )
+  const settings = new Set(own.map(({ key, value }) => `${key}=${value?.trim()}`))
+  if (own.length > 0) note(own[0].line, `The worker’s own settings are not checked: ${formatList([...settings])}.`)
+}
+
+/** A worker reads `producer.`, and a connector `producer.override.`. Marks a setting that has the other prefix. */
+function withPrefixOf(reader: 'worker' | 'connector', written: Pair, pair: Placed): Placed {
+  const hasOverride = written.key.includes('.override.')
+  if (hasOverride === (reader === 'connector') || !isChecked(pair.key)) return pair
+  const rename = hasOverride
+    ? pair.written.replace(/override[._]/i, '')
+    : pair.written.replace(/(producer|consumer|admin)\./, '$&override.')
+  const says = `Connect takes a ${reader}’s settings for this client only from ${pair.component}.${hasOverride ? '' : 'override.'}*.`
+  return { ...pair, ignored: { says, ...(rename !== pair.written && { rename }) } }
+}
+
+function clientsOf(connector: string): ConfigComponent[] {
+  if (/Mirror/.test(connector)) return ['producer', 'consumer']
+  if (/Sink/.test(connector)) return ['consumer']
+  return /Source|debezium/.test(connector) ? ['producer'] : ['producer', 'consumer']
+}
+
+const withOrigin = (groups: readonly Group[], origin: Pair, exactlyOnce: boolean): Group[] =>
+  groups.map((group) => ({ ...group, origin, exactlyOnce, exists: 'alone' }))
+
+const isExactlyOnce = ({ key, value }: Pair): boolean =>
+  key.endsWith('exactly.once.source.support')
+    ? value?.trim() === 'enabled'
+    : key === 'exactly.once.support' && value?.trim() === 'required'
+
+export const connect: Framework = (pairs, reading) => {
+  const sign = pairs.find(
+    ({ key, written }) => isConnectKey(key) || /^CONNECT_(BOOTSTRAP|PRODUCER|CONSUMER|ADMIN)_/.test(written),
+  )
+  if (!sign && reading.options.framework !== 'connect') return undefined
+  const origin = sign ?? pairs[0]
+  const connector = pairs.findLast(({ key }) => key === 'connector.class')
+  const isMirror = /Mirror\w+Connector/.test(connector?.value ?? '')
+  const isWorker = pairs.some(({ key }) => WORKER_ONLY.test(key))
+  // MirrorMaker's connectors read both prefixes. A pasted text may hold a worker and a connector.
+  const reader = isMirror || isWorker === (connector !== undefined) ? undefined : isWorker ? 'worker' : 'connector'
+  if (isWorker || !connector) noteOwnSettings(pairs, reading.note)
+  const placed = pairs
+    .filter(({ key }) => isMirror || !/^(source|target)\./.test(key))
+    .flatMap((written) => place(written, LAYERS).map((pair) => (reader ? withPrefixOf(reader, written, pair) : pair)))
+  const framework = isMirror
+    ? shownBy('mirror-maker', origin, 'a connector of MirrorMaker')
+    : shownBy('connect', origin, `a ${connector ? 'connector' : 'worker'} of Kafka Connect`)
+  const groups = clientGroups(placed, reading, { framework, always: clientsOf(connector?.value ?? '') })
+  return { groups: withOrigin(groups, origin, pairs.some(isExactlyOnce)), rest: [] }
+}
+
+/** A flow `A->B` consumes from A and produces to B. */
+const contains = (cluster: string, flow: string, client: ConfigComponent): boolean =>
+  flow.split('->')[client === 'consumer' ? 0 : 1] === cluster
+
+/** The file of connect-mirror-maker.sh. */
+export const mirrorMaker: Framework = (pairs, reading) => {
+  const hasAliases = pairs.some(({ key }) => /^[\w-]+\.bootstrap\.servers$/.test(key))
+  const sign = pairs.find(
+    ({ key }) => /^[\w-]+->[\w-]+\./.test(key) || (hasAliases && (key === 'clusters' || WORKER_ONLY.test(key))),
+  )
+  const isWorker = pairs.some(({ key }) => key === 'bootstrap.servers' || key === 'connector.class')
+  if ((!sign || isWorker) && reading.options.framework !== 'mirror-maker') return undefined
+  const origin = sign ?? pairs[0]
+  const ignored = { says: 'MirrorMaker reads the settings of a client only after the alias of a cluster.' }
+  const placed = pairs
+    .flatMap((pair) => place(pair, MIRROR_LAYERS))
+    .map((pair) => (pair.unit || !sign ? pair : { ...pair, ignored }))
+  noteOwnSettings(
+    pairs.map((pair) => ({ ...pair, key: OWN_FACTOR.test(pair.key) ? pair.key : pair.key.replace(/^[\w-]+\./, '') })),
+    reading.note,
+  )
+  const framework = shownBy('mirror-maker', origin, 'a setting of MirrorMaker')
+  const groups = clientGroups(placed, reading, { framework, always: ['producer', 'consumer'], contains })
+  return { groups: withOrigin(groups, origin, pairs.some(isExactlyOnce)), rest: [] }
+}

@@ -1,0 +1,92 @@
+// Splits the pairs of a file into the configurations that are checked.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { componentNames } from '../headline.ts'
+import type { Group } from './components.ts'
+import { chosen } from './context.ts'
+import { connect, mirrorMaker } from './frameworks/connect.ts'
+import type { Framework } from './frameworks/layers.ts'
+import { quarkus } from './frameworks/quarkus.ts'
+import { springBoot } from './frameworks/springBoot.ts'
+import { streams } from './frameworks/streams.ts'
+import { intendedKey, isChecked } from './keys.ts'
+import type { Pair } from './pair.ts'
+import { plainGroups } from './plainGroups.ts'
+import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
+
+/** Those with a prefix of their own come first. */
+const FRAMEWORKS: readonly Framework[] = [springBoot, quarkus, mirrorMaker, connect, streams]
+
+const APPLICATION_KEY = /^(spring|quarkus|micronaut|mp\.messaging)\./
+/** Of the maps and containers of a file, with or without settings. */
+const MAX_SCOPES = 1000
+
+/** The pairs of each scope, after those that it inherits. */
+function* scopesOf(pairs: readonly Pair[], { note }: FileReading): Generator<Pair[]> {
+  const scopes: ReadonlyMap<string | undefined, Pair[]> = groupBy(pairs, ({ scope }) => scope)
+  const all = [...scopes.values()]
+  const read = all.slice(0, MAX_SCOPES)
+  // Common settings need no section if a role of a Helm chart or a named binder has all of them.
+  // An application also runs without a profile.
+  const isCovered = (common: readonly Pair[]): boolean => {
+    const roles = read.filter(
+      ([{ inherits, hint, scope }]) =>
+        inherits === common[0].scope && (hint === 'broker' || scope.includes(' binder ')),
+    )
+    const keys = new Set(roles.length > 0 ? common.map(({ key }) => key) : [])
+    return roles.some((role) => !role.some(({ key }) => keys.has(key)))
+  }
+  for (const own of read) if (!isCovered(own)) yield [...(scopes.get(own[0].inherits) ?? []), ...own]
+  if (all.length > MAX_SCOPES) note(all[MAX_SCOPES][0].line, TOO_MANY, 'unread')
+}
+
+function groupsOfScope(scope: readonly Pair[], reading: FileReading): Group[] {
+  const isPlain = reading.options.framework === 'none' || typeof scope[0].deployment?.runs === 'object'
+  const groups: Group[] = []
+  let rest = scope
+  for (const framework of isPlain ? [] : FRAMEWORKS) {
+    const read = rest.length > 0 ? framework(rest, reading) : undefined
+    groups.push(...(read?.groups ?? []))
+    rest = read?.rest ?? rest
+  }
+  const isApplication = reading.isApplication || scope.some(({ key }) => APPLICATION_KEY.test(key))
+  return [...groups, ...plainGroups(rest, { ...reading, isApplication })]
+}
+
+/** An address alone does not tell which client uses it. */
+const hasChecked = ({ pairs, exists }: Group): boolean =>
+  exists === 'certainly' ||
+  pairs.some(({ key, component }) =>
+    key === 'bootstrap.servers' ? component !== undefined && !exists : isChecked(intendedKey(key) ?? key),
+  )
+
+/** The groups with something to check, up to the limit. Without any, those that show a component at all. */
+function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): Group[] {
+  const checked: Group[] = []
+  const others: Group[] = []
+  for (const scope of scopes) {
+    for (const group of groupsOfScope(scope, reading)) (hasChecked(group) ? checked : others).push(group)
+    const next = checked.at(MAX_GROUPS)
+    if (!next) continue
+    reading.note(next.origin.line, TOO_MANY, 'unread')
+    break
+  }
+  const shown = others.filter(({ pairs, exists }) => exists || pairs.some(({ key }) => key.includes('.')))
+  return (checked.length > 0 ? checked : shown).slice(0, MAX_GROUPS)
+}
+
+/** The groups of the chosen component. If there are none, the settings whose component the file does not name are read as that. */
+export function groupsIn(pairs: readonly Pair[], reading: FileReading): Group[] {
+  const groups = limitedGroups(scopesOf(pairs, reading), reading)
+  const wanted = reading.options.component
+  if (!wanted || groups.length === 0) return groups
+  const matching = groups.filter(({ component }) => component === wanted)
+  const unnamed = groups.filter((group) => !group.exists && group.pairs.every(({ component }) => !component))
+  if (matching.length + unnamed.length === 0)
+    reading.note(1, `The file has no ${componentNames[wanted]} settings. Choose another component.`)
+  return (matching.length > 0 ? matching : unnamed).map((group) => ({
+    ...group,
+    component: wanted,
+    identified: chosen(wanted),
+  }))
+}

@@ -1,0 +1,54 @@
+// What the readers of all formats produce. Pairs still hold secrets, so they never leave this folder.
+
+import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
+import type { Fact, FrameworkId, ReadOptions } from './context.ts'
+import type { Default, Format, Ignored } from './types.ts'
+
+/** What a container, a resource or a chart tells about the settings in it. */
+export type Deployment = {
+  /** The component that it starts or creates. An `application` has variables of its own. */
+  readonly runs?: Fact<ConfigComponent> | 'application' | undefined
+  readonly framework?: Fact<FrameworkId> | undefined
+  readonly brokers?: Fact<number> | undefined
+  readonly kafka?: Fact<string> | undefined
+  readonly defaults?: readonly Default[] | undefined
+  /** An image, a chart or another file may add settings. */
+  readonly isPartial?: boolean
+  /** Further keys for which the service has defaults of its own, which are not known here. */
+  readonly ownDefaults?: readonly string[]
+}
+
+export type Pair = {
+  readonly key: string
+  readonly written: string
+  /** Undefined if it is known only when the application runs. */
+  readonly value: string | undefined
+  readonly writtenValue?: string | undefined
+  readonly line: number
+  readonly format: Format
+  readonly template?: string
+  /** The same for pairs that belong together, such as those of one map. */
+  readonly scope: string
+  /** The scope whose settings this one overrides. */
+  readonly inherits?: string | undefined
+  /** The component, if the file names it. `clients` stands for every client that knows the key. */
+  readonly component?: ConfigComponent | 'clients' | undefined
+  /** The component to prefer if the keys fit several. */
+  readonly hint?: ConfigComponent | undefined
+  /** A higher priority wins over a later line. Default: 0. */
+  readonly priority?: number
+  /** The value is listed whether or not someone has set it. */
+  readonly mayBeDefault?: true
+  readonly deployment?: Deployment | undefined
+  /** Why the setting never reaches Kafka. */
+  readonly ignored?: Pick<Ignored, 'says' | 'rename'> | undefined
+}
+
+/** Reports a line. `says` never quotes the file. The kinds are those of `InputNote`. */
+export type AddNote = (line: number, says: string, kind?: 'unread' | 'elsewhere') => void
+
+/** What the steps of reading share. The lines of `text` end with `\n`. */
+export type Source = { readonly text: string; readonly options: ReadOptions; readonly note: AddNote }
+
+/** The line, from 1, of an offset in the text of a `Source`. */
+export const lineNumberAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length

@@ -1,0 +1,146 @@
+// Groups the settings that no framework for clients reads: those of a server, a topic or the user's own code.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
+import { type Group, groupNamed, groupUnnamed, guessComponent } from './components.ts'
+import { type Fact, type FrameworkId, guessed } from './context.ts'
+import { imageIn } from './deployment/image.ts'
+import { LAYER, shownBy } from './frameworks/layers.ts'
+import { streams } from './frameworks/streams.ts'
+import { throughStrimzi } from './frameworks/strimzi.ts'
+import { throughImage } from './frameworks/variables.ts'
+import { componentIn, hasKey, isChecked, isKafkaKey, MAX_KEY_LENGTH } from './keys.ts'
+import type { Pair } from './pair.ts'
+import { lineNumberAt } from './pair.ts'
+import { type FileReading, isCommonName, MAX_GROUPS, TOO_MANY } from './settings.ts'
+
+const CLIENT_PREFIX = /^((?:[\w>-]+\.)*?)(producer|consumer|admin)(?:\.override|[.-]?properties|\.configuration)?\./i
+/** As in Micronaut. */
+const NAMED_CLIENT = /^kafka\.(producer|consumer)s\.[\w-]{1,99}\./
+const KAFKA_PREFIX = /^((?:[\w-]+\.)*?kafka\.)(?:streams\.)?(?:properties\.)?/
+const CLIENTS: readonly unknown[] = ['producer', 'consumer', 'admin', 'clients']
+const SPRING_CONSUMER = /^import org\.springframework\.kafka\.(config|listener)\./m
+const OWN_CODE: Fact<FrameworkId> = guessed('none', 'The application’s own code decides how these values reach Kafka.')
+
+/** Removes a prefix such as `kafka.` or `kafka.producer.`. Pairs with the same `stem` belong together. */
+function withoutPrefix(pair: Pair): { readonly stem: string; readonly pair: Pair } {
+  const [own, owner] = NAMED_CLIENT.exec(pair.key) ?? []
+  if (own) return { stem: own, pair: { ...pair, key: pair.key.slice(own.length), component: componentIn(owner) } }
+  const match = pair.key.length <= MAX_KEY_LENGTH && (CLIENT_PREFIX.exec(pair.key) ?? KAFKA_PREFIX.exec(pair.key))
+  if (!match || isChecked(pair.key)) return { stem: '', pair }
+  const [prefix, stem, client = ''] = match
+  const key = pair.key.slice(prefix.length)
+  // The broker has names of this form too: `group.consumer.max.size`.
+  if (isKafkaKey(pair.key) && (prefix.startsWith('group.') || !isChecked(key))) return { stem: '', pair }
+  return { stem, pair: { ...pair, key, component: componentIn(client) ?? pair.component } }
+}
+
+function settingsAmong(pairs: readonly Pair[], { isSetting, note }: FileReading, others: 'noted' | 'skipped'): Pair[] {
+  return pairs.filter(({ key, line, written }) => {
+    // Confluent's servers have many settings of their own.
+    if (key.startsWith('confluent.')) return false
+    if (isSetting(key)) return true
+    const isInvisible = /[\u00a0\u200b-\u200f\u202f\ufeff]/.test(key)
+    if (isInvisible) note(line, 'This name contains an invisible character. Type it again.')
+    else if (others === 'noted' && written !== '') note(line, 'This is not a known Kafka setting.')
+    return false
+  })
+}
+
+/** What reaches a broker through its image or its operator. */
+function passedOn(group: Group, reading: FileReading): Group {
+  if (group.component !== 'broker') return group
+  const named = group.origin.format === 'environment' && !group.origin.deployment ? imageIn(reading.text) : undefined
+  const framework = group.framework ?? named
+  const id = reading.options.framework ?? framework?.value ?? 'none'
+  return {
+    ...group,
+    framework,
+    pairs: id === 'strimzi' ? group.pairs.map(throughStrimzi) : throughImage(group.pairs, id),
+  }
+}
+
+/** Settings without a client's name next to settings with one are common to the clients. */
+function groupFamily(pairs: readonly Pair[], reading: FileReading): Group[] {
+  const unnamed = pairs.filter(({ component }) => !component)
+  const clients = pairs.filter(({ component }) => CLIENTS.includes(component))
+  const others = pairs.filter(({ component }) => component && !CLIENTS.includes(component))
+  const areCommon = clients.length > 0 && CLIENTS.includes(guessComponent(unnamed).value)
+  const layered = [
+    ...(areCommon ? unnamed.map((pair): Pair => ({ ...pair, component: 'clients' })) : []),
+    ...clients.map((pair) => ({ ...pair, priority: (pair.priority ?? 0) + LAYER })),
+  ]
+  return [
+    ...(others.length > 0 ? groupNamed(others, undefined) : []),
+    ...(clients.length > 0 ? groupNamed(layered, reading.options.component) : []),
+    ...(unnamed.length > 0 && !areCommon ? groupUnnamed(unnamed, reading) : []),
+  ]
+}
+
+function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): Group {
+  const origin = pairs.find(({ deployment }) => deployment?.runs === runs) ?? pairs[0]
+  const framework = origin.deployment?.framework
+  const isUnknown = framework?.basis === 'guess'
+  const group = passedOn({ component: runs.value, identified: runs, origin, pairs, framework }, reading)
+  return {
+    ...group,
+    pairs: settingsAmong(group.pairs, reading, isUnknown ? 'skipped' : 'noted'),
+    exists: isUnknown ? 'alone' : 'certainly',
+  }
+}
+
+/** The clients of Kafka Streams, if the settings under a prefix are its own. */
+function streamsBelow(family: readonly Pair[], reading: FileReading): readonly Group[] | undefined {
+  if (reading.options.framework === 'none') return undefined
+  return streams(
+    family.map((pair) => (pair.component ? { ...pair, key: `${pair.component}.${pair.key}` } : pair)),
+    reading,
+  )?.groups
+}
+
+/** An application has variables and properties of its own, which may only look like Kafka's. */
+function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
+  const showsKafka = ({ key, written, scope }: Pair): boolean =>
+    /kafka/i.test(written + scope) || (isChecked(key) && !isCommonName(key))
+  if (!family.some(showsKafka)) return []
+  const isForClient = ({ key, component }: Pair): boolean =>
+    isChecked(key) &&
+    (component === 'topic' || hasKey('producer', key) || hasKey('consumer', key) || hasKey('admin', key))
+  return (streamsBelow(family, reading) ?? groupFamily(family.filter(isForClient), reading))
+    .filter(({ component }) => component !== 'broker')
+    .map((group) => ({ ...group, framework: { ...OWN_CODE, value: group.framework?.value ?? 'none' } }))
+}
+
+/** Code that builds Spring's listener containers gets their defaults. */
+function withImports(group: Group, { text }: FileReading): Group {
+  const found = group.component === 'consumer' && group.origin.format === 'code' && SPRING_CONSUMER.exec(text)
+  const line = found ? lineNumberAt(text, found.index) : 0
+  return found ? { ...group, framework: shownBy('spring-boot', { line }, 'an import of Spring’s listeners') } : group
+}
+
+/** The groups of one scope. */
+export function plainGroups(pairs: readonly Pair[], reading: FileReading): Group[] {
+  const runs = pairs.find(({ deployment }) => deployment?.runs)?.deployment?.runs
+  if (typeof runs === 'object') return [declaredGroup(pairs, runs, reading)]
+  const families = [...groupBy(pairs.map(withoutPrefix), ({ stem }) => stem)].filter(
+    ([stem, members]) => stem === '' || members.some(({ pair }) => reading.isSetting(pair.key)),
+  )
+  if (families.length > MAX_GROUPS) reading.note(families[MAX_GROUPS][1][0].pair.line, TOO_MANY, 'unread')
+  const isShared = families.length > 1 || /^application\b/.test(reading.options.name ?? '')
+  return families.slice(0, MAX_GROUPS).flatMap(([stem, members]) => {
+    const family = members.map(({ pair }) => pair)
+    const { format } = family[0]
+    if (runs === 'application' || (reading.isApplication && format !== 'log')) return ownGroups(family, reading)
+    // Only in a file for Kafka alone is every name meant to be a setting.
+    const isForKafka =
+      stem === '' &&
+      !/^(environment|code|hocon)$/.test(format) &&
+      (!isShared || family.some(({ key, component }) => !component && isChecked(key)))
+    return (
+      (stem !== '' && streamsBelow(family, reading)) ||
+      groupFamily(settingsAmong(family, reading, isForKafka ? 'noted' : 'skipped'), reading).map((group) =>
+        withImports(passedOn(group, reading), reading),
+      )
+    )
+  })
+}

@@ -1,0 +1,80 @@
+// Reads a configuration file in any supported format. No other part of the check sees the text.
+
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { assumed, chosen, type ReadOptions } from './context.ts'
+import { javaSections } from './java.ts'
+import { libraryOf } from './library.ts'
+import { librdkafkaSections } from './librdkafka/sections.ts'
+import { noteOtherSources } from './otherSources.ts'
+import type { AddNote } from './pair.ts'
+import { unnamedRelease } from './release.ts'
+import { readPairs } from './syntax/detect.ts'
+import { MALFORMED } from './syntax/properties.ts'
+import type { ConfigInput, FileContext, InputNote } from './types.ts'
+
+const MAX_LENGTH = 20_000_000
+const MAX_LINES = 2_000_000
+const MAX_NOTES = 200
+
+const NOTHING_FOUND =
+  'No Kafka settings were found. Use lines such as request.timeout.ms=30000, environment variables, YAML, JSON, code or a log.'
+
+/** Beyond the limit, it keeps only the first note about an unread part. */
+function collectNotes(): { note: AddNote; list(): InputNote[] } {
+  const notes = new Map<string, InputNote>()
+  let hasUnread = false
+  let omitted = 0
+  let firstOmitted = Number.POSITIVE_INFINITY
+  return {
+    note(line, says, kind) {
+      if (notes.size < MAX_NOTES || (kind === 'unread' && !hasUnread))
+        notes.set(`${line} ${says}`, { line, says, ...(kind && { [kind]: true }) })
+      else {
+        omitted++
+        firstOmitted = Math.min(firstOmitted, line)
+      }
+      hasUnread ||= kind === 'unread'
+    },
+    list: () => [
+      ...[...notes.values()].sort((a, b) => a.line - b.line),
+      ...(omitted > 0 ? [{ line: firstOmitted, says: `Not listed: ${formatCount(omitted, 'more note')}.` }] : []),
+    ],
+  }
+}
+
+const defaultContext: FileContext = {
+  syntax: assumed('properties', 'The file was not read.'),
+  library: assumed('java', 'The file was not read.'),
+  kafka: unnamedRelease,
+}
+
+const unreadable = (says: string): ConfigInput => ({
+  sections: [],
+  context: defaultContext,
+  notes: [{ line: 1, says, unread: true }],
+})
+
+/** Never throws. The result holds no secrets or host names. */
+export function readInput(written: string, options: ReadOptions = {}): ConfigInput {
+  if (written.length > MAX_LENGTH)
+    return unreadable('The file is larger than 20 MB. Use only the part with the Kafka settings.')
+  const text = written.replace(/\r\n?/g, '\n')
+  if (text.split('\n', MAX_LINES + 1).length > MAX_LINES)
+    return unreadable('The file has more than 2 million lines. Use only the part with the Kafka settings.')
+  const { note, list } = collectNotes()
+  const source = { text, options, note }
+  const { pairs, syntax } = readPairs(source)
+  const library = libraryOf(source, pairs, syntax.value)
+  if (!library) return { sections: [], context: { ...defaultContext, syntax }, notes: list() }
+  const { sections, kafka } =
+    library.value === 'java'
+      ? javaSections(source, pairs)
+      : { sections: librdkafkaSections(source, pairs), kafka: defaultContext.kafka }
+  const context = { syntax, library, kafka: options.kafka ? chosen(options.kafka) : kafka }
+  if (sections.length > 0) noteOtherSources(source, syntax.value)
+  const notes = list()
+  if (sections.length === 0 && /[\0\ufffd]/.test(text)) return unreadable('This is a binary file. Use a text file.')
+  if (notes.some(({ says }) => says === MALFORMED)) return { sections: [], context, notes }
+  const isExplained = sections.length > 0 || notes.some(({ unread }) => unread)
+  return { sections, context, notes: isExplained ? notes : [{ line: 1, says: NOTHING_FOUND }, ...notes] }
+}

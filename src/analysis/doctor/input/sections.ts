@@ -1,0 +1,173 @@
+// Turns groups of settings into sections.
+
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
+import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
+import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
+import { componentNames } from '../headline.ts'
+import { hasComponent } from '../upgrade/releases.ts'
+import type { Group } from './components.ts'
+import { chosen, type Fact, noFramework } from './context.ts'
+import { SAMPLE_KEYS } from './deployment/image.ts'
+import { frameworkDefaults } from './frameworks/defaults.ts'
+import { isChecked } from './keys.ts'
+import type { AddNote, Pair, Source } from './pair.ts'
+import { entryOf } from './redact.ts'
+import type { Default, Entry, Ignored, Section } from './types.ts'
+
+/** Settings that tell one server or client from another. Their values change no finding. */
+const IDENTITY =
+  /^((broker|client)\.rack|client\.id|(advertised\.)?(listeners|host\.name|port)|(metadata\.)?log\.dirs?|(key|value)\.(de)?serializer)$/
+const MAX_NAMED = 5
+
+function withoutOverridden(pairs: readonly Pair[], note: AddNote): Pair[] {
+  const winners = new Map<string, Pair>()
+  for (const pair of pairs) {
+    const earlier = winners.get(pair.key)
+    if (!earlier || (earlier.priority ?? 0) <= (pair.priority ?? 0)) winners.set(pair.key, pair)
+    if (
+      earlier?.scope === pair.scope &&
+      earlier.priority === pair.priority &&
+      earlier.format === pair.format &&
+      !/\[\d+\]$/.test(pair.written)
+    )
+      note(earlier.line, `${pair.key} is set again in line ${pair.line}. The last value counts.`)
+  }
+  return [...winners.values()].sort((a, b) => a.line - b.line)
+}
+
+/** A log also lists the defaults. Kafka validates some values only if they are set, so these must not count as set. */
+function withoutDefaults({ component, pairs }: Group, kafka: string): Pair[] {
+  const isDefault = ({ key, value, mayBeDefault }: Pair): boolean =>
+    mayBeDefault === true &&
+    definitionOf(component, kafka, key)?.default === (key === 'acks' && value === '-1' ? 'all' : value)
+  // A backoff that is set alone is also the maximum, so the logged maximum is needed.
+  const hasBackoff = pairs.some((pair) => pair.key === 'reconnect.backoff.ms' && !isDefault(pair))
+  return pairs.filter((pair) => !isDefault(pair) || (hasBackoff && pair.key === 'reconnect.backoff.max.ms'))
+}
+
+/** A conflict with the default of a placeholder is no mistake of the file, if another value can resolve it. */
+function withoutUndecided(entries: Entry[], open: readonly Pair[], config: GivenConfig, note: AddNote): Entry[] {
+  if (open.length === 0 || !hasComponent(config)) return entries
+  const times = open.filter(({ key }) => key.endsWith('.ms'))
+  const conflictsWith = (among: readonly Pair[], value?: string): string[] => {
+    const tried = value === undefined ? {} : Object.fromEntries(among.map(({ key }) => [key, value]))
+    return rejectionsOf({ ...config, given: { ...config.given, ...tried } }).flatMap(({ involved }) =>
+      among.some(({ key }) => involved.includes(key)) ? involved : [],
+    )
+  }
+  const [withDefault, withSmall, withLarge] = [
+    conflictsWith(open),
+    conflictsWith(times, '1'),
+    conflictsWith(times, '1000000000'),
+  ]
+  return entries.filter(({ key, line }) => {
+    if (!withDefault.includes(key) || (withSmall.includes(key) && withLarge.includes(key))) return true
+    note(line, `Whether ${key} is valid depends on a value that is not in this file. The check uses the default.`)
+    return false
+  })
+}
+
+/** The same for configurations that differ only in their identity, unless only one of them is a voter. */
+function signatureOf({ component, entries, defaults, ignored, unresolved, context }: Section): string {
+  const voters = `,${entries.find(({ key }) => key === 'controller.quorum.voters')?.value}`
+  const isId = ({ key, value }: Entry | Default) => /^(node|broker)\.id$/.test(key) && /^\d+$/.test(value)
+  const linesOf = (settings: readonly (Entry | Default)[]): string[] =>
+    settings
+      .filter(({ key }) => !IDENTITY.test(key))
+      .map((each) => `${each.key}=${isId(each) ? voters.includes(`,${each.value}@`) : each.value}`)
+      .sort()
+  const { framework, brokers } = context
+  const who = [component, context.component.basis, framework.value, framework.basis, brokers?.value]
+  return JSON.stringify([who, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])
+}
+
+function ignoredIn(pairs: readonly Pair[]): Ignored[] {
+  return pairs.flatMap(({ ignored, ...pair }) => {
+    const entry = ignored && (entryOf(pair) ?? entryOf({ ...pair, value: '' }))
+    return entry ? { ...entry, ...ignored, ...(pair.value === undefined && { hidden: true as const }) } : []
+  })
+}
+
+type FileFacts = {
+  /** The release, which may have written a log. */
+  readonly kafka: string
+  brokersOf(group: Group): Fact<number> | undefined
+}
+
+function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { section: Section; open: Pair[] } {
+  const { component, origin, identified } = group
+  const { kafka } = file
+  const framework = options.framework ? chosen(options.framework) : (group.framework ?? noFramework)
+  const isDeployed = component === 'broker' && framework.value === (group.framework?.value ?? 'none')
+  const defaults = [
+    ...frameworkDefaults(framework.value, group, kafka),
+    ...((isDeployed && origin.deployment?.defaults) || []),
+  ]
+  const winners = withoutOverridden(
+    withoutDefaults(group, kafka).filter(({ ignored }) => !ignored),
+    note,
+  )
+  const known = winners.flatMap((pair) => entryOf(pair) ?? [])
+  const open = winners.filter((pair) => isChecked(pair.key) && !entryOf(pair))
+  const given = Object.fromEntries([...defaults, ...known].map(({ key, value }) => [key, value]))
+  const entries = withoutUndecided(known, open, { component, kafka, given }, note)
+  // The image that reads a list of variables may have defaults of its own.
+  const isPartial = origin.deployment?.isPartial ?? (origin.format === 'environment' && framework.value === 'none')
+  const elsewhere =
+    isDeployed && isPartial
+      ? [...SAMPLE_KEYS, ...(origin.deployment?.ownDefaults ?? [])].filter((key) => !(key in given))
+      : []
+  const unresolved = [...open, ...known.filter((entry) => !entries.includes(entry))].map(({ key }) => key)
+  const brokers = file.brokersOf(group)
+  const section: Section = {
+    title: capitalize(componentNames[component]),
+    format: (winners.at(0) ?? origin).format,
+    component,
+    entries,
+    context: { component: { ...identified, value: component }, framework, ...(brokers && { brokers }) },
+    defaults,
+    ignored: ignoredIn(group.pairs),
+    unresolved: [...new Set([...unresolved, ...elsewhere])],
+    copies: [],
+  }
+  return { section, open }
+}
+
+function noteUnresolved(open: readonly Pair[], note: AddNote): void {
+  const keys = [...new Set(open.map(({ key }) => key))]
+  if (keys.length === 0) return
+  const more = keys.length > MAX_NAMED ? [formatCount(keys.length - MAX_NAMED, 'more setting')] : []
+  const names = formatList([...keys.slice(0, MAX_NAMED), ...more])
+  const subject = keys.length > 1 ? `The values of ${names} are` : `The value of ${names} is`
+  note(
+    open.reduce((first, { line }) => Math.min(first, line), open[0].line),
+    `${subject} computed or not in this file. The check uses the default.`,
+  )
+}
+
+/** Groups that differ only in their identity give one section. */
+export function sectionsOf(groups: readonly Group[], file: FileFacts, source: Source): Section[] {
+  const read = groups.map((group) => sectionOf(group, file, source))
+  noteUnresolved(
+    read.flatMap(({ open }) => open),
+    source.note,
+  )
+  const sections = new Map<string, Section>()
+  for (const { section } of read) {
+    const signature = signatureOf(section)
+    const same = sections.get(signature)
+    const count = [...sections.values()].filter(({ component }) => component === section.component).length
+    if (!same) sections.set(signature, { ...section, title: section.title + (count > 0 ? ` ${count + 1}` : '') })
+    else {
+      const isNew = (own: Entry): boolean => [...same.entries, ...same.ignored].every(({ line }) => line !== own.line)
+      const ignored = [...same.ignored, ...section.ignored.filter(isNew)]
+      sections.set(signature, {
+        ...same,
+        ignored,
+        copies: section.entries.some(isNew) ? [...same.copies, section.entries] : same.copies,
+      })
+    }
+  }
+  return [...sections.values()]
+}

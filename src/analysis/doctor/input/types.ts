@@ -1,0 +1,94 @@
+// A configuration file after reading. It holds no secrets or host names. Lines count from 1.
+
+import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
+import type { Fact, FrameworkId, Library, Syntax } from './context.ts'
+
+export type Format =
+  | 'properties'
+  | 'environment'
+  | 'spring-properties'
+  | 'spring-yaml'
+  | 'yaml'
+  | 'json'
+  | 'code'
+  | 'hocon'
+  | 'log'
+
+export type Entry = {
+  readonly key: string
+  readonly value: string
+  readonly line: number
+  /** The key as the file spells it. */
+  readonly written: string
+  /** The value is a stand-in. */
+  readonly hidden?: true
+  /** The value as the file spells it, if that differs: `3s` for 3000. */
+  readonly writtenValue?: string
+  /** The form of the line, with `%k` for the key and `%v` for the value. Default: `%k=%v`. */
+  readonly template?: string
+}
+
+/** A value that a framework or an image gives Kafka, unless the file sets the key. */
+export type Default = {
+  readonly key: string
+  readonly value: string
+  /** Who sets it: `Kafka Streams`. */
+  readonly source: string
+  /** The value is a stand-in. */
+  readonly hidden?: true
+}
+
+/** A setting in the file that never reaches Kafka, because the framework or the image drops or overrides it. */
+export type Ignored = Entry & {
+  /** Why, in sentences. */
+  readonly says: string
+  /** The name under which it would reach Kafka, in place of `written`. */
+  readonly rename?: string
+}
+
+export type SectionContext = {
+  readonly component: Fact<ConfigComponent>
+  readonly framework: Fact<FrameworkId>
+  /** Absent if the file does not tell. */
+  readonly brokers?: Fact<number>
+}
+
+/** The settings of one component, each key once. */
+export type Section = {
+  /** Unique in the file: `Producer`, `Consumer 2`. */
+  readonly title: string
+  readonly format: Format
+  readonly component: ConfigComponent
+  readonly entries: readonly Entry[]
+  readonly context: SectionContext
+  /** All of them, even if an entry overrides one. */
+  readonly defaults: readonly Default[]
+  readonly ignored: readonly Ignored[]
+  /** The keys that the file sets to a value that it does not contain, such as a placeholder. No finding may rest on them. */
+  readonly unresolved?: readonly string[]
+  /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */
+  readonly copies: readonly (readonly Entry[])[]
+}
+
+/** A line that was not understood, or that a later one overrides. */
+export type InputNote = {
+  readonly line: number
+  readonly says: string
+  /** A part of the file that can hold settings was not read, so the check is incomplete. */
+  readonly unread?: true
+  /** Another file can set what this one leaves out. */
+  readonly elsewhere?: true
+}
+
+export type FileContext = {
+  readonly syntax: Fact<Syntax>
+  readonly library: Fact<Library>
+  readonly kafka: Fact<string>
+}
+
+export type ConfigInput = {
+  /** Empty if the text is unreadable. A note then says why. */
+  readonly sections: readonly Section[]
+  readonly context: FileContext
+  readonly notes: readonly InputNote[]
+}

@@ -1,0 +1,54 @@
+// Runs a configuration next to the one that its author probably meant, with another name or unit.
+
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { endOf } from '../../base/scenario/scenario.ts'
+import { shortResultsOf } from '../results/measures.ts'
+import type { CheckRunner, Configuration, Finding, Setup } from './check.ts'
+import { baselinesOf, type RunContext, smokeTestsOf } from './findings.ts'
+import { FIXED, GIVEN, runSmokeTest, scenarioOf, simulates, withChanges } from './trial.ts'
+
+/** The result of each variant in a few words. */
+async function describeRuns(scenario: Scenario, run: CheckRunner): Promise<readonly string[]> {
+  const results = shortResultsOf(await run(scenario))
+  return results.map(({ outcome, figure }) => (outcome ? `${figure} (${outcome})` : figure))
+}
+
+/**
+ * For a finding without a run, adds the first run in which its fix changes the result. Withdraws a fix that breaks a
+ * working configuration. Rejects if a run fails.
+ */
+export async function withIntendedRun(finding: Finding, config: Configuration, context: RunContext): Promise<Finding> {
+  const { fix } = finding
+  if (!fix || finding.scenario) return finding
+  const { run } = context
+  const fixed = withChanges(config, fix.changes)
+  const variants = { [GIVEN]: config, [FIXED]: fixed }
+  const isAffected = (setup: Setup): boolean =>
+    fix.changes.some(({ key, value }) => value !== undefined && simulates(setup, key))
+  const tests = smokeTestsOf(fixed, context).filter(isAffected)
+  for (const test of tests) {
+    const result = await runSmokeTest(test, fixed, run)
+    if (result?.works === false && (await runSmokeTest(test, config, run))?.works) {
+      const scenario = scenarioOf(test, { [GIVEN]: config, 'the intended value': fixed })
+      return {
+        ...finding,
+        scenario,
+        fix: undefined,
+        noFix: `The value does harm once it takes effect. ${result.statement}`,
+      }
+    }
+  }
+  const baselines = [config, fixed].flatMap((each) => baselinesOf(each, context)).sort((a, b) => endOf(b) - endOf(a))
+  const scenarios = [...baselines.filter(isAffected), ...tests].flatMap((setup) => scenarioOf(setup, variants) ?? [])
+  for (const scenario of scenarios) {
+    const [before, after] = await describeRuns(scenario, run)
+    const withFix = [
+      `The value takes effect. In the run "${scenario.title}", the result changes from ${before} to ${after}.`,
+    ]
+    if (before !== after) return { ...finding, scenario, fix: { ...fix, verifiedBy: 'run' }, withFix }
+  }
+  const scenario = scenarios.at(0)
+  return scenario
+    ? { ...finding, scenario, withFix: [`The run "${scenario.title}" has the same result with both values.`] }
+    : finding
+}

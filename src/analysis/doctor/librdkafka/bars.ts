@@ -1,0 +1,31 @@
+// The timeouts of a client of librdkafka as nested bars. Times are in ms.
+
+import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import type { Config, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
+import { valueIn } from '../../../base/kafka/librdkafka/verdict.ts'
+import { group } from '../bars/parts.ts'
+import type { Bar, BarGroup } from '../report.ts'
+import { textIn } from './problems.ts'
+
+/** A value that is not known has no bar. A group whose outer timeout is not known is left out. */
+export function barsOf(config: Config, verdict: NativeVerdict): readonly BarGroup[] {
+  const bar = (label: string, key: string, ...inside: Bar[]): Bar[] => {
+    const value = valueIn(config, verdict, key)
+    if (value === undefined) return []
+    const origin = textIn(config, key) ? 'file' : value === definitionOf(key)?.default ? 'default' : 'adjusted'
+    const isUnlimited = key === 'message.timeout.ms' && value === '0'
+    return [{ label, key, ms: isUnlimited ? undefined : Number(value), origin, inside }]
+  }
+  const groupOf = (title: string, does: string, bars: readonly Bar[]) =>
+    group(title, does, bars[0]?.ms ?? Number.POSITIVE_INFINITY, bars)
+  if (config.client === 'producer') {
+    const inside = [...bar('Linger', 'queue.buffering.max.ms'), ...bar('Wait for replicas', 'request.timeout.ms')]
+    return groupOf('produce()', 'A delivery report takes', bar('Delivery', 'message.timeout.ms', ...inside))
+  }
+  const session = bar('Session', 'session.timeout.ms', ...bar('Heartbeat interval', 'heartbeat.interval.ms'))
+  const isClassic = valueIn(config, verdict, 'group.protocol') !== 'consumer'
+  return [
+    ...groupOf('Session', 'Detecting a failed consumer takes', isClassic ? session : []),
+    ...groupOf('poll()', 'The time between 2 polls can be', bar('Poll interval', 'max.poll.interval.ms')),
+  ]
+}

@@ -1,0 +1,97 @@
+// Turns the problems of a configuration into findings, with their versions and fixes.
+
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import type { Config } from '../../../base/kafka/librdkafka/types.ts'
+import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
+import type { LibrdkafkaVersion } from '../../../base/kafka/librdkafka/versions.ts'
+import { NO_FIX_FOUND, type SettingChange } from '../check.ts'
+import { diffOf } from '../input/diff.ts'
+import { isPrivateKey } from '../input/keys.ts'
+import { isAddress } from '../input/librdkafka/clients.ts'
+import type { Entry, Section } from '../input/types.ts'
+import type { ReportedFinding } from '../report.ts'
+import { fixesOf, isSameProblem } from './fixes.ts'
+import { misreadNumbers, type NativeProblem, rejectionProblem, warningProblem } from './problems.ts'
+import { lateHeartbeat, shortTimeouts, weakAcks } from './risks.ts'
+
+const NO_RUN = 'The simulator models the Java clients, so no run shows what librdkafka does.'
+
+/** A number that is misread comes first, because its fix can also resolve a conflict. */
+function problemsOf(config: Config): NativeProblem[] {
+  const verdict = verdictOf(config)
+  return [
+    ...misreadNumbers(config, verdict),
+    ...shortTimeouts(config),
+    ...verdict.rejections.map((rejection) => rejectionProblem(rejection, config)),
+    ...lateHeartbeat(config, verdict),
+    ...weakAcks(config, verdict),
+    ...verdict.warnings.map(warningProblem),
+  ]
+}
+
+export const entryFor = ({ entries }: Section, key: string): Entry | undefined =>
+  entries.find((entry) => mainNameOf(entry.key) === mainNameOf(key))
+
+/** Without an address, a map in code is only a part of the configuration. A default may then not apply. */
+function withDoubt(problem: NativeProblem, section: Section): NativeProblem {
+  const isPart = section.format !== 'properties' && !section.entries.some(isAddress)
+  const unset = problem.keys.find((key) => !entryFor(section, key) && key !== 'group.remote.assignor')
+  if (!isPart || !unset || problem.severity !== 'broken') return problem
+  return {
+    ...problem,
+    severity: 'risky',
+    sentence: [...problem.sentence, ` This assumes that nothing else sets ${unset}.`],
+  }
+}
+
+function findingOf(
+  problem: NativeProblem,
+  found: readonly SettingChange[] | undefined,
+  section: Section,
+): ReportedFinding {
+  const { texts, severity, sentence } = withDoubt(problem, section)
+  const inFile = (key: string): string => entryFor(section, key)?.key ?? key
+  const line = problem.keys.map((key) => entryFor(section, key)?.line).find(Boolean)
+  const changes = found?.map((change) => ({ ...change, key: inFile(change.key) }))
+  const noFix = isPrivateKey(problem.keys[0])
+    ? 'The check does not change security settings, IDs or addresses.'
+    : problem.candidates.length > 0 && NO_FIX_FOUND
+  return {
+    ...texts,
+    severity,
+    keys: [...new Set([...problem.keys.map(inFile), ...problem.keys])],
+    sentence,
+    noRun: NO_RUN,
+    ...(line !== undefined && { line }),
+    ...(changes ? { fix: { changes, verifiedBy: 'verdict' }, diff: diffOf(section, changes) } : noFix && { noFix }),
+  }
+}
+
+/**
+ * The findings for `config.version`. With `older` versions, the oldest first, a finding names its versions unless it holds
+ * for all. A rejection by older versions alone is a finding too.
+ */
+export function findingsOf(section: Section, config: Config, older: readonly LibrdkafkaVersion[]): ReportedFinding[] {
+  const versions = [...older, config.version]
+  const byVersion = versions.map((version) => problemsOf({ ...config, version }))
+  const versionsOf = (problem: NativeProblem) =>
+    versions.filter((_, i) => byVersion[i].some((each) => isSameProblem(each, problem)))
+  const withVersions = (problem: NativeProblem): NativeProblem => {
+    const holds = versionsOf(problem)
+    const others = versions.filter((version) => !holds.includes(version))
+    const says = ` This holds for librdkafka ${formatList(holds)}, but not for ${formatList(others, 'or')}.`
+    return others.length > 0 ? { ...problem, sentence: [...problem.sentence, says] } : problem
+  }
+  const problems = byVersion[older.length]
+  const fixes = fixesOf(config, problems, problemsOf)
+  const former = byVersion
+    .flat()
+    .filter((problem, i, all) => problem.rejection && all.findIndex((each) => isSameProblem(each, problem)) === i)
+    .filter((problem) => !versionsOf(problem).includes(config.version))
+    .map((problem): NativeProblem => {
+      const isRecent = versionsOf(problem).some((version) => version !== versions[0])
+      return { ...problem, severity: isRecent ? 'risky' : 'notable', candidates: [] }
+    })
+  return [...problems, ...former].map((problem, i) => findingOf(withVersions(problem), fixes[i], section))
+}

@@ -1,0 +1,95 @@
+// The report on a client of librdkafka. It needs no run.
+
+import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import type { Config, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
+import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
+import {
+  type LibrdkafkaVersion,
+  librdkafkaVersions,
+  newestLibrdkafka,
+  recordedLibrdkafka,
+} from '../../../base/kafka/librdkafka/versions.ts'
+import { bySeverity } from '../findings.ts'
+import { componentNames } from '../headline.ts'
+import type { Entry, Section } from '../input/types.ts'
+import type { Options, SectionReport, SettingLine } from '../report.ts'
+import { barsOf } from './bars.ts'
+import { entryFor, findingsOf } from './findings.ts'
+
+/** The recorded version whose rules apply. */
+export const librdkafkaVersionOf = ({ librdkafka = '' }: Options): LibrdkafkaVersion =>
+  recordedLibrdkafka(librdkafka) ?? newestLibrdkafka
+
+function lineOf(entry: Entry, section: Section, config: Config, verdict: NativeVerdict): SettingLine {
+  const { key, line, value, hidden } = entry
+  const name = mainNameOf(key)
+  const row = { key, line, ...(!hidden && { given: value }) }
+  const rejection = verdict.rejections.find(({ keys }) => keys.find((each) => entryFor(section, each)) === name)
+  if (rejection) return { ...row, status: 'rejected', says: rejection.says }
+  const warnings = verdict.warnings.filter(({ keys }) => keys[0] === name)
+  const says = warnings.length > 0 && { says: warnings.map((warning) => warning.says).join(' ') }
+  if (warnings.some(({ kind }) => kind === 'other-client')) return { ...row, status: 'ignored', ...says }
+  const why = section.unresolved?.includes(key)
+    ? 'Its value is not in this file.'
+    : 'Its value is left out of this report.'
+  if (hidden) return { ...row, status: 'not checked', says: why, ...says }
+  // The library has several words for one value, such as `earliest` and `smallest`.
+  const isWord = definitionOf(key, config.version)?.type === 'enum' || /^all$/i.test(value)
+  const used = (isWord ? value.toLowerCase() : verdict.effective.get(name)) ?? value
+  const isMisread = /^-?\d/.test(used) && Number(used) !== Number(value)
+  return { ...row, status: isMisread ? 'adjusted' : 'accepted', used, ...says }
+}
+
+/** The settings that the library changes although the file does not set them. */
+const adjustedIn = (section: Section, { effective }: NativeVerdict): (readonly [string, string])[] =>
+  [...effective].flatMap(([key, used]) => (used === undefined || entryFor(section, key) ? [] : [[key, used] as const]))
+
+/** In the form that the verdicts of the Java clients have. The library has no exceptions. */
+function reportedVerdict(section: Section, verdict: NativeVerdict): SectionReport['verdict'] {
+  const { rejections, warnings } = verdict
+  const adjusted = adjustedIn(section, verdict)
+  return {
+    verdict: rejections.length > 0 ? 'rejected' : adjusted.length > 0 ? 'accepted-adjusted' : 'accepted',
+    rejections: rejections.map(({ reason, keys, says }) => ({
+      shape: reason,
+      stage: reason === 'conflict' ? 'constructor' : 'config',
+      exception: ['Configuration error'],
+      keys,
+      involved: keys.map((key) => entryFor(section, key)?.key ?? key),
+      says,
+    })),
+    effective: Object.fromEntries(adjusted),
+    constant: {},
+    unknown: rejections.flatMap(({ reason, keys }) => (reason === 'unknown' ? keys : [])),
+    warns: warnings.map(({ kind, says }) => ({ id: kind, says })),
+    notes: [],
+  }
+}
+
+/** Never throws. Without `options.librdkafka`, the newest version decides, and findings name the versions that differ. */
+export function librdkafkaReport(section: Section, options: Options): SectionReport {
+  const version = librdkafkaVersionOf(options)
+  const config: Config = {
+    client: section.component === 'consumer' ? 'consumer' : 'producer',
+    version,
+    given: section.entries.map(({ key, value, hidden }) => [key, hidden && value === '' ? undefined : value]),
+  }
+  const verdict = verdictOf(config)
+  const older = options.librdkafka ? [] : librdkafkaVersions.filter((each) => each !== version)
+  const isAdmin = section.component === 'admin'
+  const findings = bySeverity(findingsOf(section, config, older).filter(({ id }) => !isAdmin || id !== 'M14'))
+  const does = verdict.rejections.length > 0 ? 'rejects' : 'accepts'
+  return {
+    section,
+    headline: `librdkafka ${version} ${does} this ${componentNames[section.component]} configuration`,
+    severity: findings.at(0)?.severity ?? 'fine',
+    verdict: reportedVerdict(section, verdict),
+    settings: [
+      ...section.entries.map((entry) => lineOf(entry, section, config, verdict)),
+      ...adjustedIn(section, verdict).map(([key, used]): SettingLine => ({ key, status: 'adjusted', used })),
+    ],
+    bars: isAdmin ? [] : barsOf(config, verdict),
+    findings,
+    upgrade: [],
+  }
+}

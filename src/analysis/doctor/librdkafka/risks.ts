@@ -1,0 +1,56 @@
+// The risks for timing and durability that follow from the values alone. Times are in ms.
+
+import { code } from '../../../base/core/text/richText.ts'
+import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import type { Config, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
+import { valueIn } from '../../../base/kafka/librdkafka/verdict.ts'
+import { SUSPECT_BELOW_MS } from '../units.ts'
+import { type NativeProblem, textIn } from './problems.ts'
+import { texts } from './texts.ts'
+
+const ACKS = 'request.required.acks'
+
+export function shortTimeouts(config: Config): NativeProblem[] {
+  return config.given.flatMap(([name, text = '']) => {
+    const { name: key = '', client = config.client, deprecated } = definitionOf(name, config.version) ?? {}
+    const isTimeout = /timeout\.ms$|^max\.poll\.interval\.ms$/.test(key) && client === config.client && !deprecated
+    if (!isTimeout || !/^[1-9]\d*$/.test(text) || Number(text) >= SUSPECT_BELOW_MS) return []
+    return {
+      texts: texts.unit,
+      severity: 'risky',
+      keys: [key],
+      sentence: ['librdkafka reads ', code(`${name}=${text}`), ` as ${text} ms, not ${text} s.`],
+      candidates: [[{ key, value: `${text}000` }]],
+    } as const
+  })
+}
+
+export function lateHeartbeat(config: Config, verdict: NativeVerdict): NativeProblem[] {
+  const keys = ['heartbeat.interval.ms', 'session.timeout.ms']
+  const [interval, session] = keys.map((key) => Number(valueIn(config, verdict, key)))
+  const isClassic =
+    !definitionOf('group.protocol', config.version) || valueIn(config, verdict, 'group.protocol') === 'classic'
+  if (config.client !== 'consumer' || !isClassic || !(interval >= session)) return []
+  const sentence = [
+    code(`${keys[0]}=${interval}`),
+    ' is not less than ',
+    code(`${keys[1]}=${session}`),
+    '. The session can expire between 2 heartbeats, and the consumer then leaves its group.',
+  ]
+  const candidates = [[{ key: keys[0], value: String(Math.floor(session / 3)) }]]
+  return [{ texts: texts.heartbeat, severity: 'risky', keys, sentence, candidates }]
+}
+
+export function weakAcks(config: Config, verdict: NativeVerdict): NativeProblem[] {
+  const acks = Number(valueIn(config, verdict, ACKS))
+  const isRejected = verdict.rejections.some(({ keys }) => keys[0] === ACKS)
+  if (config.client !== 'producer' || !(acks >= 0) || isRejected) return []
+  const effect = [
+    'the producer gets no response, so it does not detect lost records',
+    'the leader acknowledges a record before its followers have it. A leader crash can lose that record',
+    'the client starts, but brokers reject its requests',
+  ][Math.min(acks, 2)]
+  const sentence = ['With ', code(`acks=${textIn(config, ACKS)}`), `, ${effect}.`]
+  const candidates = [[{ key: ACKS, value: 'all' }], [{ key: ACKS }]]
+  return [{ texts: texts.acks, severity: acks === 1 ? 'notable' : 'risky', keys: [ACKS], sentence, candidates }]
+}

@@ -1,0 +1,90 @@
+// The title, rule and source of each kind of rejection.
+
+import type { Rejection } from '../../base/kafka/verdicts/types.ts'
+import type { CheckTexts } from './check.ts'
+
+export const deliveryTimeoutTexts: CheckTexts = {
+  id: 'M1',
+  title: 'Delivery timeout and request timeout',
+  rule: 'delivery.timeout.ms must be at least linger.ms + request.timeout.ms. The default of linger.ms is 0 up to Kafka 3.9, and 5 from 4.0.',
+  source: 'KafkaProducer.configureDeliveryTimeout, KIP-91',
+}
+
+export const apiTimeoutTexts: CheckTexts = {
+  id: 'M17',
+  title: 'API timeout and request timeout',
+  rule: 'If default.api.timeout.ms is set for an admin client, it must be at least request.timeout.ms.',
+  source: 'KafkaAdminClient, KIP-533',
+}
+
+const byShape: { readonly [shape: string]: CheckTexts } = {
+  X2: deliveryTimeoutTexts,
+  X3: {
+    id: 'consumer-request-timeout',
+    title: 'Request timeout of the consumer',
+    rule: 'Up to Kafka 1.1, request.timeout.ms must be greater than session.timeout.ms and fetch.max.wait.ms.',
+    source: 'KafkaConsumer',
+  },
+  X4: {
+    id: 'M15',
+    title: 'Heartbeat interval and session timeout',
+    rule: 'heartbeat.interval.ms must be less than session.timeout.ms.',
+    source: 'Heartbeat',
+  },
+  X5: apiTimeoutTexts,
+  X6: {
+    id: 'M5',
+    title: 'Requirements of idempotence',
+    rule: 'Idempotence requires acks=all, retries above 0, and at most 5 in-flight requests. Transactions require idempotence.',
+    source: 'ProducerConfig, KIP-98',
+  },
+  'not-a-number': {
+    id: 'M21',
+    title: 'Number format',
+    rule: 'A number consists of digits and an optional sign, and must fit its type. Units, separators, quotes and trailing comments are not allowed.',
+    source: 'ConfigDef.parseType',
+  },
+  'name-unknown': {
+    id: 'M22',
+    title: 'Unknown topic setting',
+    rule: 'Kafka rejects a topic configuration that has an unknown name.',
+    source: 'LogConfig',
+  },
+  ordering: {
+    id: 'ordering',
+    title: 'Settings that limit each other',
+    rule: 'Some settings are the lower or upper bound of another. Kafka compares them after it has parsed all values.',
+    source: 'KafkaConfig.validateValues, LogConfig',
+  },
+}
+
+const invalidValue: CheckTexts = {
+  id: 'invalid-value',
+  title: 'Allowed values',
+  rule: 'Each value must have the type of its setting, and be in its range or list.',
+  source: 'ConfigDef.parse',
+}
+
+const failsLater: CheckTexts = {
+  id: 'fails-later',
+  title: 'Negative timeout',
+  rule: 'This release does not validate the value, but a timer cannot start with a negative timeout.',
+  source: 'Timer',
+}
+
+const startup: CheckTexts = {
+  id: 'startup',
+  title: 'Checks at startup',
+  rule: 'Kafka checks addresses, IDs, roles and settings that exclude each other when a client or server starts.',
+  source: 'Recorded from the configuration classes and constructors of each release',
+}
+
+const valueShapes = ['not-a-number', 'not-a-boolean', 'below-minimum', 'above-maximum', 'out-of-range', 'not-in-list']
+
+/** Whether a value is invalid regardless of other settings. */
+export const isAboutOneValue = ({ shape }: Rejection): boolean => valueShapes.includes(shape)
+
+export function rejectionTexts(rejection: Rejection): CheckTexts {
+  if (rejection.stage === 'timer') return failsLater
+  return byShape[rejection.shape] ?? (isAboutOneValue(rejection) ? invalidValue : startup)
+}

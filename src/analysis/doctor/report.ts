@@ -1,0 +1,105 @@
+// The result of a configuration check: plain data for the page and the output formats.
+
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { Verdict } from '../../base/kafka/verdicts/types.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Assumptions, Finding, Severity } from './check.ts'
+import type { FileContext, InputNote, Section } from './input/types.ts'
+
+export type Options = {
+  /** The version of librdkafka. Default: the newest one with rules. */
+  readonly librdkafka?: string | undefined
+  /** The IDs or names of the checks whose findings are left out. */
+  readonly ignore?: readonly string[] | undefined
+  /** Default: the guessed release. */
+  readonly kafka?: string | undefined
+  /** The release to upgrade to. */
+  readonly to?: string | undefined
+  readonly assumed?: Partial<Assumptions>
+}
+
+export type Bar = {
+  readonly label: string
+  readonly key?: string
+  /** Undefined if nothing limits it. */
+  readonly ms: number | undefined
+  readonly origin: 'file' | 'default' | 'adjusted' | 'derived'
+  /** How it conflicts with the bar that bounds it, in a few words. */
+  readonly conflict?: string
+  /** The bars that it bounds. */
+  readonly inside: readonly Bar[]
+}
+
+/** One call or timer, such as `send()`. */
+export type BarGroup = { readonly title: string; readonly worstCase: string; readonly bars: readonly Bar[] }
+
+/** A setting that the file has or that Kafka adjusts. */
+export type SettingLine = {
+  readonly key: string
+  readonly status: 'accepted' | 'adjusted' | 'rejected' | 'unknown' | 'ignored' | 'not checked'
+  readonly line?: number
+  readonly given?: string
+  readonly used?: string
+  readonly says?: string
+  /** Where the value comes from: its name in the file if that is not the key, or who sets it by default. */
+  readonly from?: string
+}
+
+export type ReportedFinding = Finding & { readonly line?: number; readonly diff?: string }
+
+export type UpgradeChange = {
+  readonly kind: 'verdict' | 'default' | 'range' | 'behavior'
+  /** The settings concerned. The first that the file sets gives the line. */
+  readonly keys?: readonly string[]
+  readonly severity: Severity
+  readonly sentence: RichTextParts
+  readonly line?: number
+  readonly scenario?: Scenario
+}
+
+export type SectionReport = {
+  readonly section: Section
+  readonly headline: string
+  readonly severity: Severity
+  readonly verdict: Verdict
+  readonly settings: readonly SettingLine[]
+  readonly bars: readonly BarGroup[]
+  /** The most severe first, including those that are fine. */
+  readonly findings: readonly ReportedFinding[]
+  readonly upgrade: readonly UpgradeChange[]
+}
+
+/** All fixes of a report as one change of the file. */
+export type CombinedFix = {
+  /** The hunks of a unified diff without context. Text that can hold a secret is `…`. */
+  readonly diff: string
+  /** What the check of the changed file has found, and which fixes are left out. */
+  readonly says: string
+}
+
+export type Report = {
+  readonly context: FileContext
+  /** Absent before the runs, and if there is no fix. */
+  readonly fix?: CombinedFix
+  /** The version whose rules apply, if the library is librdkafka. */
+  readonly librdkafka?: string
+  readonly kafka: string
+  readonly to?: string
+  /** False before the runs. */
+  readonly complete: boolean
+  readonly sections: readonly SectionReport[]
+  readonly notes: readonly InputNote[]
+  /** What could not be checked: a component that the release lacks, or a run that failed. */
+  readonly failures: readonly string[]
+}
+
+/** Whether the combined diff has more than the diff of 1 finding. */
+export function hasSeveralFixes({ sections, fix }: Report): boolean {
+  const changedLines = (diff = ''): number => diff.match(/^[-+]/gm)?.length ?? 0
+  const [first, second] = sections.flatMap(({ findings }) => findings).filter((finding) => finding.fix)
+  return second !== undefined || changedLines(fix?.diff) > changedLines(first?.diff)
+}
+
+/** False for prose or an error message whose first words only look like a key and a value. */
+export const hasKnownSettings = ({ sections }: Report): boolean =>
+  sections.some(({ settings }) => settings.some(({ status }) => status !== 'unknown'))

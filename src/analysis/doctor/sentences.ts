@@ -1,0 +1,36 @@
+// The parts that the outcomes of many checks have in common.
+
+import { lowerFirst } from '../../base/core/text/grammar.ts'
+import { code, type RichTextPart } from '../../base/core/text/richText.ts'
+import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
+import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
+import type { CheckResult } from './check.ts'
+import type { FixResult } from './trial.ts'
+
+/** A setting with the value in force: `session.timeout.ms=45000`. */
+export const settingIn = (config: GivenConfig, key: string): RichTextPart => code(`${key}=${valueIn(config, key)}`)
+
+/** The run and the fix of a trial, or `noRun` if the lab could not run it. */
+export function evidenceOf<Measure>(
+  result: FixResult<Measure> | undefined,
+  noRun: string,
+  describeFixed: (after: Measure) => string,
+): Pick<CheckResult, 'scenario' | 'noRun' | 'fix' | 'noFix' | 'withFix'> {
+  if (!result) return { noRun }
+  const { scenario, fix, noFix, after } = result
+  return after === undefined
+    ? { scenario, ...(noFix && { noFix }) }
+    : { scenario, fix, withFix: [describeFixed(after)] }
+}
+
+/** Moves the trade-offs of a fix into the text about its run, so that no check can leave them out. */
+export function withTradeOffs(outcome: CheckResult): CheckResult {
+  if (!outcome.fix?.tradeOffs) return outcome
+  const { tradeOffs, ...fix } = outcome.fix
+  const { withFix = [] } = outcome
+  return {
+    ...outcome,
+    fix,
+    withFix: [...withFix, `${withFix.length > 0 ? ' ' : ''}Trade-off: ${lowerFirst(tradeOffs.join(' '))}`],
+  }
+}

@@ -1,0 +1,79 @@
+// The table of what Kafka makes of each setting of a file.
+
+import type { Verdict } from '../../base/kafka/verdicts/types.ts'
+import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
+import type { Configuration } from './check.ts'
+import { definitionIn } from './definition.ts'
+import { isChecked } from './input/keys.ts'
+import type { Section } from './input/types.ts'
+import type { SettingLine } from './report.ts'
+import { suggestedKey } from './suggestedKey.ts'
+
+type Status = Pick<SettingLine, 'status' | 'used' | 'says'>
+
+function statusOf(key: string, config: Configuration, verdict: Verdict): Status {
+  const rejections = verdict.rejections.filter(
+    ({ involved }) => involved.find((each) => Object.hasOwn(config.given, each)) === key,
+  )
+  if (rejections.length > 0) return { status: 'rejected', says: rejections.map(({ says }) => says).join(' ') }
+  if (verdict.unknown.includes(key)) {
+    const similar = suggestedKey(config, key)
+    const hint = similar ? `Did you mean ${similar}?` : 'Only a plugin or your own code can read it.'
+    return { status: 'unknown', says: `Kafka ignores it. ${hint}` }
+  }
+  const definition = definitionIn(config, key)
+  if (!definition) return { status: 'not checked', ...(isChecked(key) && { says: 'The runs use its value.' }) }
+  const used = valueIn(config, key)
+  const says = [
+    ...verdict.notes.flatMap((note) => (note.key === key ? note.says : [])),
+    ...(verdict.later?.involved[0] === key ? [verdict.later.says] : []),
+    ...(definition.deprecated ? ['It is deprecated.'] : []),
+  ].join(' ')
+  return {
+    status: Object.hasOwn(verdict.effective, key) ? 'adjusted' : 'accepted',
+    ...(used !== undefined && { used }),
+    ...(says !== '' && { says }),
+  }
+}
+
+/** The settings of the file, its framework's defaults, and the others that Kafka adjusts. Stand-ins for dropped values are left out. */
+export function settingLinesOf(section: Section, config: Configuration, verdict: Verdict): readonly SettingLine[] {
+  const inFile = section.entries.map(({ key, value, line, hidden }): SettingLine => {
+    const result = statusOf(key, config, verdict)
+    if (!hidden) return { key, line, given: value, ...result }
+    // Of a value such as a class name, nothing is left to validate.
+    const status = result.status === 'accepted' && !isChecked(key) ? 'not checked' : result.status
+    return { key, line, status, says: result.says ?? 'Its value is left out of this report.' }
+  })
+  const byDefault = section.defaults
+    .filter(({ key, hidden }) => !hidden && section.entries.every((entry) => entry.key !== key))
+    .map(
+      ({ key, value, source }): SettingLine => ({
+        key,
+        given: value,
+        from: `Default of ${source.replace(/^The /, 'the ')}`,
+        ...statusOf(key, config, verdict),
+      }),
+    )
+  const adjusted = Object.keys(verdict.effective).filter((key) => !Object.hasOwn(config.given, key))
+  return [...inFile, ...byDefault, ...adjusted.map((key) => ({ key, ...statusOf(key, config, verdict) }))]
+}
+
+/** Adds the names that the file uses, and the settings that never reach Kafka. */
+export function withOrigins({ entries, ignored }: Section, lines: readonly SettingLine[]): SettingLine[] {
+  const named = lines.map((row) => {
+    const written = entries.find(({ key }) => key === row.key)?.written.replace(/^["']|["']$/g, '')
+    return written && written !== row.key ? { ...row, from: written } : row
+  })
+  const dropped = ignored.map(
+    ({ key, written, line, value, hidden, says }): SettingLine => ({
+      key,
+      line,
+      ...(!hidden && { given: value }),
+      status: 'ignored',
+      from: written,
+      says,
+    }),
+  )
+  return [...named, ...dropped]
+}

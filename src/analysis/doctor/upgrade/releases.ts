@@ -1,0 +1,50 @@
+// The releases that an upgrade passes.
+
+import { releasesOf } from '../../../base/kafka/verdicts/definitions.ts'
+import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
+import { compareVersions, exactVersions, lastPatchOf } from '../../../base/kafka/versions.ts'
+
+type ChangePoint = { readonly before: string; readonly since: string }
+
+const indexOf = (version: string): number => exactVersions.indexOf(lastPatchOf(version))
+const seriesOf = (exact: string): string => exact.slice(0, exact.lastIndexOf('.'))
+
+/** A version such as `3.9` means its last patch release. */
+export const isNewer = (a: string, b: string): boolean => compareVersions(lastPatchOf(a), lastPatchOf(b)) > 0
+
+/** Whether the release has the component. */
+export const hasComponent = ({ component, kafka }: GivenConfig): boolean =>
+  releasesOf(component)
+    .map(seriesOf)
+    .includes(seriesOf(lastPatchOf(kafka)))
+
+/**
+ * The release since which a condition holds, and the one before it: `4.0` and `3.9`, or `3.0.1` and `3.0.0`.
+ * It must hold in `to` and not in `from`.
+ */
+export function changePoint(from: string, to: string, holds: (kafka: string) => boolean): ChangePoint {
+  const [first, last] = [from, to].map(indexOf)
+  let index = last
+  while (index > first + 1 && holds(exactVersions[index - 1])) index--
+  return pointAt(index)
+}
+
+/** Like `changePoint`, for a condition that needs runs. It bisects, so of several changes it finds any one. */
+export async function bisectChangePoint(
+  from: string,
+  to: string,
+  holds: (kafka: string) => Promise<boolean>,
+): Promise<ChangePoint> {
+  let [low, high] = [from, to].map(indexOf)
+  while (high > low + 1) {
+    const middle = Math.floor((low + high) / 2)
+    if (await holds(exactVersions[middle])) high = middle
+    else low = middle
+  }
+  return pointAt(high)
+}
+
+function pointAt(index: number): ChangePoint {
+  const [before, since] = [exactVersions[index - 1], exactVersions[index]]
+  return since.endsWith('.0') ? { before: seriesOf(before), since: seriesOf(since) } : { before, since }
+}

@@ -1,0 +1,210 @@
+// The corrected rules that changed results, oldest first. A result check stores the length of this list, so only append.
+
+import { releaseById } from '../../base/kafka/releases.ts'
+import { compareVersions } from '../../base/kafka/versions.ts'
+import type { Scenario, Variant, Workload, World } from '../../base/scenario/scenario.ts'
+import { worldOf } from '../../base/scenario/variantWorld.ts'
+
+type Condition = (variant: Variant, world: World, until: Scenario['until']) => boolean
+
+type Correction = {
+  readonly id: string
+  /** What the simulation does now, in sentences for users. */
+  readonly text: string
+  /** The labs whose results can change. */
+  readonly labs: readonly string[]
+  /** Defaults to all workloads of these labs. */
+  readonly workloads?: readonly Workload['kind'][]
+  /** A variant's result can change only if it meets all of these. */
+  readonly needs?: readonly Condition[]
+}
+
+const compareRelease = (kafka: string, version: string): number =>
+  compareVersions(releaseById(kafka)?.settingsRelease ?? kafka, version)
+
+// With its own switches, a variant can behave like any release.
+const since =
+  (version: string): Condition =>
+  ({ kafka, knobs }) =>
+    knobs !== undefined || compareRelease(kafka, version) >= 0
+const before =
+  (version: string): Condition =>
+  ({ kafka, knobs }) =>
+    knobs !== undefined || compareRelease(kafka, version) < 0
+
+const anyOf =
+  (...conditions: readonly Condition[]): Condition =>
+  (...all) =>
+    conditions.some((holds) => holds(...all))
+const hasFault =
+  (...kinds: readonly string[]): Condition =>
+  (_, { faults }) =>
+    faults.some(({ on, kind }) => on && kinds.includes(kind))
+const calls =
+  (...methods: readonly string[]): Condition =>
+  (_, { workload }) =>
+    'calls' in workload && (workload.calls ?? []).some(({ what }) => methods.includes(what))
+const groupSetting =
+  (key: string, value: RegExp): Condition =>
+  ({ config }) =>
+    value.test(String(config.group?.[key]))
+
+const consumerProtocol = groupSetting('group.protocol', /consumer/i)
+const classicProtocol: Condition = (...all) => !consumerProtocol(...all)
+const hasBacklog: Condition = (_, { workload }) => 'backlog' in workload && Boolean(workload.backlog)
+const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
+/** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
+const mayPollLate = anyOf(
+  hasFault('slow batch', 'pause', 'cut link', 'slow link', 'move coordinator'),
+  ({ config }) => Object.keys(config.group ?? {}).some((key) => key.startsWith('max.poll.')),
+  (_, { workload }) => 'timePerRecord' in workload && workload.timePerRecord >= 300,
+)
+
+export const corrections: readonly Correction[] = [
+  {
+    id: 'close-and-idle-node',
+    text: 'A closed connection does not end the next poll. Up to Kafka 2.2, a client chooses the first idle connected broker. In 0.8.2, metadata without brokers fails the update.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'new-topic',
+    text: 'Before Kafka 2.5, a producer skips the metadata backoff only when it adds a topic.',
+    labs: ['requests'],
+    workloads: ['produce'],
+    needs: [before('2.5.0')],
+  },
+  {
+    id: 'first-update-and-address',
+    text: 'From Kafka 0.10.2, send() to a new topic requests metadata immediately. Before 2.1, a client uses only the first address of a host.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'calls',
+    text: 'An admin client rebootstraps, and a failed call clears the deadline of its broker. A new consumer requests metadata immediately.',
+    labs: ['requests'],
+    workloads: ['admin', 'consumer'],
+  },
+  {
+    id: 'no-margin-without-leader',
+    text: 'A quorum that ends without a working leader has no margin. Its result is the time without a leader.',
+    labs: ['quorum'],
+  },
+  {
+    id: 'close-ends-memory-wait',
+    text: 'From Kafka 2.4.1, close() ends the wait of send() for buffer memory.',
+    labs: ['requests'],
+    workloads: ['produce'],
+    needs: [since('2.4.1'), calls('close')],
+  },
+  {
+    id: 'end-of-pause',
+    text: 'A paused quorum node resumes after the other faults of that millisecond, and after the Fetch waits that end in it.',
+    labs: ['quorum'],
+    needs: [hasFault('pause')],
+  },
+  {
+    id: 'one-request-at-a-time',
+    text: 'A broker serves 1 request per connection at a time. This matters only if its response time is above 0.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'default-idle-timeout',
+    text: 'From Kafka 0.9, a client closes an idle connection after the default of connections.max.idle.ms. That is 9 min, or 5 min in an admin client.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'steps-of-a-rebalance',
+    text: 'With the consumer protocol, each step of a reconciliation takes a poll. From Kafka 3.2, a classic consumer with auto-commit joins in the poll after its commit. The handover of an assignment has no random delay.',
+    labs: ['groups'],
+  },
+  {
+    id: 'skipped-poll-event',
+    text: 'From Kafka 4.2, with the consumer protocol and a backlog, only every second poll restarts the poll timer.',
+    labs: ['groups'],
+    needs: [since('4.2.0'), consumerProtocol],
+  },
+  {
+    id: 'reading-without-the-group',
+    text: 'Before Kafka 2.5, a consumer reads nothing during a rebalance or without a coordinator. From 2.0, commitSync() throws after default.api.timeout.ms.',
+    labs: ['groups'],
+    needs: [anyOf(before('2.5.0'), groupSetting('enable.auto.commit', /false/i))],
+  },
+  {
+    id: 'group-timers',
+    text: 'From Kafka 0.11, a heartbeat is late only during a batch. From 2.1.1, a new member waits for at most 5 min. A missing SyncGroup removes a member only from 2.8.1.',
+    labs: ['groups'],
+    needs: [classicProtocol],
+  },
+  {
+    id: 'sticky-assignors',
+    text: 'The sticky assignors hand out free partitions in the same order as in Kafka.',
+    labs: ['groups'],
+    needs: [anyOf(consumerProtocol, groupSetting('partition.assignment.strategy', /sticky/i))],
+  },
+  {
+    id: 'pre-vote-at-start',
+    text: 'From Kafka 4.0, a follower of a stable leader rejects pre-votes from the start of the run, because it has already fetched.',
+    labs: ['quorum'],
+    needs: [since('4.0.0')],
+  },
+  {
+    id: 'lag-after-backlog',
+    text: 'No time is skipped before a group has worked off its last large batches. With a backlog, the growth of the lag is that of the second half of the run.',
+    labs: ['groups'],
+    needs: [anyOf(hasBacklog, maySkipTime)],
+  },
+  {
+    id: 'backlog-after-expired-session',
+    text: 'From Kafka 1.0, a classic consumer whose session has expired reads its backlog before it learns that it was removed.',
+    labs: ['groups'],
+    needs: [
+      since('1.0.0'),
+      classicProtocol,
+      anyOf(hasFault('pause', 'cut link'), ({ knobs }) => knobs?.heartbeatThread === false),
+    ],
+  },
+  {
+    id: 'late-poll-timer',
+    text: 'With the consumer protocol, a slow consumer leaves up to a heartbeat interval after max.poll.interval.ms.',
+    labs: ['groups'],
+    needs: [consumerProtocol, anyOf(mayPollLate, maySkipTime)],
+  },
+  {
+    id: 'end-offsets-timeout',
+    text: 'Before Kafka 3.0.1, and in 3.1.0, the limit of endOffsets() is request.timeout.ms.',
+    labs: ['requests'],
+    needs: [since('2.0.0'), before('3.1.1'), calls('endOffsets')],
+  },
+  {
+    id: 'position-exception',
+    text: 'Before Kafka 2.0, position() throws IllegalArgumentException for a partition that is not assigned.',
+    labs: ['requests'],
+    needs: [before('2.0.0'), calls('position')],
+  },
+  {
+    id: 'metadata-age',
+    text: 'The metadata of a running producer has a random age at the start.',
+    labs: ['failover'],
+  },
+  {
+    id: 'metadata-spread',
+    text: 'Brokers learn of a new leader at different times. So a controlled shutdown can lose records with acks=1, and a follower can back off after an election.',
+    labs: ['failover'],
+  },
+]
+
+/** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
+export const correctionsSince = (
+  revision: number,
+  scenario: Scenario,
+  variants: readonly number[] = [...scenario.variants.keys()],
+): readonly Correction[] =>
+  corrections
+    .slice(revision)
+    .filter(
+      ({ labs, workloads }) =>
+        labs.includes(scenario.lab) && (workloads?.includes(scenario.world.workload.kind) ?? true),
+    )
+    .filter(({ needs = [] }) =>
+      variants.some((n) => needs.every((holds) => holds(scenario.variants[n], worldOf(scenario, n), scenario.until))),
+    )

@@ -1,0 +1,46 @@
+// Writes the result of a run as a Markdown card, for a pull request or a document.
+
+import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
+import { code, type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
+import { howTestedOf } from '../results/tableText.ts'
+import type { Snapshot } from './snapshot.ts'
+import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
+import { version } from './version.ts'
+
+/** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
+export function toMarkdownCard(snapshot: Snapshot): string {
+  const { compared, url, date } = snapshot
+  const summary = summaryOf(snapshot)
+  const blocks = [
+    `### ${line([summary.headline])}`,
+    table(summary.table),
+    line(summary.caveats),
+    summary.title.trim() && line([`Scenario: ${summary.title}`]),
+    line([summary.setup.join(' ')]),
+    summary.differences.length > 0 && table(differenceRowsOf(summary)),
+    line([howTestedOf(snapshot, compared).join(' ')]),
+    cardFooter('Open this run', url, date),
+  ]
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+/** The last line of a card. `url` is undefined if the scenario is too long for a link. */
+export function cardFooter(label: string, url: string | undefined, date: string): string {
+  const link = url === undefined ? 'The scenario is too long for a link' : markdownLink(label, url)
+  return `${link} · Simulated with Timeout Lab ${version} on ${date}`
+}
+
+const table = (rows: Summary['table']): string => markdownTable(rows.map((row) => row.map(withoutAutolinks)))
+
+/** Text that is shown as it was typed. */
+export const line = (parts: RichTextParts): string => markdownLine(withoutAutolinks(parts)).trim()
+
+/** A word with an address, a mention, an issue number or an emoji code. It has no backslash, because `\|` in code can end a cell. */
+const AUTOLINK = /([^\s\\]*(?::\/\/|www\.|@\w|#\d|:[a-z_+]\w*:)[^\s\\]*)/i
+
+/** GitHub links these words even if they are escaped, but not in code. */
+const withoutAutolinks = (parts: RichTextParts): RichTextParts =>
+  parts.flatMap((part) => {
+    const pieces = toPlainText([part]).split(AUTOLINK)
+    return pieces.length === 1 ? [part] : pieces.map((piece, i) => (i % 2 === 1 ? code(piece) : piece))
+  })

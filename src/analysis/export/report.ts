@@ -1,0 +1,122 @@
+// The result of a run as plain data, for JSON, CSV and the library.
+
+import type { Readings } from '../../base/core/measure.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { toPlainText } from '../../base/core/text/richText.ts'
+import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
+import { caveatsOf } from '../results/caveats.ts'
+import { detailsOf } from '../results/details.ts'
+import { headlineOf, headlineText } from '../results/headline.ts'
+import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
+import { notableRows } from '../results/notableEvents.ts'
+import type { ShortResult, VariantResult } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+import { endsTooEarly, isOutcomeKnown, runLengthNote } from '../results/runLength.ts'
+import { formatFigure, normalizeSpaces } from '../results/transcript.ts'
+import { variantName } from '../results/variantNames.ts'
+import { reasonOf } from './reason.ts'
+import { checkOf } from './resultCheck.ts'
+import type { EventReport, MeasureReports, ReportOptions, ResultReport, RunReport, VariantReport } from './types.ts'
+import { version } from './version.ts'
+
+/** The report of a run. */
+export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Scenario> {
+  const { scenario, traces, model, longer } = run
+  const details = run.analysis?.tested
+  const caveats = caveatsOf(run, comparedOf(run)).map((text) => normalizeSpaces(toPlainText(text)))
+  const compared = comparedOf(run)
+  const headline = headlineOf(run, compared)
+  const short = shortResultsOf(run)
+  const note = runLengthNote(run, compared)
+  return {
+    version,
+    check: checkOf(run),
+    scenario,
+    headline: normalizeSpaces(headlineText(headline)),
+    reason: normalizeSpaces(reasonOf(run, compared)),
+    ...(caveats.length > 0 && { caveats }),
+    ...(details && { chance: normalizeSpaces(details.chance), chanceDecides: details.chanceDecides }),
+    ...(note && { note: normalizeSpaces(note) }),
+    measure: measureOf(run),
+    timeUnit: labOf(scenario).steps ? 'step' : 'ms',
+    variants: traces.map((trace, index) => ({
+      name: variantName(scenario, index),
+      kafka: scenario.variants[index].kafka,
+      result: resultReportOf(model.resultOf(trace, scenario, index), short[index], detailsOf(run, index)),
+      measures: measureReportsOf(scenario, run.readings[index], run.analysis?.answers[index]),
+      ...(run.analysis && analysisReportOf(run.analysis, index, measureOf(run))),
+      settled: isOutcomeKnown(run, index),
+      ...(longer &&
+        endsTooEarly(run) && {
+          longerRun: { until: longer.until, measures: measureReportsOf(scenario, longer.readings[index]) },
+        }),
+      until: inTimeUnit(trace, trace.until),
+      ended: trace.ended,
+      digest: trace.digest,
+      ...(events && { events: [...eventReportsOf(run, index)] }),
+    })),
+  }
+}
+
+const inTimeUnit = (trace: Trace, at: number): number => labOf(trace).steps?.numberOf(at) ?? at
+
+const rangeOf = ({ min, median, max }: Spread): Omit<Spread, 'runs'> => ({ min, median, max })
+
+function measureReportsOf(scenario: Scenario, readings: Readings, answer?: VariantAnswer): MeasureReports {
+  const entries = Object.entries(labOf(scenario).measures).flatMap(([id, measure]) => {
+    const [reading, spread] = [readings[id], answer?.spreads[id]]
+    const cause = isProblem(measure, reading) && answer?.explanations[id]?.cause
+    const tested = { ...(spread && { range: rangeOf(spread) }), ...(cause && { cause }) }
+    return reading
+      ? [[id, { value: reading.value, unit: measure.unit, ...(reading.atLeast && { atLeast: true }), ...tested }]]
+      : []
+  })
+  return Object.fromEntries(entries)
+}
+
+function analysisReportOf(
+  { answers, advice }: Analysis,
+  variant: number,
+  main: string,
+): Pick<VariantReport, 'cause' | 'spread' | 'changes'> {
+  const { explanations, spreads } = answers[variant]
+  const [spread, changes = []] = [spreads[main], advice?.[variant]]
+  return {
+    cause: Object.values(explanations)[0]?.cause ?? { kind: 'none', inputs: [] },
+    ...(spread && { spread: { runs: spread.runs, ...rangeOf(spread) } }),
+    changes: changes.map(({ label, result, verified, settings, costs }) => ({
+      change: normalizeSpaces(label),
+      result: normalizeSpaces(result),
+      ...(verified && { advice: normalizeSpaces(verified) }),
+      set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
+      ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
+    })),
+  }
+}
+
+function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichTextParts[]): ResultReport {
+  return {
+    ...(result.headline !== undefined && { value: result.headline }),
+    unit: result.unit === undefined ? 'ms' : 'count',
+    figure: normalizeSpaces(formatFigure(result)),
+    outcome: normalizeSpaces([short.figure, short.outcome].filter(Boolean).join(', ')),
+    details: normalizeSpaces(details.map(toPlainText).join(' ')),
+  }
+}
+
+/** The events of a run, one at a time, because there can be millions. */
+export function* eventReportsOf({ model, traces }: Run, variant: number): Iterable<EventReport> {
+  const trace = traces[variant]
+  for (const index of notableRows(trace)) {
+    yield {
+      index,
+      at: inTimeUnit(trace, timeOfRow(trace, index)),
+      component: subjectAt(trace, index).name,
+      kind: declarationOf(trace, index).name,
+      text: normalizeSpaces(model.events.sentence(trace, index)),
+    }
+  }
+}

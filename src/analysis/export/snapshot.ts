@@ -1,0 +1,23 @@
+import type { LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Range } from '../../base/core/range.ts'
+import type { Compared } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+
+/** A run as it is shown. Its scenario has the view. Lists have one entry per variant. Times are in ms. */
+export type Snapshot = Run & {
+  /** All lanes. */
+  readonly groups: readonly LaneGroup[]
+  /** The visible lanes. */
+  readonly shown: readonly LaneGroup[]
+  readonly compared: Compared
+  readonly overlay: readonly [number, number] | undefined
+  readonly range: Range
+  readonly axis: 'elastic' | 'linear'
+  readonly cursor: number
+  readonly selected: { readonly variant: number; readonly row: number } | undefined
+  readonly allMessages: boolean
+  /** The link, with the result check. Undefined if the scenario is too long for a link. */
+  readonly url: string | undefined
+  /** YYYY-MM-DD. */
+  readonly date: string
+}

@@ -1,0 +1,52 @@
+import { clipRange } from '../../base/core/range.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
+import { comparedOf, measureOf } from '../results/measures.ts'
+import { withRealRuns } from '../results/realRun.ts'
+import { shownLanes, withRevealed } from '../results/shownLanes.ts'
+import type { ShownRun } from '../results/view.ts'
+import { initialEvent, initialRange } from '../results/view.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** A run as the page shows it after opening the scenario, which must have passed `parse`. */
+export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>): Snapshot {
+  const { scenario, traces, until } = run
+  const { view = {} } = scenario
+  const groups = run.variants.map(({ group }) => group)
+  const compared = comparedOf(run)
+
+  const [variant, row] = view.selected ?? [0, Infinity]
+  const chosen = row < traces[variant].rows ? { variant, row } : undefined
+  const indexes = compared.filter((each) => each !== undefined)
+  const atStep =
+    view.playhead === undefined
+      ? undefined
+      : run.model.events.eventAt?.(
+          indexes.map((each) => traces[each]),
+          view.playhead,
+        )
+  const event =
+    chosen ?? (atStep && { variant: indexes[atStep.variant], row: atStep.row }) ?? initialEvent(run, compared)
+  const selected = event.row < traces[event.variant].rows ? event : undefined
+
+  const opened = view.opened && { lane: view.opened[0], first: view.opened[1] }
+  const choice = { open: compared, measure: measureOf(run), allLanes: view.allLanes ?? false, opened, revealed: [] }
+  // A selection that only follows the playhead opens nothing.
+  const revealed = chosen && view.playhead === undefined ? withRevealed(groups, choice, chosen) : []
+  const shown = shownLanes(groups, { ...choice, revealed })
+
+  const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
+  const range = scenario.view ? stored : initialRange(run, compared)
+  return {
+    ...run,
+    groups,
+    shown: view.realRun ? withRealRuns(shown, run) : shown,
+    compared,
+    overlay: view.overlay,
+    range: (range && clipRange(range, until)) ?? { from: 0, to: until },
+    axis: view.axis ?? 'linear',
+    cursor: view.playhead ?? (selected ? timeOfRow(traces[selected.variant], selected.row) : 0),
+    selected,
+    allMessages: view.allMessages ?? false,
+    ...stamp,
+  }
+}

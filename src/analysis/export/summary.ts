@@ -1,0 +1,63 @@
+// What the image and the Markdown card say about a run.
+
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { code, joinRichText } from '../../base/core/text/richText.ts'
+import { describeFault } from '../../base/scenario/faultTexts.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+import { caveatsOf, lengthWarningOf } from '../results/caveats.ts'
+import { headlineOf, headlineText } from '../results/headline.ts'
+import type { Run } from '../results/run.ts'
+import { tableTextOf } from '../results/tableText.ts'
+import { describeScenario } from '../results/transcript.ts'
+import { variantNamesOf } from '../results/variantNames.ts'
+import { type Difference, differencesOf, sharedValuesOf } from './differences.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** Not escaped. The title can be empty. */
+export type Summary = {
+  readonly title: string
+  readonly headline: string
+  /** The header and a row for each variant. */
+  readonly table: readonly (readonly RichTextParts[])[]
+  readonly caveats: RichTextParts
+  /** The cluster, the workload, the faults and the changed values that all variants share. */
+  readonly setup: readonly string[]
+  readonly names: readonly string[]
+  readonly differences: readonly Difference[]
+}
+
+export function summaryOf(snapshot: Snapshot): Summary {
+  const { scenario, compared } = snapshot
+  const warning = lengthWarningOf(snapshot, compared)
+  return {
+    title: shownTitle(scenario),
+    headline: headlineText(headlineOf(snapshot, compared)),
+    table: tableTextOf(snapshot),
+    caveats: joinRichText([...caveatsOf(snapshot, compared), ...(warning ? [[warning]] : [])], ' '),
+    setup: setupOf(snapshot),
+    names: variantNamesOf(scenario),
+    differences: differencesOf(snapshot),
+  }
+}
+
+function setupOf(run: Run): string[] {
+  const { scenario } = run
+  const { variants, world, lab } = scenario
+  const faults = world.faults
+    .filter((fault, index) => variants.every((variant) => isFaultEnabledIn(variant, index, fault)))
+    .map((fault) => describeFault(fault, world.nodes, lab))
+  const values = sharedValuesOf(scenario)
+  return [
+    ...describeScenario(run),
+    ...(faults.length > 0 ? [`${faults.length > 1 ? 'Faults' : 'Fault'}: ${faults.join('; ')}.`] : []),
+    ...(values.length > 0 ? [`Not at the default: ${values.join(', ')}.`] : []),
+  ]
+}
+
+/** A column for each variant, and a row for each value in which they differ. */
+export const differenceRowsOf = ({ names, differences }: Summary): Summary['table'] =>
+  [
+    ['Differences', ...names],
+    ...differences.map(({ label, isKey, values }) => [isKey ? code(label) : label, ...values]),
+  ].map((row) => row.map((cell) => [cell]))

@@ -1,0 +1,99 @@
+// A lesson is data. Its numbers and its right answers come from runs (values.ts).
+//
+// A text can have {expressions}, `code`, and [terms|tone] in the color that the tone has in the picture.
+
+import { assert } from '../../base/core/assert.ts'
+import type { Tone } from '../../base/core/lanes/lane.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { fromValue } from '../../base/scenario/file.ts'
+import { describeProblem } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Moments, Source } from './values.ts'
+import { amountIn, isTrue, withValues } from './values.ts'
+
+export type Scene = {
+  /** As in a scenario file, with 1 or 2 variants. */
+  readonly scenario: object
+  readonly moments?: Moments
+}
+
+export type Choice = {
+  readonly label: string
+  /** It is the right choice if this comparison is true in the run. */
+  readonly when: string
+  /** Why it is right or wrong. */
+  readonly why: string
+}
+
+export type Prediction = {
+  readonly prompt: string
+  readonly choices: readonly Choice[]
+  /** The moment that the picture goes on to after the answer. */
+  readonly showsAt: string
+}
+
+export type Task = {
+  /** The ids of the inputs that the learner can change. */
+  readonly inputs: readonly string[]
+  /** The checklist: a line, and the requirement that judges it (sweep/requirement.ts). */
+  readonly checks: readonly (readonly [label: string, requirement: string])[]
+  /** Values that pass, as they are typed, by input. */
+  readonly solution: { readonly [id: string]: string }
+}
+
+export type Step = {
+  readonly scene: Scene
+  /** The moment that it shows, as an expression. By default, the end of the run. */
+  readonly at?: string
+  /** One idea in at most 25 words, with the prompt of its prediction. */
+  readonly text: string
+  /** The node whose state machine is shown. */
+  readonly machine?: string
+  /** The timers that are shown, each by a part of its name. */
+  readonly timers?: readonly string[]
+  /** Texts that the picture must have at that moment, and comparisons that must be true. A test checks them. */
+  readonly shows?: readonly string[]
+  readonly expected?: readonly string[]
+  readonly prediction?: Prediction
+  readonly task?: Task
+  /** The lines to remember. */
+  readonly summary?: readonly string[]
+}
+
+export type Lesson = {
+  /** Its name in links. It never changes. */
+  readonly id: string
+  readonly title: string
+  /** The settings that it explains. */
+  readonly settings: readonly string[]
+  readonly steps: readonly Step[]
+}
+
+/** The same object for each call. Throws if the scene is not valid. */
+export const scenarioOfScene = memoize((scene: Scene): Scenario => {
+  const read = fromValue(scene.scenario)
+  assert(
+    'scenario' in read && !read.warnings,
+    [...('problems' in read ? read.problems : []), ...(read.warnings ?? [])].map(describeProblem).join(),
+  )
+  return read.scenario
+})
+
+/** In ms. */
+export const instantOf = (expression: string | undefined, source: Source): number =>
+  expression === undefined ? source.run.until : amountIn(expression, source).value
+
+export const rightChoiceOf = ({ choices }: Prediction, source: Source): number =>
+  choices.findIndex(({ when }) => isTrue(when, source))
+
+export type TextPart = { readonly text: string; readonly isCode?: boolean; readonly tone?: Tone }
+
+/** A text with the numbers of the run, in its parts. */
+export const partsOf = (text: string, source: Source): TextPart[] =>
+  withValues(text, source)
+    .split(/(\[[^\]]+\|\w+\]|`[^`]+`)/)
+    .filter(Boolean)
+    .map((piece) => {
+      const [, term = piece, tone] = /^\[(.+)\|(\w+)\]$/.exec(piece) ?? []
+      return { text: term.replaceAll('`', ''), isCode: term.startsWith('`'), ...(tone && { tone: tone as Tone }) }
+    })

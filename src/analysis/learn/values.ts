@@ -1,0 +1,105 @@
+// The numbers in the texts of lessons and of things to try. They all come from a run.
+//
+//   v2.metadata             a measure of the second variant
+//   v1.request.timeout.ms   an input of the first variant
+//   ready                   the time of a named moment
+//   30 s                    itself
+//   ready - fault           a difference, or with + a sum
+
+import { assert } from '../../base/core/assert.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import { declarationOf, fieldAt, subjectOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { words } from '../../base/core/trace/words.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { EventRef } from '../results/result.ts'
+import type { Run } from '../results/run.ts'
+
+/**
+ * Events by name. A pattern such as `v2, STATE, broker 1, READY` lists the variant (by default the first), and any of
+ * the event's kind, its subject and the words in its fields. It means the first match, or the n-th with `#n`. With
+ * `after NAME`, the search starts at the time of that moment.
+ */
+export type Moments = { readonly [name: string]: string }
+
+/** A run, and the names for its events. */
+export type Source = { readonly run: Run; readonly moments?: Moments | undefined }
+
+/** What a pattern can name. */
+function termsOf(trace: Trace, row: number): string[] {
+  const { name, fields } = declarationOf(trace, row)
+  const own = fields.flatMap(([, type], n) => (type === 'word' ? words[fieldAt(trace, row, n)] : []))
+  return [name, trace.subjects[subjectOf(trace, row)]?.name ?? '', ...own]
+}
+
+/** Throws if the run has no such event. */
+export function eventOf(name: string, source: Source): EventRef {
+  const parts = source.moments?.[name]?.split(', ')
+  assert(parts !== undefined, `there is no moment ${name}`)
+  const take = (pattern: RegExp): string | undefined => {
+    const index = parts.findIndex((part) => pattern.test(part))
+    return index < 0 ? undefined : parts.splice(index, 1)[0].replace(pattern, '$1')
+  }
+  const [variant, nth, after] = [Number(take(/^v(\d)$/) ?? 1) - 1, Number(take(/^#(\d+)$/) ?? 1), take(/^after (.+)$/)]
+  const from = after === undefined ? 0 : timeOf(after, source)
+  const trace = source.run.traces[variant]
+  let matches = 0
+  for (let row = 0; row < trace.rows; row++) {
+    const terms = timeOfRow(trace, row) < from ? [] : termsOf(trace, row)
+    if (parts.every((part) => terms.includes(part)) && ++matches === nth) return { variant, row }
+  }
+  throw new Error(`the run has no event for the moment ${name}`)
+}
+
+/** In ms. */
+function timeOf(name: string, source: Source): number {
+  const { variant, row } = eventOf(name, source)
+  return timeOfRow(source.run.traces[variant], row)
+}
+
+export type Amount = { readonly value: number; readonly isTime: boolean; readonly atLeast?: boolean }
+
+/** Evaluates an expression. Throws if the run has no value for it. */
+export function amountIn(expression: string, source: Source): Amount {
+  const [, left, operator, right] = /^(.+) ([+-]) (.+)$/.exec(expression) ?? []
+  if (operator) {
+    const [a, b] = [amountIn(left, source), amountIn(right, source)]
+    return { ...a, value: operator === '+' ? a.value + b.value : a.value - b.value }
+  }
+  const typed = parseTypedNumber(expression, { unit: 'ms', name: '' })
+  if ('value' in typed) return { value: typed.value, isTime: /[a-z]$/.test(expression) }
+  const [, number, id] = /^v(\d)\.(.+)$/.exec(expression) ?? []
+  if (id === undefined) return { value: timeOf(expression, source), isTime: true }
+  const { scenario, readings } = source.run
+  const variant = Number(number) - 1
+  const reading = readings[variant][id]
+  if (reading)
+    return {
+      value: reading.value,
+      isTime: labOf(scenario).measures[id].unit === 'ms',
+      atLeast: reading.atLeast ?? false,
+    }
+  const input = inputOf(scenario, id)
+  const value = input?.get(scenario, variant)
+  assert(typeof value === 'number', `the run has no value for ${expression}`)
+  return { value, isTime: input?.bounds?.unit === 'ms' }
+}
+
+/** Replaces each `{expression}`. A time of 10 s or more is rounded to whole seconds. */
+export const withValues = (text: string, source: Source): string =>
+  text.replace(/\{([^}]+)\}/g, (_, expression: string) => {
+    const { value, isTime, atLeast } = amountIn(expression, source)
+    const time = value < 10_000 ? value : 1000 * (atLeast ? Math.floor : Math.round)(value / 1000)
+    return `${atLeast ? 'at least ' : ''}${isTime ? formatDuration(time) : formatNumber(value)}`
+  })
+
+/** Whether a comparison of 2 expressions is true: `v1.metadata > v2.metadata`. `~` means equal within 5%. */
+export function isTrue(comparison: string, source: Source): boolean {
+  const [left, operator, right] = comparison.split(/ ([=<>~]) /)
+  const [a, b] = [left, right].map((expression) => amountIn(expression, source).value)
+  if (operator === '~') return Math.abs(a - b) <= 0.05 * Math.max(a, b)
+  return operator === '=' ? a === b : operator === '<' ? a < b : a > b
+}

@@ -1,0 +1,111 @@
+// What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
+
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { code } from '../../base/core/text/richText.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+/**
+ * `fault`: the result follows a fault, and no setting changes it much. `setting`: a Kafka setting decides it.
+ * `input`: another input does, such as a latency or a sysctl. `inputs` has ids, the most important first.
+ */
+export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
+
+/** The values of a measure over seeds and fault times. */
+export type Spread = { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
+
+/** A sentence about what gets worse, the ids of those measures, and the run that shows it, if there is one. */
+export type Cost = { readonly text: string; readonly measures: readonly string[]; readonly scenario?: Scenario }
+
+/** An entry of What to set. */
+export type Advice = {
+  /** `id` is the key in force. */
+  readonly settings: readonly { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }[]
+  /** `Delivery timeout 60 s`. */
+  readonly label: string
+  /** The id of the measure that improves, a clause about it, and a requirement for a sweep. */
+  readonly measure: string
+  readonly result: string
+  readonly requirement: string
+  /** If it avoids the problem: a sentence about its test. */
+  readonly verified?: string
+  readonly costs: readonly Cost[]
+  apply(scenario: Scenario, variant: number): Scenario
+}
+
+/** `30 s → 10 s`. */
+export const describeStep = ({ input, from, to }: Advice['settings'][number]): string =>
+  [from, to].map((value) => (input.bounds?.unit === 'ms' ? formatInputValue(input, value) : value)).join(' → ')
+
+/** What decides a result. With a `key`, it is a setting or a sysctl, and `text` is its value if that is a time. */
+export type Decider = {
+  readonly text: string
+  readonly key?: string
+  readonly value?: Value
+  readonly isKernel?: boolean
+}
+
+/** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the fault (75 s)`. */
+export const nameOf = ({ key, value, text, isKernel }: Decider): RichTextParts =>
+  key === undefined ? [text] : isKernel ? ['the kernel (', code(`${key}=${value}`), ')'] : [code(`${key}=${value}`)]
+
+/** The tested cause of one measure in one variant. */
+export type Explanation = {
+  readonly cause: Cause
+  readonly deciders: readonly Decider[]
+  readonly sentence: RichTextParts
+  /** A sentence about what does not help. */
+  readonly conclusion: string | undefined
+}
+
+/** What the runs add to a variant's row in the table. The keys are the ids of measures. */
+export type VariantAnswer = {
+  /** The main result comes first. Empty if the variant could not be tested. */
+  readonly explanations: { readonly [id: string]: Explanation }
+  /** `isWide`: chance matters. `isOpen`: the largest value is a lower bound. */
+  readonly spreads: {
+    readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
+  }
+  /** Short phrases about the release and about chance. */
+  readonly notes: readonly RichTextParts[]
+}
+
+/** Its faults start `delay` ms later, and its run is longer by as much. */
+export type ShownCase = { readonly seed: number; readonly delay: number; arrange(scenario: Scenario): Scenario }
+
+/** Its parts arrive in this order. Lists have one entry per variant. */
+export type Analysis = {
+  readonly answers: readonly VariantAnswer[]
+  /** A sentence if chance takes part in the difference between the compared variants. */
+  readonly difference?: string | undefined
+  readonly tested?: {
+    /** Sentences about other seeds and, for a large scenario, about how much was tested. May be empty. */
+    readonly chance: string
+    /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
+    readonly chanceDecides: boolean
+    /** The worst run of the compared variants, if the seed matters and it is not the one that is shown. */
+    readonly worst: ShownCase | undefined
+  }
+  readonly advice?: readonly (readonly Advice[])[]
+}
+
+/** What a lab can say about a run, as its trace shows it. An explanation uses it only if runs confirm an input of `about`. */
+export type Statement = {
+  /**
+   * The ids of inputs and the names of switches whose effect it describes. `faults` stands for the faults, `unbounded` for
+   * a wait without a timeout, and `seed` for the range over seeds. If it is empty, it says what happens and names no cause.
+   */
+  readonly about: readonly string[]
+  /** A clause without a period. */
+  readonly text: RichTextParts
+}
+
+/** A statement about the settings that its text names as code, and about `others`. */
+export const statement = (text: RichTextParts, ...others: readonly string[]): Statement => ({
+  about: [
+    ...text.flatMap((part) => (typeof part !== 'string' && part.as === 'code' ? part.text.split('=')[0] : [])),
+    ...others,
+  ],
+  text,
+})

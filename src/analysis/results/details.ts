@@ -1,0 +1,55 @@
+// The result of a variant in sentences: its measures, the parts of its waits, and the lab's other facts.
+
+import { formatCount } from '../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { asSentence, joinRichText, linkedNumber, toPlainText } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { formatStop } from './instants.ts'
+import { amountOf, differenceOf, endAlike, formatMeasured, isExactIn, measureOf } from './measures.ts'
+import type { Run } from './run.ts'
+import { isStopped, waitsIn } from './run.ts'
+import { columnIdsOf } from './table.ts'
+import { describeParts, partsOf } from './wait.ts'
+
+/** Each paragraph ends with a period. */
+export function detailsOf(run: Run, variant: number): RichTextParts[] {
+  const { scenario, model, traces, readings } = run
+  const measured = columnIdsOf(run).flatMap((id) => {
+    const reading = readings[variant][id]
+    if (!reading || reading.severity === 'none' || !model.waits) return []
+    const [before, after] = `${reading.subject} ${reading.predicate}`.split('#')
+    const amount = after === undefined ? [] : [linkedNumber(amountOf(run, id, variant), reading.row), after]
+    const parts = describeParts(partsOf(waitsIn(run, variant), id), isExactIn(scenario))
+    return [asSentence([before, ...amount]), ...(parts.length > 0 ? [parts] : [])]
+  })
+  const facts = model.resultOf(traces[variant], scenario, variant).facts.filter(({ length }) => length > 0)
+  const sentences = facts.map((text) => (toPlainText(text).endsWith('.') ? text : [...text, '.']))
+  const stop =
+    traces[variant].ended === 'until'
+      ? []
+      : [[`The run stops early, so this covers only the time until ${formatStop(traces[variant])}.`]]
+  return [stop, measured, sentences].filter(({ length }) => length > 0).map((all) => joinRichText(all, ' '))
+}
+
+/** How the main measure of the second variant differs from that of the first: `110,807 ms less`, `equal`. */
+export function describeDifference(run: Run, first: number, second: number): string {
+  const id = measureOf(run)
+  const [a, b] = [run.readings[first][id], run.readings[second][id]]
+  if (!a || !b || isStopped(run, first) || isStopped(run, second)) return 'not comparable'
+  const isEqualElsewhere = Object.entries(run.readings[first]).every(
+    ([other, reading]) => differenceOf(reading, run.readings[second][other]) === 0,
+  )
+  if (a.atLeast && b.atLeast) return 'open in both'
+  if (a.value === b.value && a.atLeast === b.atLeast && endAlike(a, b))
+    return isEqualElsewhere ? 'equal' : 'equal on this measure'
+
+  const [low, high] = a.value < b.value ? [a, b] : [b, a]
+  // The time until a failure and the time until a success are different things.
+  const isOtherEnd =
+    [a, b].every(({ severity }) => severity !== 'none') && differenceOf(a, b) === 2 && !endAlike(a, b) && !high.atLeast
+  if (low.atLeast || isOtherEnd || a.value === b.value) return 'a different outcome'
+  const amount = high.noun
+    ? formatCount(high.value - low.value, high.noun)
+    : formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
+  return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : high.noun ? 'fewer' : 'less'}`
+}

@@ -1,0 +1,78 @@
+// The lane above the variants. It shows the faults of a scenario, or the steps of its schedule.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../base/core/lanes/lane.ts'
+import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { faultHasDuration, hostName } from '../../base/scenario/faultFields.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import { nameFault } from '../../base/scenario/faultTexts.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+import type { Run } from './run.ts'
+
+type Entry = { readonly from: number; readonly to: number; readonly tone: Tone; readonly label: string }
+
+type FaultEntry = Entry & { readonly host: string }
+
+/** Entries take turns in the rows, so that the label of a short one has room next to it. */
+const USUAL_ROWS = 3
+/** Entries that overlap get more rows. */
+const MAX_ROWS = 6
+const MAX_NAMED_HOSTS = 4
+
+/** Undefined if there is nothing to show. */
+export function faultLaneOf({ scenario, until }: Pick<Run, 'scenario' | 'until'>): Lane | undefined {
+  const { steps } = labOf(scenario)
+  const entries = steps ? stepEntries(steps.labels(scenario), until) : faultEntries(scenario, until)
+  if (entries.length === 0) return undefined
+  const labels = new Labels()
+  const rows: TrackColumns[] = []
+  const endOf = (row: TrackColumns): number => row.endOf(row.length - 1)
+  for (const { from, to, tone, label } of entries) {
+    const isFull = rows.length < MAX_ROWS && rows.every((row) => endOf(row) > from)
+    if (rows.length < USUAL_ROWS || isFull) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
+    const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
+    row.push(from, to, tone, label, -1)
+  }
+  const name = steps ? 'Steps' : entries.length > 1 ? 'Faults' : 'Fault'
+  return { id: 'faults', name, about: '', labels: labels.texts, tracks: finishTracks(rows, until) }
+}
+
+function stepEntries(labels: readonly string[], until: number): Entry[] {
+  // The state at the start takes as long as a step.
+  const step = until / (labels.length + 1)
+  return labels.map((label, n) => ({
+    from: (n + 1) * step,
+    to: (n + 1) * step,
+    tone: 'plain',
+    label: `${n + 1}. ${label}`,
+  }))
+}
+
+function faultEntries(scenario: Scenario, until: number): Entry[] {
+  const { world, variants, lab } = scenario
+  const endOf = (fault: Fault): number =>
+    fault.until ?? (faultHasDuration(scenario, fault.kind) && fault.kind !== 'lose message' ? until : fault.at)
+  const entries = world.faults.flatMap((fault, index): FaultEntry[] => {
+    const { length } = variants.filter((variant) => isFaultEnabledIn(variant, index, fault))
+    if (length === 0 || fault.node >= world.nodes.length || fault.at > until) return []
+    const share = length < variants.length ? ` · in ${length} of ${variants.length} variants` : ''
+    const label = capitalize(nameFault(fault, world.nodes, lab)) + share
+    return [{ from: fault.at, to: endOf(fault), tone: 'fault', label, host: hostName(fault.node, world.nodes, lab) }]
+  })
+  return (entries.length > USUAL_ROWS ? merged(entries) : entries).sort((a, b) => a.from - b.from)
+}
+
+/** Joins equal faults of several hosts. */
+function merged(entries: readonly FaultEntry[]): Entry[] {
+  const rest = ({ label, host }: FaultEntry): string =>
+    label.toLowerCase().startsWith(host.toLowerCase()) ? label.slice(host.length) : label
+  const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
+  return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
+    const hosts = [...new Set([first, ...others].map(({ host }) => host))]
+    const names = hosts.length > MAX_NAMED_HOSTS ? `${hosts[0]} and ${hosts.length - 1} others` : formatList(hosts)
+    return hosts.length > 1 ? { ...first, label: `Each of ${names}${rest(first)}` } : first
+  })
+}

@@ -1,0 +1,215 @@
+// The grammar of all headlines. A lab supplies the clause of each reading, and this joins the clauses of 1 or 2 variants.
+
+import type { Reading } from '../../base/core/measure.ts'
+import { severities } from '../../base/core/measure.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { formatStop } from './instants.ts'
+import type { Results } from './measures.ts'
+import {
+  amountOf,
+  differenceOf,
+  isChosenMeasure,
+  isExactIn,
+  measureOf,
+  measuresBySeverity,
+  rankOf,
+  toneOf,
+} from './measures.ts'
+import type { Compared, ComparedVariant, Headline } from './result.ts'
+import type { Run } from './run.ts'
+import { isStopped } from './run.ts'
+import { variantNamesOf } from './variantNames.ts'
+
+const [NONE, ORDINARY, PROBLEM] = severities.keys()
+
+type Sentence = Headline['sentence']
+
+/** The headline about the compared variants: one sentence without its period. */
+export function headlineOf(run: Run, shown: Compared): Headline {
+  const compared = withWorstVariant(run, shown)
+  const stopped = nameCompared(run.scenario, compared).variants.find(({ index }) => isStopped(run, index))
+  if (!stopped) return { sentence: sentenceOf(run, compared) }
+  const text = `stops at ${formatStop(run.traces[stopped.index])}`
+  return { sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`] }
+}
+
+/** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */
+export function withWorstVariant(results: Results, compared: Compared): Compared {
+  const { scenario, readings } = results
+  const preset = sourcePresetOf(scenario)
+  const [first, second] = compared
+  if (second === undefined || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
+  const main = measureOf(results)
+  const ranks = readings.map((each) => rankOf(each[main]))
+  const worst = ranks.indexOf(Math.max(...ranks))
+  const isHidden = ranks[worst] >= PROBLEM && Math.max(ranks[first], ranks[second]) < PROBLEM
+  return isHidden ? [Math.min(first, worst), Math.max(first, worst)] : compared
+}
+
+export const headlineText = ({ sentence }: Pick<Headline, 'sentence'>): string =>
+  sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('')
+
+/** One sentence without its period. */
+export function sentenceOf(results: Results, compared: Compared): Sentence {
+  const { context, variants } = nameCompared(results.scenario, compared)
+  const [start, ...rest] = clausesOf(results, variants).filter((part) => part !== '')
+  const first = typeof start === 'string' ? capitalize(start) : start
+  return [...(context ? [`${capitalize(context)}: `] : []), first, ...rest]
+}
+
+/** The ids of the measures that a headline states. */
+type Topics = {
+  readonly main: string
+  /** The others, the most serious first. */
+  readonly others: readonly string[]
+  /** The one in which it contrasts 2 variants. */
+  readonly contrasted: string | undefined
+  /** One that it adds if there is no contrast. */
+  readonly detail: string | undefined
+  /** Whether the variants have the same amount of `main`. */
+  readonly isSame: boolean
+}
+
+const isNever = (reading: Reading | undefined): boolean => Boolean(reading?.isEndless && reading.never)
+
+/** Undefined if the variants have no measure in common. */
+export function topicsOf(results: Results, indexes: readonly number[]): Topics | undefined {
+  const { scenario, readings } = results
+  const [ofA, ofB = ofA] = indexes.map((index) => readings[index])
+  const ranked = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
+  const worst = (id: string): number => Math.max(rankOf(ofA[id]), rankOf(ofB[id]))
+  const chosen = measureOf(results)
+  const isChosen = isChosenMeasure(scenario, chosen)
+  // What occurs only in a third variant says nothing about these two.
+  const main = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
+  if (main === undefined) return undefined
+  // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
+  const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)
+  const details = others.filter(
+    (id) => worst(id) >= (worst(main) < PROBLEM && labOf(scenario).measures[id].place ? ORDINARY : PROBLEM),
+  )
+  const same = (id: string): boolean =>
+    new Set(indexes.map((index) => isNever(readings[index][id]) || amountOf(results, id, index))).size === 1
+  const differs = (id: string): boolean =>
+    isNever(ofA[id]) !== isNever(ofB[id]) ||
+    (differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate))
+  const isSame = same(main)
+  const different = others.filter(
+    (id) =>
+      differs(id) &&
+      (details.includes(id) ||
+        (isSame && (labOf(scenario).measures[id].place || differenceOf(ofA[id], ofB[id]) === 2))),
+  )
+  const detail = details.find((id) => same(id) && !repeats(ofA[id], ofA[main]))
+  const contrasted = differs(main)
+    ? main
+    : (different.find((id) => differenceOf(ofA[id], ofB[id]) === 2) ?? different.at(0))
+  return { main, others, contrasted, detail, isSame }
+}
+
+function clausesOf(results: Results, variants: readonly ComparedVariant[]): Sentence {
+  const [a, b] = variants
+  const topics = topicsOf(
+    results,
+    variants.map(({ index }) => index),
+  )
+  if (!topics) return ['The variants have nothing to compare']
+  const { main, others, contrasted, detail, isSame } = topics
+  const after = results.readings[a.index][main]
+  if (contrasted === main) return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
+  const shared = clauseOf(results, main, a.index, { isRounded: !isSame })
+  if (contrasted) return [...shared, ' in both variants, but ', ...contrast(results, contrasted, a, b, after)]
+  const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after })] : []
+  return [b ? 'in both variants, ' : '', ...shared, ...more]
+}
+
+/** Whether a second clause would only repeat the first one's amount, or its verb. */
+const repeats = (second: Reading | undefined, first: Reading | undefined): boolean =>
+  second?.value === first?.value ||
+  (second?.subject === first?.subject && second?.predicate.split(' ')[0] === first?.predicate.split(' ')[0])
+
+/** `the client waits 131 s with Kafka 2.6, and 20 s with Kafka 2.7`. A variant in which nothing occurs comes last. */
+function contrast(results: Results, id: string, a: ComparedVariant, b: ComparedVariant, after?: Reading): Sentence {
+  const [first, second] = results.readings[a.index][id]?.severity === 'none' ? [b, a] : [a, b]
+  return [
+    ...clauseOf(results, id, first.index, { after }),
+    ` ${withVariant(first.name)}, and `,
+    ...clauseOf(results, id, second.index, { after: results.readings[first.index][id] }),
+    ` ${withVariant(second.name)}`,
+  ]
+}
+
+/** If one variant avoids the main problem: the most serious other problem that only it has, or has much more of. */
+function costOf(results: Results, main: string, others: readonly string[], ...pair: ComparedVariant[]): Sentence {
+  const [spared, hit] = pair
+    .map(({ index }) => index)
+    .sort((x, y) => rankOf(results.readings[x][main]) - rankOf(results.readings[y][main]))
+  const [own, other] = [results.readings[spared], results.readings[hit]]
+  const isWorse = (id: string): boolean =>
+    other[id]?.severity === 'none' ||
+    (rankOf(own[id]) > PROBLEM && (own[id]?.value ?? 0) >= 2 * (other[id]?.value ?? 0))
+  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && isWorse(id))
+  if (own[main]?.severity !== 'none' || cost === undefined) return []
+  const isSameSubject = own[cost]?.subject === own[main]?.subject
+  return [isSameSubject ? ', where it ' : ', where ', ...clauseOf(results, cost, spared, { after: own[main] })]
+}
+
+type ClauseOptions = {
+  /** The reading of the clause before it. The words that they share are left out. */
+  readonly after?: Reading | undefined
+  readonly isRounded?: boolean
+}
+
+function clauseOf(results: Results, id: string, variant: number, { after, isRounded }: ClauseOptions): Sentence {
+  const { subject, predicate, value, noun } = results.readings[variant][id] as Reading
+  const tone = toneOf(results, id, variant)
+  // "Nobody reads A, and reads B" would say the opposite.
+  const isSameSubject = subject === after?.subject && (subject !== 'nobody' || predicate === after.predicate)
+  const start = isSameSubject ? '' : `${subject} `
+  const [verb, object] = predicate.split('#')
+  if (object === undefined) return [start, { text: predicate, tone }]
+  const rounded = Number(value.toPrecision(2))
+  const text = isRounded
+    ? `about ${noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isExactIn(results.scenario))}`
+    : amountOf(results, id, variant)
+  if (start !== '' || predicate !== after?.predicate || (value > 0 && noun !== after.noun))
+    return [start + verb, { text, tone }, object]
+  if (noun) return [{ text: value === 0 ? 'none' : formatNumber(value), tone }]
+  return [/\b(?:for|after|at|by) $/.exec(verb)?.[0] ?? '', { text, tone }]
+}
+
+/** `with Kafka 3.0`, `with a 10 s session timeout`, `when n1 stops at 2 s`. */
+export function withVariant(name: string): string {
+  if (/^\d[\d.,]* m?s [\w ]*(timeout|delay|interval|pause|path|backoff)\b/.test(name))
+    return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
+  if (/^(KIP-\d+ draft|consumer protocol)/.test(name)) return `with the ${name}`
+  return /^((broker |consumer |n)\d+|the coordinator) [a-z]+s\b|is lost/.test(name) ? `when ${name}` : `with ${name}`
+}
+
+/**
+ * Shortens names such as `Kafka 3.9, acks=1` to the parts in which the two differ. `context` is what they share with
+ * each other, but not with all variants.
+ */
+export function nameCompared(
+  scenario: Scenario,
+  [first, second]: Compared,
+): { context: string; variants: ComparedVariant[] } {
+  const parts = variantNamesOf(scenario).map((name) => name.trim().split(/, | with /))
+  const indexes = second === undefined ? [first] : [first, second]
+  const common = parts[first].filter((part) => indexes.every((index) => parts[index].includes(part)))
+  const dropped = indexes.every((index) => parts[index].some((part) => !common.includes(part))) ? common : []
+  return {
+    context: dropped.filter((part) => !parts.every((name) => name.includes(part))).join(', '),
+    variants: indexes.map((index) => {
+      const [head, ...rest] = parts[index].filter((part) => !dropped.includes(part))
+      const details = rest.join(', ')
+      // Parentheses are not nested.
+      return { index, name: details.includes('(') ? `${head}, ${details}` : details ? `${head} (${details})` : head }
+    }),
+  }
+}

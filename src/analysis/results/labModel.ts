@@ -1,0 +1,138 @@
+// The part of a lab that prepares runs and puts them into words. It is loaded with the lab's page, and each run carries it.
+
+import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RuleText } from '../../base/core/trace/rules.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { RunInput } from '../../base/runs/labEngine.ts'
+import type { Compiler } from '../../base/runs/plan.ts'
+import type { FaultRemark } from '../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Statement } from './analysis.ts'
+import type { RealRuns } from './realRun.ts'
+import type { Present, Remedy, UsualFault } from './remedy.ts'
+import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResult } from './result.ts'
+import type { Sequence } from './sequence.ts'
+import type { Wait } from './wait.ts'
+
+export type LabModel = Compiler & {
+  /** The cluster and the workload, in sentences. */
+  describe(scenario: Scenario): readonly string[]
+  /** Notes on a variant's settings, each with a short label and a sentence. */
+  settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
+  /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
+  faultRemarks?(scenario: Scenario): readonly FaultRemark[]
+  /** The result of a variant in full. */
+  resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
+  /** The measured waits. Of several for a measure, the first is the one that it reports. Absent in a lab without time. */
+  waits?(trace: Trace, scenario: Scenario, variant: number): readonly Wait[]
+  /** Sentences about what these variants have that no recording of real Kafka has. */
+  coverage?(scenario: Scenario, variants: readonly number[]): readonly RichTextParts[]
+  /** The lab's words for what happens to a measure in the run of a scenario with 1 variant. The best come first. */
+  statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
+  /** Caveats about the compared variants that name no cause, such as a setting that has no effect. */
+  remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
+  /** The name of a lab that simulates what a remark says that this one leaves out. Its `convert` leads there. */
+  referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
+  /** What decides the test cases of a scenario with 1 variant. Absent in a lab without time and random numbers. */
+  verification?(scenario: Scenario): Verification
+  /** What an operator can set in a scenario with 1 variant. Those that work for a fault of any length come first. */
+  remedies(scenario: Scenario, now: Present): readonly Remedy[]
+  /** The event that explains a measure, if it is neither that of its reading nor the end of its longest part. */
+  keyRow?(trace: Trace, scenario: Scenario, variant: number, measure: string): number | undefined
+  readonly events: LabEvents
+  /** The legend of the timeline: a tone, and its meaning in one or two words. */
+  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
+  /** Builds all lanes on the page, when a partial lane group is not enough. */
+  allLanes?(trace: Trace, input: RunInput): LaneGroup
+  /** What real clusters did in the latest revisions of presets. */
+  readonly realRuns?: RealRuns
+}
+
+export type Verification = {
+  /** The period of the lab's timers in ms. Faults are started at several points in it. */
+  readonly period: number
+  /** If several timers have different periods: the time in ms in which they pass through their relative positions. */
+  readonly driftTime?: number
+  /** In ms. Until then, the run is not typical of a cluster that has been up for long. */
+  readonly startupEndsAt?: number
+  /** In ms, if the scenario lists its calls. Only a full test moves a fault past the end of a series of calls. */
+  readonly callsEndAt?: readonly number[]
+  /** Whether a fault at 0 ms is an event that could also come later. By default, it is part of the setup. */
+  startsAnyTime?(fault: Fault): boolean
+  /** A sentence if the value of a setting works in the runs, but lacks the margin that the lab knows it needs. */
+  cautionFor?(key: string): string | undefined
+  /** The other ways in which the same cluster can be set up, such as with another leader. */
+  readonly arrangements?: readonly Condition[]
+  /** The faults under which a change can have a cost. */
+  readonly usualFaults: readonly UsualFault[]
+}
+
+/** A condition under which a change is run. */
+export type Condition = {
+  /** As it starts a sentence: `with n2 as the leader`. */
+  readonly label: string
+  apply(scenario: Scenario): Scenario
+}
+
+/** A scenario and the trace of each variant. */
+export type RunTraces = { readonly scenario: Scenario; readonly traces: readonly Trace[] }
+
+export type SettingMark = {
+  readonly key: string
+  readonly label: string
+  readonly text: string
+  /** The setting has no effect in this variant. */
+  readonly isUnused?: true
+}
+
+/** Describes, explains and compares events. */
+export type LabEvents = {
+  sentence(trace: Trace, row: number): string
+  /** The chain of causes, the event itself first. */
+  causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[]
+  /** What decided the duration of the wait that ended with this event. */
+  decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
+  ruleText(trace: Trace, row: number): RuleText
+  /** The labels for a wait that no setting and no kernel decides. */
+  readonly deciders: { readonly world: string; readonly client: string }
+
+  /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
+  readonly topics: readonly string[]
+  topicOf(kind: number): string
+  /** The singular and plural names of the events that a range summary mentions. `notableOf` classifies an event. */
+  readonly notable?: readonly (readonly [one: string, many: string])[]
+  notableOf?(trace: Trace, row: number): string | undefined
+  /** A short label for an event that a fault's edge can snap to. */
+  snapText?(trace: Trace, row: number): string | undefined
+  /** How to compare two runs. By default, all fields of each event are compared. */
+  readonly comparison?: ComparisonRules
+  /** Whether the fault that started at event `began` affected anything. By default, any event of its broker counts. */
+  isMet?(trace: Trace, began: number): boolean
+  /** In a lab that counts steps: the most relevant event of the step at an instant. */
+  eventAt?(traces: readonly Trace[], at: number): EventRef | undefined
+  /** The messages and notes for a sequence diagram. By default, they are read from the lanes. */
+  sequence?(trace: Trace): Sequence
+  /** Writes a custom transcript. The default has one line per event. */
+  transcript?(trace: Trace, line: (at: number, who: string, text: string) => void): void
+}
+
+export type ComparisonRules = {
+  /** True for routine loop events that affect nothing else. */
+  ignores(kind: number): boolean
+  /** The additional values of an event to compare. */
+  restOf?(trace: Trace, row: number): readonly number[] | undefined
+  /** Classifies an event that comes from the run's input. Undefined if the simulation produced it. */
+  given(trace: Trace, row: number): 'faults' | 'starts' | undefined
+}
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly model: LabModel
+    /** Converts the scenario of a referral to this lab. Undefined if the lab cannot express it. */
+    readonly convert: ((from: Scenario) => Scenario | undefined) | undefined
+    /** How each release differs from the previous one, by its id. */
+    readonly releaseNotes: { readonly [id: string]: string } | undefined
+  }
+}

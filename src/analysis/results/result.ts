@@ -1,0 +1,112 @@
+// Result types. They are plain data for panels, transcripts and tests.
+
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { DecidedBy, Rule } from '../../base/core/trace/rules.ts'
+
+/**
+ * The result of one variant in full. `headline` is `result.value` in exports, and part of result checks. It is in ms unless `unit` is set, or undefined if it was not
+ * reached within the run.
+ * - Connections: the time to the first metadata, or until a leader is marked as failed, ready, or ready again.
+ * - Records: the time until the last record completes, or from a send() call until it fails.
+ * - Quorum: the smallest margin, or the time without a working leader.
+ * - Replication: the number of acknowledged records that are lost.
+ */
+export type VariantResult = {
+  readonly headline: number | undefined
+  /** The unit if the headline is a count, such as `of 2 acknowledged`. */
+  readonly unit?: string
+  /** The label if the headline is not an instant of the run, such as `tightest margin`. */
+  readonly of?: string
+  /** Text shown in place of the number, such as `at once` or `never`. */
+  readonly word?: string
+  /** The row at which the headline was reached, or -1 if it never was. */
+  readonly row: number
+  /** Sentences about counts and mechanisms that no measure has. An empty one is left out. */
+  readonly facts: readonly RichTextParts[]
+}
+
+/**
+ * One link in a chain of causes. The chain is ordered newest first and ends at an injected fault or the start of the
+ * run. One more link may follow that origin: a consequence of the event, whose sentence starts with "Later:".
+ */
+export type CauseLink = {
+  readonly row: number
+  readonly at: number
+  /** One short sentence. */
+  readonly description: RichTextParts
+  /** Further facts, shown on demand. */
+  readonly details?: RichTextParts
+  readonly source: string
+  readonly owner: DecidedBy
+  /**
+   * The relation to the previous link: its cause (`happened`), the poll that detected it (`looked`), or the event that
+   * armed its timer (`armed`).
+   */
+  readonly link: 'happened' | 'looked' | 'armed'
+}
+
+/** A setting's value in a variant and where it comes from. */
+export type SettingWithOrigin = {
+  readonly key: string
+  readonly value: string
+  /** For example, `default of Kafka 2.7`, `changed from 2000` or `the kernel's default`. */
+  readonly origin: string
+}
+
+/** A timer that is armed at a given instant. */
+export type ArmedTimer = {
+  readonly name: string
+  /** The row that armed it. */
+  readonly row: number
+  readonly armedAt: number
+  readonly deadline: number
+  readonly owner: DecidedBy
+}
+
+/** What decided the length of a wait. */
+export type DecidingFactor = {
+  readonly owner: DecidedBy
+  readonly rule: Rule
+  /** The deciding setting and its value, if any. */
+  readonly setting?: SettingWithOrigin
+  /** Replaces the default label for `owner`. */
+  readonly lead?: string
+  /** Further explanation: where the time went, what else contributed, or what would have ended the wait. */
+  readonly description?: RichTextParts
+}
+
+/** Adds the deciding setting, if any. `find` looks up its value in the variant. */
+export function withSetting(
+  found: DecidingFactor,
+  find: (key: string) => SettingWithOrigin | undefined,
+): DecidingFactor {
+  const key = found.owner === 'client' ? undefined : found.rule.setting
+  const setting = key === undefined ? undefined : find(key)
+  return { ...found, ...(setting && { setting }) }
+}
+
+/** The color of a result: what ended the wait, or whether the outcome is good. */
+export type ResultTone = 'kernel' | 'setting' | 'good' | 'bad' | 'plain'
+
+/** The result of a variant in a few words, for its band. */
+export type ShortResult = {
+  /** The measure that the variants are compared on: `131 s`, `100 ms margin`. */
+  readonly figure: string
+  /** The most serious other measure: `send() failed after 60 s`, `no election`. May be empty. */
+  readonly outcome: string
+  readonly tone: ResultTone
+}
+
+export type Headline = {
+  /** One sentence without its period. The objects are the highlighted results. */
+  readonly sentence: readonly (string | { readonly text: string; readonly tone: ResultTone })[]
+}
+
+/** A variant that a headline is about. `name` is how the headline refers to it. */
+export type ComparedVariant = { readonly index: number; readonly name: string }
+
+/** The indexes of the compared variants in ascending order: two, or one if the scenario has no other. */
+export type Compared = readonly [first: number, second?: number]
+
+/** Identifies an event by its variant and trace row. */
+export type EventRef = { readonly variant: number; readonly row: number }

@@ -1,0 +1,27 @@
+// A finished run of all variants. Everything that is shown or exported is computed from it.
+
+import { memoize } from '../../base/core/memoize.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { Outcome } from '../../base/runs/outcome.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Analysis } from './analysis.ts'
+import type { LabModel } from './labModel.ts'
+import type { Wait } from './wait.ts'
+
+export type Run = Outcome & {
+  readonly model: LabModel
+  /** As it was given. If its length is `auto`, `until` has the length that was found. */
+  readonly scenario: Scenario
+  /** Absent if the cause was not tested. */
+  readonly analysis?: Analysis | undefined
+}
+
+/** Whether a variant's run ended early, at a limit or with an exception, before its outcome was known. */
+export const isStopped = ({ traces, progress }: Run, variant: number): boolean =>
+  traces[variant].ended !== 'until' && !('settledAt' in progress[variant])
+
+const waitsOfTrace = memoize(
+  (trace: Trace, { model, scenario }: Run, variant: number) => model.waits?.(trace, scenario, variant) ?? [],
+)
+
+export const waitsIn = (run: Run, variant: number): readonly Wait[] => waitsOfTrace(run.traces[variant], run, variant)

@@ -1,0 +1,27 @@
+// Runs a scenario or an experiment in this thread, for the command and the library.
+
+import type { Steps } from '../../base/runs/outcome.ts'
+import { finish, runPlan } from '../../base/runs/outcome.ts'
+import { planOf } from '../../base/runs/plan.ts'
+import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
+import { runTrials } from '../../base/runs/trials.ts'
+import { partOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Run } from './run.ts'
+
+/** The scenario must have passed `parse`. */
+export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>[2]): Steps<Run> {
+  const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
+  return { model, scenario, ...(yield* runPlan(engine, planOf(model, scenario, options))) }
+}
+
+export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))
+
+export const runTrialsHere = (trials: readonly Trial[]): TrialResult[] =>
+  finish(runTrials(partOf(trials[0].plan.lab, 'engine'), trials))
+
+export function perform<Result>(experiment: Experiment<Result>): Result {
+  let step = experiment.next([])
+  while (!step.done) step = experiment.next(runTrialsHere(step.value))
+  return step.value
+}

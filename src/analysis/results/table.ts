@@ -1,0 +1,149 @@
+// The answer as a table: a row for each variant, a column for each measure that matters, and what decides.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import type { Measure } from '../../base/core/measure.ts'
+import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
+import { lowerFirst } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { code } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Decider, Spread } from './analysis.ts'
+import { nameOf } from './analysis.ts'
+import { topicsOf } from './headline.ts'
+import { formatStop } from './instants.ts'
+import type { Results } from './measures.ts'
+import {
+  amountOf,
+  comparedOf,
+  isBad,
+  isChosenMeasure,
+  isInMillis,
+  isProblem,
+  measureOf,
+  measuresBySeverity,
+  rankOf,
+  toneOf,
+} from './measures.ts'
+import type { ResultTone } from './result.ts'
+import type { Run } from './run.ts'
+import { isStopped } from './run.ts'
+import { variantNamesOf } from './variantNames.ts'
+
+export type Cell = {
+  readonly id: string
+  readonly value: string
+  /** Empty unless chance matters. */
+  readonly range: string
+  readonly tone: ResultTone
+}
+
+export type TableRow = {
+  readonly name: string
+  readonly cells: readonly Cell[]
+  /** Short phrases. Empty without an analysis. */
+  readonly decidedBy: readonly RichTextParts[]
+}
+
+export type Table = {
+  readonly columns: readonly (Measure & { readonly id: string })[]
+  readonly rows: readonly TableRow[]
+}
+
+/** The lab's own columns, and then the headline's measure, those with a problem, and the `added` ones. */
+export function columnIdsOf(results: Results, added: readonly string[] = []): string[] {
+  const { measures } = labOf(results.scenario)
+  const wanted = [
+    measureOf(results),
+    topicsOf(
+      results,
+      comparedOf(results).filter((each) => each !== undefined),
+    )?.contrasted,
+    ...added,
+  ]
+  const isShown = (id: string): boolean =>
+    results.readings.some(
+      ({ [id]: reading }) => reading && (measures[id].place || wanted.includes(id) || isBad(reading)),
+    )
+  const placeOf = (id: string): number => measures[id].place ?? Number.MAX_SAFE_INTEGER
+  return Object.keys(measures)
+    .filter(isShown)
+    .sort((a, b) => placeOf(a) - placeOf(b))
+}
+
+/** The measures of a variant that get a cause: its main result, and then its problems. */
+export function explainedIn(results: Results, variant: number): string[] {
+  const { measures } = labOf(results.scenario)
+  const readings = results.readings[variant]
+  const problems = columnIdsOf(results).filter((id) => isProblem(measures[id], readings[id]))
+  const main = measureOf(results)
+  const [worst = main] = measuresBySeverity(results, [variant])
+  const isChosen = isChosenMeasure(results.scenario, main) && rankOf(readings[main]) > 0
+  const isMain = readings[main] && (isChosen || isBad(readings[main]) || !isBad(readings[worst]))
+  return [...new Set([isMain ? main : worst, ...problems])]
+}
+
+export function tableOf(run: Run, added?: readonly string[]): Table {
+  const { measures } = labOf(run.scenario)
+  const ids = columnIdsOf(run, added)
+  return {
+    columns: ids.map((id) => ({ ...measures[id], id })),
+    rows: variantNamesOf(run.scenario).map((name, variant) => ({
+      name,
+      cells: ids.map((id) => cellOf(run, variant, id)),
+      decidedBy: decidedByOf(run, variant),
+    })),
+  }
+}
+
+function cellOf(run: Run, variant: number, id: string): Cell {
+  const reading = run.readings[variant][id]
+  if (!reading || isStopped(run, variant)) return { id, value: '–', range: '', tone: 'plain' }
+  const { unit, isFlag } = labOf(run.scenario).measures[id]
+  const { value, fails, isEndless } = reading
+  const count = isFlag ? (value > 0 ? 'yes' : 'no') : `${formatNumber(value)}${isEndless ? ' so far' : ''}`
+  const time = isEndless
+    ? 'never ends'
+    : value === 0 && !fails
+      ? '0'
+      : `${fails ? 'fails after ' : ''}${amountOf(run, id, variant)}`
+  const spread = run.analysis?.answers[variant].spreads[id]
+  const range = spread?.isWide && !reading.atLeast ? formatRange({ unit, isExact: isInMillis(run, id) }, spread) : ''
+  return { id, value: unit === 'ms' ? time : count, range, tone: toneOf(run, id, variant) }
+}
+
+/** `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. */
+export function formatRange(
+  { unit, isExact }: Pick<Measure, 'unit'> & { readonly isExact?: boolean },
+  { min, max, isOpen }: Spread & { readonly isOpen: boolean },
+): string {
+  const [least, most] = [min, max].map((n) =>
+    unit === 'ms' && n > 0 ? (isExact && min < 10_000 ? formatMillis(n) : formatResultDuration(n)) : formatNumber(n),
+  )
+  return least === most ? most : `${least} to ${isOpen ? 'over ' : ''}${most}`.replace(/( m?s)(?= to [\d.,]+\1$)/, '')
+}
+
+/** The deciders of a variant, each with the names of its columns. Those of the headline's measure come first, and need none. */
+export function decidersOf(run: Run, variant: number): { decider: Decider; columns: string }[] {
+  const { measures } = labOf(run.scenario)
+  const all = Object.entries(run.analysis?.answers[variant].explanations ?? {}).flatMap(([id, { deciders }]) =>
+    deciders.map((decider) => ({ decider, id })),
+  )
+  return [...groupBy(all, ({ decider }) => decider.key ?? decider.text).values()].map((group) => ({
+    decider: group[0].decider,
+    columns: group.some(({ id }) => id === measureOf(run))
+      ? ''
+      : group.map(({ id }) => lowerFirst(measures[id].column)).join(', '),
+  }))
+}
+
+function decidedByOf(run: Run, variant: number): RichTextParts[] {
+  if (isStopped(run, variant)) return [[`the run stops at ${formatStop(run.traces[variant])}`]]
+  const deciders = decidersOf(run, variant)
+  const differ = new Set(deciders.map(({ columns }) => columns)).size > 1
+  const named = deciders.map(({ decider, columns }, n) => [
+    ...(differ && columns && columns !== deciders[n - 1]?.columns ? [`${columns}: `] : []),
+    ...(decider.key && decider.text && !decider.isKernel ? [code(decider.key), ` ${decider.text}`] : nameOf(decider)),
+  ])
+  return [...named, ...(run.analysis?.answers[variant].notes ?? [])]
+}

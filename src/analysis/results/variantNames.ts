@@ -1,0 +1,124 @@
+// The names under which variants are shown. A scenario keeps the names that it stores.
+
+import { memoize } from '../../base/core/memoize.ts'
+import { formatMillis } from '../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { INT_MAX, settingOf } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { describeFault } from '../../base/scenario/faultTexts.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
+import { changedSwitches, switchValue } from '../../base/scenario/switches.ts'
+import { shortSwitchText } from '../../base/scenario/switchLabels.ts'
+import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+
+/** A name lists at most this many differences. */
+const MAX_PARTS = 2
+/** A longer list of names is replaced by a count. */
+const MAX_LIST_LENGTH = 40
+
+const UNLIMITED_RETRIES = 'unlimited retries'
+
+/**
+ * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
+ * states what differs. Variants that differ in nothing get their numbers.
+ */
+export const variantNamesOf = memoize(nameVariants)
+
+export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
+
+/** `Kafka 2.6 and Kafka 2.7`, `2 of 4 variants`. */
+export function formatVariantNames(names: readonly string[], all: number): string {
+  const list = formatList(names)
+  return names.length > 1 && list.length > MAX_LIST_LENGTH ? `${names.length} of ${all} variants` : list
+}
+
+export const formatVariants = (scenario: Scenario, variants: readonly number[]): string =>
+  formatVariantNames(
+    variants.map((index) => variantName(scenario, index)),
+    scenario.variants.length,
+  )
+
+function nameVariants(scenario: Scenario): string[] {
+  const { variants } = scenario
+  const isDefault = ({ name, kafka }: Variant): boolean => name === releaseName(kafka)
+  const sharesName = (variant: Variant): boolean => variants.filter(({ name }) => name === variant.name).length > 1
+  const hasOneRelease = variants.every(({ kafka }) => kafka === variants[0].kafka)
+  const names = variants.map((variant, index) => {
+    // Next to variants with names of their own, the plain release stands for the defaults.
+    const isAlike = (other: Variant): boolean => (isDefault(variant) ? isDefault(other) : other.name === variant.name)
+    const peers = variants.flatMap((other, each) => (isAlike(other) ? each : []))
+    const parts = peers.length > 1 ? differencesOf(scenario, index, peers, sharesName(variant)) : []
+    const shown =
+      parts.length > MAX_PARTS
+        ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
+        : parts
+    const own = variant.name.trim() ? variant.name : `Variant ${index + 1}`
+    if (isDefault(variant) && parts.length === 0 && isAloneUnlimited(scenario, index))
+      return `${own}, ${UNLIMITED_RETRIES}`
+    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [own]), ...shown].join(', ')
+  })
+  return names.map((name, index) =>
+    names.filter((other) => other === name).length > 1 ? `${name} (${index + 1})` : name,
+  )
+}
+
+/** Whether the variant's retries are unlimited, and all other variants set a limit. */
+function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean {
+  const component = componentOf(world.workload)
+  const limits = variants.map(({ config }) => Number(config[component]?.retries ?? INT_MAX))
+  return (
+    variants.length > 1 &&
+    limits.every((limit, each) => (each === index) === (limit === INT_MAX)) &&
+    settingOf(variants[index].kafka, 'retries', component)?.default === INT_MAX
+  )
+}
+
+/** What sets a variant apart from its `peers`. Defaults that differ between releases are part of the release. */
+function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): string[] {
+  const { variants, world } = scenario
+  const differs = (valueIn: (index: number) => unknown): boolean => new Set(peers.map(valueIn)).size > 1
+  const own = variants[variant]
+  const component = componentOf(world.workload)
+  const inputs = changedInputsOf(scenario).flatMap((input) => {
+    const value = input.get(scenario, variant)
+    const given = (index: number): unknown => variants[index].config[component]?.[input.keyIn?.(scenario, index) ?? '']
+    const comparable = peers.flatMap((index) => input.get(scenario, index) ?? [])
+    if (value === undefined || new Set(comparable).size < 2) return []
+    if (settingKeys.includes(input.id) && (!differs(given) || (!needsAll && given(variant) === undefined))) return []
+    return describeValue(input, value, comparable)
+  })
+  const switches = [...new Set(peers.flatMap((index) => changedSwitches(variants[index])))]
+    .filter(
+      (name) =>
+        differs((index) => switchValue(variants[index], name)) && (needsAll || changedSwitches(own).includes(name)),
+    )
+    .map((name) => shortSwitchText(name, switchValue(own, name)))
+  const faults = world.faults.flatMap((fault, index) => {
+    if (!differs((each) => isFaultEnabledIn(variants[each], index, fault))) return []
+    return { isOn: isFaultEnabledIn(own, index, fault), text: describeFault(fault, world.nodes, scenario.lab) }
+  })
+  const enabled = faults.filter(({ isOn }) => isOn).map(({ text }) => text)
+  const hasOthers = world.faults.some((fault, index) => isFaultEnabledIn(own, index, fault))
+  const without = hasOthers ? 'no further fault' : 'no fault'
+  return [...inputs, ...switches, ...(faults.length > 0 && enabled.length === 0 ? [without] : enabled)]
+}
+
+/** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */
+export function describeValue(input: Input, value: Value, all: readonly Value[]): string {
+  const { id, label, bounds } = input
+  if (id === 'kernel')
+    return /^\d/.test(String(value)) ? `Linux ${value}` : `${value === 'never' ? 'no' : 'fixed'} kernel timeout`
+  if (id === 'retries' && value === INT_MAX) return UNLIMITED_RETRIES
+  if (settingKeys.includes(id) && bounds?.unit !== 'ms') return `${id}=${value}`
+  const amount =
+    bounds?.unit === 'ms' && all.some((each) => Number(each) % 1000 !== 0 || each === 0)
+      ? formatMillis(Number(value))
+      : formatInputValue(input, value)
+  return `${label.replace(/^[A-Z](?=[a-z]+\b)/, (letter) => letter.toLowerCase())} ${amount}`
+}

@@ -1,0 +1,67 @@
+// A measured wait and its parts. A lab divides it once. Its lane, its details and its likely causes follow from that.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import type { Tone } from '../../base/core/lanes/lane.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { code, joinWithAnd, linkedNumber, type RichTextParts } from '../../base/core/text/richText.ts'
+import type { Rule } from '../../base/core/trace/rules.ts'
+
+/** A running timeout. Times are in ms. */
+export type Timer = { readonly key: string; readonly armedAt: number; readonly deadline: number; readonly to: number }
+
+/** Times are in ms. */
+export type WaitPart = {
+  /** It follows `waits for`: `a response`. */
+  readonly label: string
+  readonly from: number
+  readonly to: number
+  /** The event that ends it, or else the one that explains it. */
+  readonly row: number
+  /** What ends it, or would. */
+  readonly rule: Rule
+  /** The timeout that limits it, which can have started earlier. */
+  readonly timer?: Timer | undefined
+  /** Replaces the color that follows from the rule. */
+  readonly tone?: Tone | undefined
+}
+
+/** The parts are in the order of their starts. */
+export type Wait = { readonly measure: string; readonly parts: readonly WaitPart[] }
+
+/** The parts with the same label and setting. Its own fields are those of the longest. `total` is in ms. */
+export type Share<Part> = Part & { readonly total: number; readonly count: number }
+
+/** The largest first. */
+export function sharesOf<Part extends WaitPart>(
+  parts: readonly Part[],
+  keyOf = ({ label, rule }: Part): string => `${label} ${rule.setting ?? rule.id}`,
+): Share<Part>[] {
+  const groups = groupBy(parts, keyOf)
+  const shares = [...groups.values()].map((group) => ({
+    total: group.reduce((sum, { from, to }) => sum + to - from, 0),
+    count: group.length,
+    ...group.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a)),
+  }))
+  return shares.sort((a, b) => b.total - a.total)
+}
+
+/** The parts of the wait that a measure is about. Empty for a count. */
+export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[] =>
+  waits.find(({ measure }) => measure === id)?.parts ?? []
+
+const MAX_DESCRIBED = 4
+
+/** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
+export function describeParts(parts: readonly WaitPart[], isExact = false): RichTextParts {
+  const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
+  const named = shares
+    .slice(0, MAX_DESCRIBED)
+    .map(({ total, count, row, label, rule }) => [
+      linkedNumber(formatResultDuration(total, isExact), row),
+      ` for ${label}`,
+      ...(rule.setting ? [' (', code(rule.setting), count > 1 ? `, ${count} times)` : ')'] : []),
+    ])
+  return named.length > 0
+    ? [`The wait ${shares.length > MAX_DESCRIBED ? 'includes' : 'is'} `, ...joinWithAnd(named), '.']
+    : []
+}

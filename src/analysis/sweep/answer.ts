@@ -1,0 +1,225 @@
+// Puts a sweep into words: the safe range, the margin, what fails on each side, and the requirements that conflict.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { capitalize, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Headline } from '../results/result.ts'
+import { formatVariantNames } from '../results/variantNames.ts'
+import { formatRequirement } from '../trials/requirement.ts'
+import type { SweepAxis } from './axis.ts'
+import { formatPosition, ownPositionOf } from './axis.ts'
+import type { Span } from './findRanges.ts'
+import { ineffectiveOf } from './noEffect.ts'
+import type { PointFinding } from './points.ts'
+import { verdictOf } from './points.ts'
+import type { Question } from './question.ts'
+import { comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
+import type { Sweep, VariantSweep } from './sweep.ts'
+import { overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
+
+export type RunLink = { readonly label: string; readonly scenario: Scenario }
+
+/** Sentences, and the runs that show them. */
+export type Remark = { readonly text: string; readonly links?: readonly RunLink[] }
+
+/** A headline lists at most this many ranges, and the details explain as many. */
+const MAX_RANGES = 3
+
+/** `from 1381 ms`, `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
+export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
+  const at = (position: number): string => formatPosition(axis, position)
+  if (spans.length === 0) return 'for no tested value'
+  const names = ({ from, to }: Span): string[] =>
+    axis.isWhole && to - from > 2 ? [`${at(from)} to ${at(to)}`] : (axis.list?.slice(from, to + 1) ?? [])
+  // `for all` would not read as `acks=all`.
+  const named = (value: string): string => (axis.input.keyIn ? `${axis.input.id}=${value}` : value)
+  if (axis.list) return `for ${formatList(spans.flatMap(names).map(named))}`
+  return formatList(
+    spans.map(({ from, to }) => {
+      if (from === to) return `at ${at(from)}`
+      if (isClosed || (from === axis.from) === (to === axis.to)) return `from ${at(from)} to ${at(to)}`
+      return from === axis.from ? `up to ${at(to)}` : `from ${at(from)}`
+    }),
+  )
+}
+
+/** `elections = 0 holds`, `both requirements hold`. */
+export function describeHolding({ requirements }: Question): string {
+  if (requirements.length === 1) return `${formatRequirement(requirements[0])} holds`
+  return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
+}
+
+const nameGroup = (group: readonly VariantSweep[], all: number): string =>
+  formatVariantNames(
+    group.map(({ name }) => name),
+    all,
+  )
+
+export function sweepHeadlineOf(sweep: Sweep): Headline {
+  const { question, variants } = sweep
+  const [axis] = question.axes
+  const value = sweep.suggested === undefined ? '' : ` ${formatInputValue(axis.input, sweep.suggested)} has a margin`
+  const start = `${axis.input.label}${value}: ${describeHolding(question)} `
+  const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
+    text: spans.length > MAX_RANGES ? `in ${spans.length} separate ranges` : formatSpans(axis, spans),
+    tone: spans.length > 0 ? 'good' : 'bad',
+  })
+  const having = variants.filter(({ hasInput }) => hasInput)
+  const groups = [...groupBy(having, ({ safe }) => JSON.stringify(safe)).values()]
+  const scope = (group: readonly VariantSweep[]): string =>
+    group.length === variants.length ? '' : ` with ${nameGroup(group, variants.length)}`
+  if (groups.length > 2)
+    return { sentence: [start, result(safeRangesOf(sweep)), ` in all ${having.length} variants at once`] }
+  return { sentence: groups.flatMap((group, n) => [n === 0 ? start : ', and ', result(group[0].safe), scope(group)]) }
+}
+
+/** The distance from the variant's own value to the nearest value that fails. Undefined if it fails or none does. */
+export function marginOf(axis: SweepAxis, { safe, ownPosition: at }: VariantSweep): number | undefined {
+  const span = safe.find(({ from, to }) => at !== undefined && from <= at && at <= to)
+  if (!span || at === undefined || axis.list) return undefined
+  const distances = [span.from > axis.from ? at - span.from : [], span.to < axis.to ? span.to - at : []].flat()
+  return distances.length > 0 ? Math.min(...distances) : undefined
+}
+
+/** `Your value, 2000 ms, has a margin of 619 ms.` */
+export function describeOwnValue({ axes: [axis] }: Question, variant: VariantSweep): string {
+  const { own, ownPosition: at, safe, hasInput } = variant
+  if (!own) return ''
+  const holds = verdictOf(own) === 'holds'
+  if (!hasInput) return `It does not have ${axis.input.id}, and ${holds ? 'meets the requirements' : 'fails'}.`
+  const subject = at === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, at)},`
+  const margin = marginOf(axis, variant)
+  if (margin === 0) return `${subject} holds, but has no margin.`
+  if (margin !== undefined) return `${subject} has a margin of ${formatPosition(axis, margin)}.`
+  if (holds) return `${subject} holds.`
+  const [nearest] = safe
+    .flatMap(({ from, to }) => [from, to])
+    .sort((a, b) => Math.abs(a - (at ?? 0)) - Math.abs(b - (at ?? 0)))
+  const advice =
+    nearest === undefined || at === undefined || axis.list
+      ? ''
+      : ` The nearest safe value${at < axis.from || at > axis.to ? ' that was tested' : ''} is ${formatPosition(axis, nearest)}.`
+  return `${subject} ${own.rejection === undefined ? 'fails' : 'is rejected'}.${advice}`
+}
+
+/** The line below the headline. */
+export function summaryOfSweep(sweep: Sweep): string {
+  const { question, variants, isComplete } = sweep
+  const [axis, second] = question.axes
+  const having = variants.filter(({ hasInput }) => hasInput)
+  const owns = [...groupBy(having, (variant) => describeOwnValue(question, variant))]
+  const own = owns.map(([text, group]) =>
+    owns.length > 1 ? `${capitalize(nameGroup(group, variants.length))}: ${text}` : text,
+  )
+  const held = new Set(
+    having.map(({ scenario }) => second && String(second.input.get(scenario, 0) ?? second.input.whenEmpty)),
+  )
+  const position = second && held.size === 1 ? ownPositionOf(second, having[0].scenario, 0) : undefined
+  return [
+    ...(isComplete ? ineffectiveOf(sweep) : []),
+    ...(owns.length > 2 ? [] : own),
+    axis.list ? '' : `Tested ${formatSpans(axis, [axis], { isClosed: true })}.`,
+    second &&
+      `For this range, ${lowerFirst(second.input.label)} is ${position === undefined ? 'your value' : formatPosition(second, position)}.`,
+    having.flatMap(({ caveats }) => caveats)[0],
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** The smallest sets of requirements that no value meets together. Empty if there is a safe range. */
+export function conflictsOf({ safe, spans, hasInput }: VariantSweep): number[][] {
+  if (safe.length > 0 || !hasInput) return []
+  const all = [...spans.keys()]
+  const alone = all.flatMap((n) => (spans[n].length === 0 ? [[n]] : []))
+  const pairs = all.flatMap((a) =>
+    all.slice(a + 1).flatMap((b) => (overlapOf(spans[a], spans[b]).length === 0 ? [[a, b]] : [])),
+  )
+  return [alone, pairs].find(({ length }) => length > 0) ?? [all]
+}
+
+/** What fails at a point, with a link to each worst run. `at` is its position on the first axis. */
+function failuresAt(question: Question, finding: PointFinding, at: number | undefined, start: string): Remark[] {
+  if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
+  return finding.tallies.flatMap((tally, n) => {
+    if (tally.failed === 0) return []
+    const links = [{ label: 'Open the worst run', scenario: scenarioOfRun(question, n, tally.worst, [at]) }]
+    return { text: start + describeFailure(question, n, tally), links }
+  })
+}
+
+/** The details of a variant's answer. */
+export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
+  const { own, ownPosition, safe, values, hasInput } = variant
+  const [axis] = question.axes
+  const startAt = (at: number): string => `${axis.list ? `With ${axis.input.id}=` : 'At '}${formatPosition(axis, at)}, `
+  const spans = (hasInput ? safe : []).slice(0, MAX_RANGES)
+  // The few words of a setting have no order, so each one is explained.
+  const sides =
+    axis.list && axis.input.keyIn && spans.length > 0
+      ? values.map((value) => ({ good: spans[0].from, value }))
+      : spans.flatMap(({ from, to }) => [
+          { good: from, value: values.findLast(({ at }) => at < from) },
+          { good: to, value: values.find(({ at }) => at > to) },
+        ])
+  const beside = sides.flatMap(({ good, value }, n) => {
+    if (!value || value === sides[n - 1]?.value) return []
+    return failuresAt(question, value, value.at, startAt(value.at)).map(({ text, links = [] }) => {
+      const scenario = links[0] && comparisonOf(question, links[0].scenario, value.at, good)
+      return {
+        text,
+        links: [...links, ...(scenario ? [{ label: `Compare with ${formatPosition(axis, good)}`, scenario }] : [])],
+      }
+    })
+  })
+  const isOwnBeside = sides.some(({ value }) => value && value.at === ownPosition)
+  const ofOwn =
+    own && !isOwnBeside
+      ? failuresAt(question, own, ownPosition, ownPosition === undefined ? 'As it is, ' : startAt(ownPosition))
+      : []
+  const isChance = sides.some(({ value }) =>
+    value?.tallies.some(({ failed, failedStarts }) => failed > 0 && failedStarts === 0),
+  )
+  const chance = isChance
+    ? [{ text: 'An end of the range depends on the seed. More seeds would move it, so leave a margin.' }]
+    : []
+  return [
+    ...conflictRemarksOf(question, variant),
+    ...beside,
+    ...(axis.list ? [] : rareFailuresOf(variant)).map((rare) => ({
+      text: `Values ${formatSpans(axis, [rare], { isClosed: true })} fail rarely: in ${formatNumber(rare.failed)} of ${formatNumber(rare.runs)} runs.`,
+    })),
+    ...chance,
+    ...ofOwn,
+    ...remainingFailureOf(question, variant, startAt),
+    ...variant.caveats.map((text) => ({ text })),
+  ]
+}
+
+function conflictRemarksOf({ axes: [axis], requirements }: Question, variant: VariantSweep): Remark[] {
+  const rejections = variant.values.map(({ rejection }) => rejection)
+  if (rejections.length > 0 && !rejections.includes(undefined))
+    return [{ text: `All values are rejected. ${rejections[0]}` }]
+  return (requirements.length > 1 ? conflictsOf(variant) : []).map((conflict) => {
+    const needs = conflict.map(
+      (n) => `${formatRequirement(requirements[n])} holds ${formatSpans(axis, variant.spans[n].slice(0, MAX_RANGES))}.`,
+    )
+    return { text: [...(conflict.length > 1 ? ['These requirements conflict.'] : []), ...needs].join(' ') }
+  })
+}
+
+/** A run can meet a limit on its time by failing early, so a safe value says what still fails. */
+function remainingFailureOf(question: Question, variant: VariantSweep, startAt: (at: number) => string): Remark[] {
+  const holding = variant.hasInput ? variant.values.filter((value) => verdictOf(value) === 'holds') : []
+  const value = holding.find(({ at }) => at === variant.ownPosition) ?? holding[holding.length >> 1]
+  const [failure] = (value?.readings ?? []).flatMap((readings) =>
+    Object.entries(readings).flatMap(([id, reading]) =>
+      reading?.severity === 'failure' ? describeReading(question, id, reading) : [],
+    ),
+  )
+  return failure
+    ? [{ text: `${startAt(value.at)}a run that meets the requirements still has a failure: ${failure}.` }]
+    : []
+}

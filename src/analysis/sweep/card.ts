@@ -1,0 +1,88 @@
+// The review card of a sweep, and its plain text. Markdown and the image show the same card.
+
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { describeFault } from '../../base/scenario/faultTexts.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { headlineText } from '../results/headline.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { formatCondition } from '../trials/requirement.ts'
+import type { Remark } from './answer.ts'
+import { describeHolding, describeOwnValue, formatSpans, remarksOf, summaryOfSweep, sweepHeadlineOf } from './answer.ts'
+import { formatValues } from './axis.ts'
+import type { Question } from './question.ts'
+import { scenarioOfSweep } from './report.ts'
+import { assumptionsOf, describeTests } from './scope.ts'
+import type { Sweep, VariantSweep } from './sweep.ts'
+
+export type Card = {
+  readonly title: string
+  readonly headline: string
+  readonly summary: string
+  readonly sections: readonly { readonly heading: string; readonly items: readonly Remark[] }[]
+}
+
+/** Where a card's links lead, and its date as YYYY-MM-DD. `urlOf` is undefined if a scenario is too long for a link. */
+export type CardOptions = { readonly date: string; urlOf(scenario: Scenario): string | undefined }
+
+/** `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
+export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
+  const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
+  const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
+  return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`
+}
+
+/** `Both requirements hold from 1381 ms to 2930 ms.` Empty if the variant lacks the input. */
+export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
+  const holding = describeHolding(question)
+  const start = question.requirements.length > 1 ? capitalize(holding) : holding
+  return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
+}
+
+export function cardOf(sweep: Sweep): Card {
+  const { question, variants } = sweep
+  const items = (texts: readonly string[]): Remark[] => texts.map((text) => ({ text }))
+  const varied = question.axes.map((axis) => `${axis.input.id} (${formatValues(axis)})`)
+  // With 1 variant, the summary already says it.
+  const ownValueIn = (variant: VariantSweep): string => (variants.length > 1 ? describeOwnValue(question, variant) : '')
+  const results = variants.map((variant) => ({
+    heading: variants.length > 1 ? `Safe range: ${variant.name}` : 'Safe range',
+    items: [
+      { text: `${describeRange(question, variant)} ${ownValueIn(variant)}`.trim() },
+      ...remarksOf(question, variant),
+    ],
+  }))
+  return {
+    title: shownTitle(question.scenario),
+    headline: headlineText(sweepHeadlineOf(sweep)),
+    summary: summaryOfSweep(sweep),
+    sections: [
+      { heading: 'Question', items: items([`Which values of ${varied.join(' and ')} meet the requirements?`]) },
+      {
+        heading: 'Requirements',
+        items: items(question.requirements.map((each) => describeRequirement(question, each))),
+      },
+      ...results,
+      { heading: 'Assumptions', items: items(assumptionsOf(sweep)) },
+      { heading: 'Tested', items: items([describeTests(sweep).join(' ')]) },
+    ],
+  }
+}
+
+export function sweepToText(sweep: Sweep, { urlOf }: CardOptions): string {
+  const { headline, summary, sections } = cardOf(sweep)
+  const linesOf = ({ text, links = [] }: Remark): string[] => [
+    `  ${text}`,
+    ...links
+      .slice(0, 1)
+      .flatMap(({ scenario }) => urlOf(scenario) ?? [])
+      .map((url) => `    ${url}`),
+  ]
+  const url = urlOf(scenarioOfSweep(sweep))
+  const blocks = [
+    `${headline}\n${summary}`,
+    ...sections.map(({ heading, items }) => [heading, ...items.flatMap(linesOf)].join('\n')),
+    ...(url ? [`Open this sweep: ${url}`] : []),
+  ]
+  return `${blocks.join('\n\n')}\n`
+}

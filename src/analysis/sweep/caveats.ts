@@ -1,0 +1,68 @@
+// What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
+
+import { toPlainText } from '../../base/core/text/richText.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { formatPosition } from './axis.ts'
+import type { Line } from './findRanges.ts'
+import type { Point } from './points.ts'
+import { checksOf } from './points.ts'
+import type { Question } from './question.ts'
+
+/** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
+export function* caveatsOf({ model, axes: [axis], requirements }: Question, line: Line): Experiment<string[]> {
+  const safe = line.spansOf()
+  const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
+  const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
+  const marksOf = (point: Point): string[] =>
+    checksOf([point])
+      .slice(0, 1)
+      .flatMap(({ scenario }) =>
+        (model.settingMarks?.(scenario, 0) ?? []).flatMap(({ key, text, isUnused }) =>
+          !isUnused || key === axis?.input.keyIn?.(scenario, 0) ? `${key}: ${text}` : [],
+        ),
+      )
+  const ofOwn = marksOf(line.own)
+  const marks = entries.flatMap(([at, point]) =>
+    marksOf(point).flatMap((text) => (ofOwn.includes(text) ? [] : { text, at })),
+  )
+  const ofEnds = marks
+    .filter(({ text }, n) => marks.findIndex((each) => each.text === text) === n)
+    .map(({ text, at }) => `At ${formatPosition(axis, at)}, for ${text}`)
+
+  const cautions = (safe.length > 0 ? entries : []).flatMap(([at, point]) => {
+    const [{ scenario }] = checksOf([point])
+    const caution = model.verification?.(scenario).cautionFor?.(axis.input.keyIn?.(scenario, 0) ?? '')
+    return caution ? `At ${formatPosition(axis, at)}: ${caution}` : []
+  })
+
+  const checks = checksOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
+  const remarks: string[] = []
+  for (const check of checks) {
+    const [{ measured }] = yield [{ ...check.cases.trialOf(check.cases.first(1)[0]), withTrace: true }]
+    const trace = measured?.trace
+    const parts = trace && model.remarks?.({ scenario: check.scenario, traces: [trace] }, [{ index: 0, name: '' }])
+    remarks.push(...(parts ?? []).map(toPlainText))
+  }
+  const hasNoJitter = checks.some(({ scenario }) => inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off')
+  const all = checksOf([line.own, ...line.entries.map(([, point]) => point)])
+  const missing = requirements.filter(
+    (_, n) =>
+      all.length > 0 &&
+      all.every(({ tallies: { [n]: tally } }) => tally.least > tally.most && !tally.worst.reachesLimit),
+  )
+  return [
+    ...new Set([
+      ...missing.map(({ id }) => `The measure ${id} does not apply to this scenario. Choose another.`),
+      ...ofOwn,
+      ...ofEnds,
+      ...cautions.slice(0, 1),
+      ...remarks,
+      ...(hasNoJitter
+        ? [
+            'Jitter is off, but Kafka varies its backoffs and setup timeouts by ±20%. Turn it on before you rely on this result.',
+          ]
+        : []),
+    ]),
+  ]
+}

@@ -1,0 +1,188 @@
+// Finds the ranges of the first axis in which the requirements hold. Each requirement has its own boundaries, so a
+// narrow range between 2 failing values is found too.
+
+import type { Experiment } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { CaseCheck, Job } from '../trials/check.ts'
+import { runJobs } from '../trials/check.ts'
+import type { SweepAxis } from './axis.ts'
+import { hasInput, ownPositionOf } from './axis.ts'
+import { gridOf } from './grid.ts'
+import type { Point, Points } from './points.ts'
+import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
+
+/** About the most values that a line starts with. */
+export const LINE_VALUES = 33
+/** Each value is first tested with this many cases, within these events. */
+const SAMPLE = [20, 30_000] as const
+/** The events for the search of the boundaries, and then for full tests of the values between them. */
+const SEARCH_EVENTS = 25_000_000
+const BETWEEN_EVENTS = 1_500_000
+
+/** Both positions are part of it. */
+export type Span = { readonly from: number; readonly to: number }
+
+export class Line {
+  /** The variant with its own values. */
+  readonly own: Point
+  readonly ownPosition: number | undefined
+  /** False if the search ran out of events, so that a boundary is known only roughly. */
+  isExact = true
+  private readonly tested = new Map<number, Point>()
+  private readonly grid: readonly number[]
+  private readonly requirements: readonly number[]
+
+  constructor(
+    private readonly points: Points,
+    private readonly variant: Scenario,
+    private readonly axis: SweepAxis | undefined,
+  ) {
+    this.own = points.at(variant, [])
+    this.ownPosition = axis && ownPositionOf(axis, variant, 0)
+    this.requirements = [...points.question.requirements.keys()]
+    this.grid = axis ? (hasInput(axis, variant) ? gridOf(axis, LINE_VALUES) : [axis.from, axis.to]) : []
+  }
+
+  /** The tested positions in ascending order, each with its point. */
+  get entries(): (readonly [position: number, point: Point])[] {
+    return [...this.tested].sort(([a], [b]) => a - b)
+  }
+
+  /** The ranges in which these requirements have held at each tested position, unless that was luck. */
+  spansOf(requirements: readonly number[] = this.requirements): Span[] {
+    const spans: Span[] = []
+    let from: number | undefined
+    for (const [at, point] of this.entries) {
+      const holds = requirements.every((n) => holdsAt(point, n))
+      if (holds) spans.splice(from === undefined ? spans.length : -1, 1, { from: from ?? at, to: at })
+      from = holds ? (from ?? at) : undefined
+    }
+    return this.axis?.list
+      ? spans
+      : spans.filter((span) => !spans.some((other) => this.isLuckNextTo(span, other, requirements)))
+  }
+
+  /** Whether a range is the narrower of 2, with only values between them that fail in a minority of the cases. */
+  private isLuckNextTo(span: Span, other: Span, requirements: readonly number[]): boolean {
+    const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
+    const isRare = ({ rejection, checks }: Point): boolean =>
+      rejection === undefined &&
+      requirements.every((n) => checks[n].every(({ tallies }) => tallies[n].failed < tallies[n].runs / 2))
+    const isNarrower = (span.to - span.from - (other.to - other.from) || other.from - span.from) < 0
+    return isNarrower && [...this.tested].every(([at, point]) => at <= low || at >= high || isRare(point))
+  }
+
+  /** Gives a value the full test, and returns whether all requirements hold. */
+  *confirm(at: number): Experiment<boolean> {
+    if (!this.tested.has(at)) yield* this.add([at])
+    yield* this.testFully(this.untested([at]))
+    return this.spansOf().some(({ from, to }) => from <= at && at <= to)
+  }
+
+  /** Tests a sample of cases at each position of the grid. */
+  *survey(): Experiment<void> {
+    const { axis, ownPosition: at } = this
+    yield* sampleAll([this.own], SAMPLE)
+    yield* this.add(this.grid)
+    if (axis && at !== undefined && at >= axis.from && at <= axis.to) this.tested.set(at, this.own)
+  }
+
+  /** Narrows each boundary down to 2 adjacent values, and tests those in full. It adds no value after `events`. */
+  *search(onStep: () => void, events: number = SEARCH_EVENTS): Experiment<void> {
+    const limit = this.points.events + events
+    let between = BETWEEN_EVENTS
+    yield* this.testFully([this.own])
+    for (;;) {
+      // A case that fails with one value is the best candidate to fail with its neighbor.
+      for (let jobs = this.neighborJobs(); jobs.length > 0; jobs = this.neighborJobs()) yield* runJobs(jobs)
+      const middles = this.boundaries().flatMap(([a, b]) => (b - a > 1 ? Math.floor((a + b) / 2) : []))
+      const edges = this.untested(this.spansOf().flatMap(({ from, to }) => [from, to]))
+      if (this.points.events > limit) {
+        // A range never ends at a value that lacks the full test.
+        this.isExact = middles.length === 0
+        if (edges.length === 0) return
+        onStep()
+        yield* this.testFully(edges)
+        continue
+      }
+      if (middles.length > 0) {
+        yield* this.add(middles)
+        continue
+      }
+      // The failing side is tested too, for the share of start times that fail.
+      const sides = edges.length > 0 ? edges : this.untested(this.sides())
+      const inside = this.isSmall || between > 0 ? this.untested(this.insideGrid()) : []
+      if (sides.length + inside.length === 0) return
+      onStep()
+      const before = this.points.events
+      yield* this.testFully(sides.length > 0 ? sides : [inside[inside.length >> 1]])
+      if (sides.length === 0) between -= this.points.events - before
+    }
+  }
+
+  /** Whether the grid has every value of the axis. */
+  private get isSmall(): boolean {
+    return this.axis !== undefined && this.grid.length > this.axis.to - this.axis.from
+  }
+
+  private *add(positions: readonly number[]): Experiment<void> {
+    const added = positions.map((at) => this.points.at(this.variant, [at]))
+    yield* sampleAll(added, SAMPLE)
+    positions.forEach((at, n) => this.tested.set(at, added[n]))
+  }
+
+  /** The pairs of neighbors that differ for a requirement. */
+  private boundaries(): (readonly [number, number])[] {
+    const { entries } = this
+    const spans = this.requirements.map((each) => this.spansOf([each]))
+    return entries.slice(1).flatMap(([at, point], n) => {
+      const [before, neighbor] = entries[n]
+      const differs =
+        (point.rejection === undefined) !== (neighbor.rejection === undefined) ||
+        spans.some((each) => each.some(({ from, to }) => from === at || to === before))
+      return differs ? [[before, at] as const] : []
+    })
+  }
+
+  /** The values just outside the safe ranges. Without a safe range, the ends of the ranges of each requirement. */
+  private sides(): number[] {
+    const safe = this.spansOf()
+    if (safe.length > 0) return safe.flatMap(({ from, to }) => [from - 1, to + 1])
+    return this.requirements.flatMap((n) => this.spansOf([n]).flatMap(({ from, to }) => [from, to]))
+  }
+
+  private insideGrid(): number[] {
+    return this.spansOf().flatMap(({ from, to }) => this.grid.filter((at) => at > from && at < to))
+  }
+
+  private untested(positions: readonly number[]): Point[] {
+    return positions.flatMap((at) => this.tested.get(at) ?? []).filter((point) => undecidedChecksOf(point).length > 0)
+  }
+
+  private neighborJobs(): Job[] {
+    const { entries } = this
+    return entries.flatMap(([, point], n) =>
+      this.requirements.flatMap((requirement) => {
+        if (!holdsAt(point, requirement)) return []
+        const cases = [entries[n - 1], entries[n + 1]].flatMap((near) =>
+          near ? witnessesOf(near[1], requirement) : [],
+        )
+        return point.checks[requirement].flatMap((check) => check.repeat(cases))
+      }),
+    )
+  }
+
+  private *testFully(points: readonly Point[]): Experiment<void> {
+    const { entries } = this
+    const hintsOf = (check: CaseCheck) => {
+      const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
+      const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
+      return near.flatMap(([, point]) => this.requirements.flatMap((each) => witnessesOf(point, each)))
+    }
+    for (const check of new Set(points.flatMap(undecidedChecksOf))) yield* check.testFully(hintsOf(check))
+  }
+}
+
+/** The checks that lack a full test. One that has failed in every run needs none. */
+const undecidedChecksOf = ({ checks }: Point): CaseCheck[] =>
+  checks.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))

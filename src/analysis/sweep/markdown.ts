@@ -1,0 +1,106 @@
+// The review card as GitHub Flavored Markdown. A curve is a Mermaid chart, and a map is a table.
+
+import { markdownCodeBlock, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
+import { cardFooter, line } from '../export/markdown.ts'
+import { formatRequirement } from '../trials/requirement.ts'
+import type { Remark } from './answer.ts'
+import { formatPosition, valueAt } from './axis.ts'
+import type { CardOptions } from './card.ts'
+import { cardOf } from './card.ts'
+import { LINE_VALUES } from './findRanges.ts'
+import { gridOf } from './grid.ts'
+import type { PointVerdict } from './points.ts'
+import { verdictOf } from './points.ts'
+import type { Question } from './question.ts'
+import { scenarioOfSweep } from './report.ts'
+import type { Sweep, SweptMap, VariantSweep } from './sweep.ts'
+import { verdictTexts } from './table.ts'
+
+/** More labels would overlap. */
+const MOST_VALUES = 13
+
+const symbols: { readonly [verdict in PointVerdict]: string } = {
+  holds: '✓',
+  sometimes: '?',
+  fails: '✗',
+  rejected: '–',
+}
+
+/** Mermaid reads `<` as the start of a tag. */
+const operatorWords: { readonly [operator: string]: string } = {
+  '<': 'below',
+  '<=': 'at most',
+  '>': 'above',
+  '>=': 'at least',
+}
+
+export function sweepToMarkdown(sweep: Sweep, { urlOf, date }: CardOptions): string {
+  const { question, variants } = sweep
+  const { title, headline, summary, sections } = cardOf(sweep)
+  const itemOf = ({ text, links = [] }: Remark): string => {
+    const urls = links.flatMap(({ label, scenario }) =>
+      [urlOf(scenario) ?? []].flat().map((url) => markdownLink(label, url)),
+    )
+    return `- ${line([text])} ${urls.join(' · ')}`.trimEnd()
+  }
+  const charts = variants.flatMap((variant) => {
+    const parts = variant.map ? mapTable(question, variant.map) : variant.hasInput ? curves(question, variant) : []
+    return parts.length > 0
+      ? [`#### ${line([variants.length > 1 ? `Chart: ${variant.name}` : 'Chart'])}`, ...parts]
+      : []
+  })
+  const blocks = [
+    `### ${line([headline])}`,
+    line([summary]),
+    title.trim() && line([`Scenario: ${title}`]),
+    ...sections.flatMap(({ heading, items }) => [`#### ${line([heading])}`, items.map(itemOf).join('\n')]),
+    ...charts,
+    cardFooter('Open this sweep', urlOf(scenarioOfSweep(sweep)), date),
+  ]
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+/** Every n-th item, so that there are at most `MOST_VALUES`. */
+const thinned = <Item>(items: readonly Item[]): Item[] =>
+  items.filter((_, n) => n % Math.ceil(items.length / MOST_VALUES) === 0)
+
+/** The bars are the worst runs, and the line is the limit. No text in it is the user's. */
+function curves({ axes: [axis], requirements }: Question, { values, safe }: VariantSweep): string[] {
+  const grid = gridOf(axis, LINE_VALUES)
+  return requirements.flatMap((requirement, n) => {
+    const measured = values.filter(({ tallies }) => tallies[n]?.worst.reading)
+    const regular = thinned(measured.filter(({ at }) => grid.includes(at)))
+    const shown = measured.filter(
+      (value) => regular.includes(value) || safe.some(({ from, to }) => [from, to].includes(value.at)),
+    )
+    if (shown.length === 0) return []
+    const lines = [
+      'xychart-beta',
+      `title "${formatRequirement(requirement).replace(/[<>]=?/, (operator) => operatorWords[operator])}"`,
+      `x-axis "${axis.input.id}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
+      `y-axis "Worst run${requirement.measure.unit === 'ms' ? ', ms' : ''}" 0 --> ${Math.max(1, requirement.limit, ...shown.map(({ tallies }) => tallies[n].most))}`,
+      `bar [${shown.map(({ tallies }) => tallies[n].worst.reading?.value).join(', ')}]`,
+      `line [${shown.map(() => requirement.limit).join(', ')}]`,
+    ]
+    return markdownCodeBlock(lines.join('\n  '), 'mermaid')
+  })
+}
+
+function mapTable({ axes: [x, y] }: Question, { columns, rows, cells }: SweptMap): string[] {
+  const shownRows = thinned([...rows.keys()].filter((row) => cells[row][0])).reverse()
+  const shownColumns = thinned([...columns.keys()].filter((column) => cells[0][column]))
+  const table = [
+    [y.input.label, ...shownColumns.map((column) => formatPosition(x, columns[column]))],
+    ...shownRows.map((row) => [
+      formatPosition(y, rows[row]),
+      ...shownColumns.map((column) => symbols[verdictOf(cells[row][column] ?? { tallies: [], rejection: '' })]),
+    ]),
+  ]
+  const legend = Object.entries(symbols).map(
+    ([verdict, symbol]) => `${symbol} ${verdictTexts[verdict as PointVerdict]}`,
+  )
+  return [
+    line([`Columns: ${x.input.label}. ${legend.join(', ')}.`]),
+    markdownTable(table.map((row) => row.map((cell) => [cell]))),
+  ]
+}

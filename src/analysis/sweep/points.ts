@@ -1,0 +1,125 @@
+// The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
+
+import type { Experiment } from '../../base/runs/trial.ts'
+import type { Parsed } from '../../base/scenario/parse/bounds.ts'
+import { parse } from '../../base/scenario/parse/parse.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withWorld } from '../../base/scenario/scenario.ts'
+import type { Case } from '../trials/cases.ts'
+import { Cases } from '../trials/cases.ts'
+import { CaseCheck, runJobs } from '../trials/check.ts'
+import { faultsOf } from '../trials/faults.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import type { Tally } from '../trials/tally.ts'
+import { merged } from '../trials/tally.ts'
+import { withPosition } from './axis.ts'
+import type { Question } from './question.ts'
+
+export type Point = {
+  /** Why the values cannot be run. The point then has no checks. */
+  readonly rejection?: string
+  /** For each requirement, the checks in which it must hold. */
+  readonly checks: readonly (readonly CaseCheck[])[]
+}
+
+/** What the runs of a point have shown. */
+export type PointFinding = {
+  readonly rejection?: string
+  /** One per requirement. Empty if the values are rejected. */
+  readonly tallies: readonly Tally[]
+}
+
+/** `sometimes`: a requirement fails in some runs. `fails`: one fails in all runs. */
+export type PointVerdict = 'holds' | 'sometimes' | 'fails' | 'rejected'
+
+/** Creates points. Those that have the same scenario share its runs. */
+export class Points {
+  private readonly known = new Map<string, CaseCheck>()
+  /** The sets of faults of all cases. Undefined stands for the variant's own. */
+  private readonly allCases: readonly Requirement['faults'][]
+
+  constructor(readonly question: Question) {
+    this.allCases = [undefined, ...question.requirements.flatMap(({ faults }) => (faults ? [faults] : []))]
+  }
+
+  get checks(): CaseCheck[] {
+    return [...this.known.values()]
+  }
+
+  get events(): number {
+    return this.checks.reduce((sum, { events }) => sum + events, 0)
+  }
+
+  /** `variant` is a scenario with 1 variant. An axis without a position keeps the variant's own value. */
+  at(variant: Scenario, positions: readonly (number | undefined)[]): Point {
+    const placed = this.placed(variant, positions)
+    const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
+    if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
+    const checksOf = ({ faults }: Requirement): CaseCheck[] => [
+      ...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each))),
+    ]
+    return { checks: this.question.requirements.map(checksOf) }
+  }
+
+  findingOf({ rejection, checks }: Point): PointFinding {
+    const tallies = checks.map((each, n) =>
+      each.map((check) => check.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
+    )
+    return rejection === undefined ? { tallies } : { rejection, tallies }
+  }
+
+  private placed(variant: Scenario, positions: readonly (number | undefined)[]): Parsed<Scenario> {
+    // The release decides which settings there are, so it comes first.
+    const order = [...this.question.axes.entries()].sort(
+      ([, a], [, b]) => Number(b.input.id === 'kafka') - Number(a.input.id === 'kafka'),
+    )
+    return order.reduce<Parsed<Scenario>>(
+      (placed, [n, axis]) => {
+        const position = positions[n]
+        return 'problem' in placed || position === undefined ? placed : withPosition(placed.value, axis, position)
+      },
+      { value: variant },
+    )
+  }
+
+  private checkOf(scenario: Scenario, only: Requirement['faults']): CaseCheck {
+    const faults = scenario.world.faults.map((fault, n) => ({ ...fault, on: only?.includes(n) ?? fault.on }))
+    const chosen = withWorld(scenario, { faults })
+    const { seed, world, variants, until } = withWorld(chosen, { faults: faultsOf(chosen).map((n) => faults[n]) })
+    const key = JSON.stringify([seed, until, world, variants])
+    const { model, axes, requirements } = this.question
+    const pinned = axes.map(({ input }) => input.id)
+    const check = this.known.get(key) ?? new CaseCheck(new Cases(model, chosen, pinned), requirements)
+    this.known.set(key, check)
+    return check
+  }
+}
+
+export const checksOf = (points: readonly Point[]): CaseCheck[] => [
+  ...new Set(points.flatMap(({ checks }) => checks.flat())),
+]
+
+/** Whether a requirement has held in all runs so far. */
+export const holdsAt = ({ rejection, checks }: Point, requirement: number): boolean =>
+  rejection === undefined && checks[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
+
+/** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
+export const witnessesOf = ({ checks }: Point, requirement: number): Case[] =>
+  checks[requirement]?.flatMap(({ tallies, failing }) => {
+    const { failed, worst } = tallies[requirement]
+    const all = failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
+    return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
+  }) ?? []
+
+export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
+  if (rejection !== undefined) return 'rejected'
+  if (tallies.some(({ failed, runs }) => failed === runs)) return 'fails'
+  return tallies.some(({ failed }) => failed > 0) ? 'sometimes' : 'holds'
+}
+
+/** Runs each point as it is, and then up to `count` cases within `events`. */
+export function* sampleAll(points: readonly Point[], [count, events]: readonly [number, number]): Experiment<void> {
+  const checks = checksOf(points)
+  yield* runJobs(checks.flatMap((check) => check.first()))
+  yield* runJobs(checks.flatMap((check) => check.sample(count, events)))
+}

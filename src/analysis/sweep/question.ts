@@ -1,0 +1,77 @@
+// The question of a sweep: what varies, what must hold, and in which variants.
+
+import type { Problem } from '../../base/core/problem.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { Reader } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { variantNamesOf } from '../results/variantNames.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { variantAlone } from '../trials/tester.ts'
+import type { SweepAxis } from './axis.ts'
+import { hasInput, parseAxis, valueAt } from './axis.ts'
+import { parseRequirement } from './parseRequirement.ts'
+
+export type Question = {
+  readonly model: LabModel
+  readonly scenario: Scenario
+  /** The safe range is along the first. Without any, only the scenario's own values are tested. */
+  readonly axes: readonly SweepAxis[]
+  readonly requirements: readonly Requirement[]
+}
+
+/** Reads the scenario's `vary` and `requirements`. The path of a problem is like `vary.0`. */
+export function readQuestion(
+  model: LabModel,
+  scenario: Scenario,
+): Question | { readonly problems: readonly Problem[] } {
+  const reader = new Reader()
+  const { vary = [], requirements: texts = [] } = scenario
+  const axes = vary.flatMap((text, n) => reader.take(parseAxis(text, scenario, `vary.${n}`)) ?? [])
+  const requirements = texts.flatMap(
+    (text, n) => reader.take(parseRequirement(text, scenario, `requirements.${n}`)) ?? [],
+  )
+  if (vary.length > limits.axes)
+    reader.add('vary', `This sweep varies ${vary.length} inputs.`, `Vary at most ${limits.axes}.`)
+  if (texts.length > limits.requirements)
+    reader.add('requirements', `There are ${texts.length} requirements.`, `Use at most ${limits.requirements}.`)
+  if (axes.length > 1 && axes[0].input.id === axes[1].input.id)
+    reader.add('vary.1', `${axes[0].input.id} is varied twice.`, 'Choose another input.')
+  return reader.problems.length > 0 ? { problems: reader.problems } : { model, scenario, axes, requirements }
+}
+
+/** A variant as a sweep tests it. */
+export type SweptVariant = {
+  readonly name: string
+  /** Its index in the scenario. */
+  readonly index: number
+  /** It has only this variant. */
+  readonly scenario: Scenario
+}
+
+/** Variants that differ only in the inputs of `axes` count once. Their names do not state a value that is varied. */
+export function sweptVariantsOf(scenario: Scenario, axes: readonly SweepAxis[]): SweptVariant[] {
+  const alone = scenario.variants.map((_, index) => ({ ...variantAlone(scenario, index), until: scenario.until }))
+  const at = (of: Scenario, end: 'from' | 'to'): Scenario =>
+    axes.reduce((after, axis) => axis.input.set(after, [...of.variants.keys()], valueAt(axis, axis[end])), of)
+  const keys = alone.map((each) => {
+    const { variants, ...rest } = at(each, 'from')
+    const config = Object.values(variants[0].config).map((values) => Object.entries(values).sort())
+    return JSON.stringify([rest, { ...variants[0], name: '', config }, axes.map((axis) => hasInput(axis, each))])
+  })
+  const kept = [...keys.keys()].filter((index) => keys.indexOf(keys[index]) === index)
+  const distinct = { ...scenario, variants: kept.map((index) => scenario.variants[index]) }
+  const [low, high] = (['from', 'to'] as const).map((end) =>
+    variantNamesOf(renameOutdatedVariants(distinct, at(distinct, end))),
+  )
+  const names = kept.map((index, n) => {
+    const parts = low[n].split(', ').filter((part) => high[n].split(', ').includes(part))
+    return parts.join(', ') || releaseName(scenario.variants[index].kafka)
+  })
+  return kept.map((index, n) => {
+    const isAmbiguous = names.indexOf(names[n]) !== names.lastIndexOf(names[n])
+    return { name: isAmbiguous ? `${names[n]} (${index + 1})` : names[n], index, scenario: alone[index] }
+  })
+}

@@ -1,0 +1,92 @@
+// Describes a tested run, and turns it into a scenario that can be opened.
+
+import type { Reading } from '../../base/core/measure.ts'
+import { formatMillis } from '../../base/core/text/duration.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { MAX_RUN_EVENTS } from '../trials/cases.ts'
+import { formatRequirement } from '../trials/requirement.ts'
+import type { Tally, TestedRun } from '../trials/tally.ts'
+import { formatPosition, withPosition } from './axis.ts'
+import type { PointFinding } from './points.ts'
+import type { Question } from './question.ts'
+
+/** `the quorum has no leader for 3208 ms`. */
+export function describeReading({ scenario }: Question, id: string, reading: Reading): string {
+  const { value, atLeast, noun = '', subject, predicate } = reading
+  const amount = labOf(scenario).measures[id].unit === 'ms' ? formatMillis(value) : formatCount(value, noun).trim()
+  return `${subject} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)}`
+}
+
+/** `elections = 0 fails at 2 of 580 start times. In the worst run, the quorum holds 1 election.` */
+export function describeFailure(question: Question, requirement: number, tally: Tally): string {
+  const { runs, failed, starts, failedStarts, worst } = tally
+  const { id } = question.requirements[requirement]
+  const isAboutStarts = starts > 1 && failedStarts > 0 && failedStarts < starts && tally.hasOneArrangement
+  const share = isAboutStarts
+    ? ` at ${formatNumber(failedStarts)} of ${formatNumber(starts)} start times`
+    : ` in ${failed === runs ? 'all' : `${formatNumber(failed)} of`} ${formatNumber(runs)} runs`
+  const outcome = worst.reading
+    ? describeReading(question, id, worst.reading)
+    : worst.reachesLimit
+      ? `the limit of ${formatNumber(MAX_RUN_EVENTS)} events is reached before the result is known`
+      : `${id} has no value`
+  const text = formatRequirement(question.requirements[requirement])
+  if (runs === 1) return `${text} fails: ${outcome}.`
+  return `${text} fails${share}. In the worst run${worst.condition ? `, ${worst.condition.label}` : ''}, ${outcome}.`
+}
+
+/** The index of the requirement that fails most often, or else of the first. */
+export function worstRequirementOf({ tallies }: PointFinding): number {
+  const shares = tallies.map(({ failed, runs }) => failed / runs)
+  return shares.indexOf(Math.max(...shares))
+}
+
+/** `fetch timeout 1380 ms`: the values of the axes that have a position. */
+export const describePositions = ({ axes }: Question, positions: readonly (number | undefined)[]): string =>
+  axes
+    .flatMap((axis, n) =>
+      positions[n] === undefined ? [] : `${axis.input.label} ${formatPosition(axis, positions[n])}`,
+    )
+    .join(', ')
+
+/** The run as a scenario of its own. Running it gives the same readings. */
+export function scenarioOfRun(
+  question: Question,
+  requirement: number,
+  run: TestedRun,
+  positions: readonly (number | undefined)[],
+): Scenario {
+  const scenario = run.scenario()
+  const where = [describePositions(question, positions), run.condition?.label].filter(Boolean).join(', ')
+  return {
+    ...scenario,
+    title: `Worst run${where && `: ${where}`}`.slice(0, limits.titleLength),
+    // The variant's name may state a value or a fault that this run does not have.
+    variants: scenario.variants.map((variant) => ({ ...variant, name: releaseName(variant.kafka) })),
+    measure: question.requirements[requirement].id,
+  }
+}
+
+/** A failing run next to the same run with another value. Undefined if variants cannot differ in the input. */
+export function comparisonOf(
+  { axes: [axis] }: Question,
+  failing: Scenario,
+  bad: number,
+  good: number,
+): Scenario | undefined {
+  const other = withPosition(failing, axis, good)
+  if ('problem' in other || JSON.stringify(other.value.world) !== JSON.stringify(failing.world)) return undefined
+  if (other.value.seed !== failing.seed || other.value.until !== failing.until) return undefined
+  const title = `${axis.input.label} ${formatPosition(axis, bad)} and ${formatPosition(axis, good)}`
+  return {
+    ...failing,
+    title,
+    until: labOf(failing).steps ? failing.until : 'auto',
+    variants: [...failing.variants, ...other.value.variants],
+  }
+}

@@ -1,0 +1,168 @@
+// Answers a question by running it. The same question has the same answer on every machine.
+
+import type { Readings } from '../../base/core/measure.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
+import type { CaseCheck } from '../trials/check.ts'
+import { hasInput } from './axis.ts'
+import { caveatsOf } from './caveats.ts'
+import type { Span } from './findRanges.ts'
+import { Line } from './findRanges.ts'
+import { gridOf } from './grid.ts'
+import { MapSearch } from './mapSearch.ts'
+import type { PointFinding } from './points.ts'
+import { checksOf, Points } from './points.ts'
+import type { Question, SweptVariant } from './question.ts'
+import { sweptVariantsOf } from './question.ts'
+
+/** A value of the first axis, with the variant's own value of the second. */
+export type TestedValue = PointFinding & {
+  readonly at: number
+  /** The readings of the scenario as it is, for each set of faults. */
+  readonly readings: readonly Readings[]
+}
+
+export type SweptMap = {
+  readonly columns: readonly number[]
+  readonly rows: readonly number[]
+  /** By row and column. Undefined for a cell that was not run. */
+  readonly cells: readonly (readonly (PointFinding | undefined)[])[]
+}
+
+export type VariantSweep = SweptVariant & {
+  /** Whether it has the input of the first axis. */
+  readonly hasInput: boolean
+  /** The variant with its own values. Undefined until it has been run. */
+  readonly own: PointFinding | undefined
+  readonly ownPosition: number | undefined
+  /** In ascending order. */
+  readonly values: readonly TestedValue[]
+  /** The ranges in which all requirements hold, and those of each requirement. */
+  readonly safe: readonly Span[]
+  readonly spans: readonly (readonly Span[])[]
+  /** False if a boundary is known only roughly. */
+  readonly isExact: boolean
+  readonly map: SweptMap | undefined
+  /** What the result does not show. Empty until the sweep is complete. */
+  readonly caveats: readonly string[]
+}
+
+export type Sweep = {
+  readonly question: Question
+  readonly variants: readonly VariantSweep[]
+  /** A round value that has a margin in all variants, and has passed the full test. */
+  readonly suggested: number | undefined
+  /** All that was run. */
+  readonly checks: readonly CaseCheck[]
+  /** False while runs are missing. */
+  readonly isComplete: boolean
+}
+
+/** `onProgress` gets the result so far, a few times in all. */
+export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void): Experiment<Sweep> {
+  const { scenario, axes, requirements } = question
+  const points = new Points(question)
+  const variants = sweptVariantsOf(scenario, axes)
+  const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
+  const lines: Line[] = []
+  const caveats: string[][] = []
+  let suggested: number | undefined
+
+  function resultOf(isComplete: boolean): Sweep {
+    const swept = variants.map((variant, n): VariantSweep => {
+      const [line, grid] = [lines.at(n), grids.at(n)]
+      const values = (line?.entries ?? []).map(([at, point]) => ({
+        ...points.findingOf(point),
+        at,
+        readings: checksOf([point]).flatMap(({ own }) => (own ? [own] : [])),
+      }))
+      return {
+        ...variant,
+        hasInput: axes.length > 0 && hasInput(axes[0], variant.scenario),
+        own: line && points.findingOf(line.own),
+        ownPosition: line?.ownPosition,
+        values,
+        safe: line?.spansOf() ?? [],
+        spans: requirements.map((_, each) => line?.spansOf([each]) ?? []),
+        caveats: caveats[n] ?? [],
+        isExact: line?.isExact ?? true,
+        map: grid && {
+          columns: grid.columns,
+          rows: grid.rows,
+          cells: grid.cells.map((row) => row.map((cell) => cell && points.findingOf(cell))),
+        },
+      }
+    })
+    return { question, variants: swept, suggested, checks: points.checks, isComplete }
+  }
+
+  const report = (): void => onProgress?.(resultOf(false))
+  for (const grid of grids) yield* grid.sketch()
+  if (grids.length > 0) report()
+  for (const grid of grids) yield* grid.refine(report)
+  for (const variant of variants) {
+    const line = new Line(points, variant.scenario, axes[0])
+    yield* line.survey()
+    lines.push(line)
+    report()
+  }
+  for (const line of lines) yield* line.search(report)
+  suggested = roundValueOf(resultOf(false))
+  for (const [n, line] of lines.entries()) {
+    if (suggested === undefined || !hasInput(axes[0], variants[n].scenario) || (yield* line.confirm(suggested)))
+      continue
+    suggested = undefined
+    yield* line.search(report)
+  }
+  for (const line of lines) caveats.push(yield* caveatsOf(question, line))
+  return resultOf(true)
+}
+
+/** The ranges in which the requirements hold in all variants that have the first input. */
+export function safeRangesOf({ variants }: Sweep): Span[] {
+  const [first = [], ...others] = variants.filter((each) => each.hasInput).map(({ safe }) => safe)
+  return others.reduce<Span[]>(overlapOf, [...first])
+}
+
+/** For a setting: the round value nearest to the user's own that keeps a margin to all values that fail. */
+function roundValueOf(sweep: Sweep): number | undefined {
+  const [axis] = sweep.question.axes
+  if (!axis?.input.keyIn || axis.list) return undefined
+  const own = sweep.variants.find((each) => each.hasInput)?.ownPosition ?? axis.from
+  const fits = (at: number, margin: number): boolean =>
+    safeRangesOf(sweep).some(
+      ({ from, to }) =>
+        to - from < axis.to - axis.from &&
+        at >= from * (from > axis.from ? margin : 1) &&
+        at * (to < axis.to ? margin : 1) <= to,
+    )
+  const round = [
+    ...new Set([...ROUND_TIMES, ...safeRangesOf(sweep).flatMap((span) => gridOf(span, 6).slice(1, -1))]),
+  ].sort((a, b) => Math.abs(a - own) - Math.abs(b - own))
+  // A narrow range allows only a small margin.
+  return round.find((at) => fits(at, MARGIN)) ?? round.find((at) => fits(at, 1.05))
+}
+
+/** The values next to a safe range that fail in at most a tenth of their runs, with the totals of those runs. */
+export function rareFailuresOf({ values, safe }: VariantSweep): (Span & { runs: number; failed: number })[] {
+  const sides = safe.flatMap(({ from, to }) => [
+    values.filter(({ at }) => at < from).reverse(),
+    values.filter(({ at }) => at > to),
+  ])
+  return sides.flatMap((side) => {
+    const end = side.findIndex(
+      ({ rejection, tallies }) => rejection || tallies.some(({ failed, runs }) => failed > runs / 10),
+    )
+    const rare = side.slice(0, end < 0 ? undefined : end).sort((a, b) => a.at - b.at)
+    const total = (count: 'runs' | 'failed'): number =>
+      rare.reduce((sum, { tallies }) => sum + Math.max(...tallies.map((each) => each[count])), 0)
+    return rare.length > 1
+      ? { from: rare[0].at, to: rare[rare.length - 1].at, runs: total('runs'), failed: total('failed') }
+      : []
+  })
+}
+
+export const overlapOf = (a: readonly Span[], b: readonly Span[]): Span[] =>
+  a
+    .flatMap((x) => b.map((y) => ({ from: Math.max(x.from, y.from), to: Math.min(x.to, y.to) })))
+    .filter(({ from, to }) => from <= to)

@@ -1,0 +1,53 @@
+// The points of a sweep as rows: the data of the charts.
+
+import { median } from '../causes/gain.ts'
+import type { Requirement } from '../trials/requirement.ts'
+import { formatAmount } from '../trials/requirement.ts'
+import type { Tally } from '../trials/tally.ts'
+import { ownPositionOf } from './axis.ts'
+import type { PointFinding, PointVerdict } from './points.ts'
+import type { Question } from './question.ts'
+import type { VariantSweep } from './sweep.ts'
+
+export type Row = PointFinding & {
+  /** One per axis. Undefined for a variant's own value that is not on the axis. */
+  readonly positions: readonly (number | undefined)[]
+}
+
+/** The values along the first axis. */
+export function lineRowsOf({ axes }: Question, { values, scenario }: VariantSweep): Row[] {
+  const others = axes.slice(1).map((axis) => ownPositionOf(axis, scenario, 0))
+  return values.map((value) => ({ ...value, positions: [value.at, ...others] }))
+}
+
+export const mapRowsOf = ({ map }: VariantSweep): Row[] =>
+  map?.cells.flatMap((cells, row) =>
+    cells.flatMap((cell, column) => (cell ? { ...cell, positions: [map.columns[column], map.rows[row]] } : [])),
+  ) ?? []
+
+export const verdictTexts: { readonly [verdict in PointVerdict]: string } = {
+  holds: 'always holds',
+  sometimes: 'sometimes fails',
+  fails: 'always fails',
+  rejected: 'rejected',
+}
+
+/** The median is that of the sample, because a search prefers bad runs. Undefined if no run has a value. */
+export function spreadOfTally({
+  least,
+  most,
+  sample,
+}: Tally): { min: number; median: number; max: number } | undefined {
+  return least <= most ? { min: least, median: sample.length > 0 ? median(sample) : least, max: most } : undefined
+}
+
+/** `0 to 1`, `at least 25 s`. */
+export function formatTally({ measure }: Requirement, { least, most, worst }: Tally): string {
+  if (least > most) return 'no value'
+  const last = `${worst.reading?.atLeast && worst.reading.value === most ? 'at least ' : ''}${formatAmount(measure, most)}`
+  return least === most ? last : `${formatAmount(measure, least)} to ${last}`
+}
+
+/** `0 to 1 (2 of 629 fail)`. */
+export const formatCell = (requirement: Requirement, tally: Tally): string =>
+  `${formatTally(requirement, tally)}${tally.failed > 0 ? ` (${tally.failed} of ${tally.runs} fail)` : ''}`

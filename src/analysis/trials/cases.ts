@@ -1,0 +1,123 @@
+// The cases in which a scenario is tested: the timing that a user cannot choose. Times are in ms.
+
+import { memoize } from '../../base/core/memoize.ts'
+import { ceilToSeconds } from '../../base/core/time.ts'
+import { faultsEndOf } from '../../base/runs/plan.ts'
+import type { Trial } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Condition, LabModel } from '../results/labModel.ts'
+import { faultsOf, withFaultsLater } from './faults.ts'
+import { trialOf } from './tester.ts'
+
+/** One way in which a scenario can turn out. */
+export type Case = {
+  /** 0 for the cluster as it is, else 1 more than the index of the lab's arrangement, such as another leader. */
+  readonly arrangement: number
+  /** How much later the faults start. */
+  readonly delay: number
+  readonly seed: number
+}
+
+/** A run that takes more events is stopped, and shows nothing. */
+export const MAX_RUN_EVENTS = 300_000
+/** A run goes on for at least this long after its last fault. */
+const AFTER_FAULTS_MS = 10_000
+/** Its multiples are spread evenly over a period, however many there are. */
+const GOLDEN_FRACTION = 0.618_033_988_75
+/** The periods of the lab's timers that the cases cover after its startup. */
+const PERIODS = 3
+
+/** The seeds behind a range and in a full test, by the events of one run. Small runs can afford more. */
+export const seedsFor = (events: number): number => (events <= 1000 ? 100 : 50)
+
+/** Cases that differ only in their seed share this object, so it is compiled once. */
+const withoutEnd = memoize((scenario: Scenario): Scenario => ({ ...scenario, until: 'auto' }))
+
+export class Cases {
+  /** The indexes of the faults that can start later. One that is there from the start is usually part of the setup. */
+  readonly movable: readonly number[]
+  readonly hasFixedFault: boolean
+  /** The period of the lab's timers. It is 1 if no fault can move. */
+  readonly period: number
+  /** Whether that is the period of several timers together. */
+  readonly isDrifting: boolean
+  /** The delay, in whole periods, after which the lab's startup no longer matters. */
+  readonly lateDelay: number
+  /** The delays of `first` are below this. */
+  readonly span: number
+  readonly arrangements: readonly Condition[]
+  readonly hasSeeds: boolean
+  private readonly hasFixedLength: boolean
+
+  /** The scenario has 1 variant. The inputs with the ids `pinned` keep their values. */
+  constructor(
+    readonly model: LabModel,
+    readonly scenario: Scenario,
+    pinned: readonly string[] = [],
+  ) {
+    const timing = model.verification?.(scenario)
+    const { period = 1, driftTime = 0, startupEndsAt = 0, callsEndAt = [Infinity], startsAnyTime } = timing ?? {}
+    const { faults } = scenario.world
+    const free = pinned.some((id) => /^fault\.\d+\.(start|end)$/.test(id)) ? [] : faultsOf(scenario)
+    this.movable = free.filter((n) => faults[n].at > 0 || startsAnyTime?.(faults[n]))
+    this.hasFixedFault = this.movable.length < free.length
+    const moves = this.movable.length > 0
+    const firstAt = Math.min(...this.movable.map((n) => faults[n].at))
+    this.period = moves ? Math.max(period, driftTime) : 1
+    this.isDrifting = moves && driftTime > 0
+    this.lateDelay = period * Math.ceil(Math.max(0, startupEndsAt - firstAt) / period)
+    const span = this.lateDelay + Math.max(PERIODS * period, driftTime)
+    const [latestAt = 0] = callsEndAt.filter((at) => at >= firstAt).sort((a, b) => a - b)
+    this.span = moves ? Math.max(1, Math.min(span, latestAt - firstAt)) : 1
+    this.arrangements = timing?.arrangements ?? []
+    this.hasSeeds = timing !== undefined && !pinned.includes('seed')
+    this.hasFixedLength = labOf(scenario).steps !== undefined || pinned.includes('until')
+  }
+
+  /** The first `count` seeds, each with its own start, in all arrangements. The very first is the scenario as it is. */
+  first(count: number): Case[] {
+    const { scenario, span, hasSeeds } = this
+    const period = Math.min(this.period, span)
+    const periods = Math.floor(span / period)
+    // The latest period follows the first, so that a few cases include it.
+    const timings = Array.from({ length: hasSeeds || span > 1 ? count : 1 }, (_, n) => ({
+      delay: Math.floor(period * (((n * (periods - 1)) % periods) + ((n * GOLDEN_FRACTION) % 1))),
+      seed: hasSeeds ? (scenario.seed + n) % (limits.seed + 1) : scenario.seed,
+    }))
+    return this.inAllArrangements(timings)
+  }
+
+  /** The starts that are `step` apart, in the first period and in one after the startup. */
+  starts(step: number, seed: number): Case[] {
+    const delays = Array.from({ length: Math.ceil(this.period / step) }, (_, n) => n * step)
+    const all = new Set([...delays, ...delays.map((delay) => this.lateDelay + delay)])
+    return this.inAllArrangements([...all].map((delay) => ({ delay, seed })))
+  }
+
+  /** The scenario, or a changed copy of it, with the arrangement and the start of a case. */
+  arranged({ arrangement, delay }: Case, scenario: Scenario = this.scenario): Scenario {
+    const arranged = this.arrangements[arrangement - 1]?.apply(scenario) ?? scenario
+    return delay > 0 ? withFaultsLater(arranged, this.movable, delay) : arranged
+  }
+
+  /** The same with the case's seed, and longer by its delay. */
+  shown(each: Case, scenario: Scenario = this.scenario): Scenario {
+    const until = scenario.until === 'auto' ? 'auto' : Math.min(scenario.until + each.delay, limits.untilMs)
+    return { ...this.arranged(each, scenario), seed: each.seed, until }
+  }
+
+  /** It runs until the outcome is known. `measures` are the ids of those that are needed, if not all are. */
+  trialOf(tested: Case, changed: Scenario = this.scenario, measures?: readonly string[]): Trial {
+    const scenario = this.arranged(tested, this.hasFixedLength ? changed : withoutEnd(changed))
+    const own = changed.until === 'auto' ? 0 : changed.until
+    const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
+    const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }
+    return trialOf(this.model, { scenario, seed: tested.seed, measures }, length, MAX_RUN_EVENTS)
+  }
+
+  private inAllArrangements(timings: readonly Omit<Case, 'arrangement'>[]): Case[] {
+    return timings.flatMap((each) => [0, ...this.arrangements].map((_, arrangement) => ({ arrangement, ...each })))
+  }
+}

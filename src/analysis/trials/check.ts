@@ -1,0 +1,202 @@
+// Checks requirements in the cases of a scenario with 1 variant. The work is bounded by a count of events.
+
+import type { Readings } from '../../base/core/measure.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
+import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { LabModel } from '../results/labModel.ts'
+import type { Case } from './cases.ts'
+import { Cases, MAX_RUN_EVENTS, seedsFor } from './cases.ts'
+import { withoutFaults } from './faults.ts'
+import { holds, type Requirement } from './requirement.ts'
+import type { Tally, TestedRun } from './tally.ts'
+import { merged, tallyOf } from './tally.ts'
+import { trialOf } from './tester.ts'
+
+/** If the faults cannot move and the seed matters, their events go to more seeds. */
+const MORE_SEEDS = 500
+const SEED_EVENTS = 300_000
+const START_EVENTS = 700_000
+const DRIFT_EVENTS = 1_500_000
+const MIN_CASES = 3
+const MIN_STARTS = 10
+/** A case to run for a check. */
+export type Job = { readonly check: CaseCheck; readonly case: Case; readonly isSample?: boolean }
+
+export class CaseCheck {
+  /** One per requirement, once there is a run. */
+  tallies: readonly Tally[] = []
+  /** By requirement, the delays and arrangements at which it fails with the scenario's own seed. */
+  readonly failing: Case[][]
+  private readonly done = new Set<string>()
+  events = 0
+  /** The runs that met a requirement, but whose outcome was still open at their end. */
+  openRuns = 0
+  /** Whether the runs were too large to start the faults at every event. */
+  skipsEvents = false
+  /** The readings of the scenario as it is. */
+  own: Readings | undefined
+  /** What the full test covered, once it was made. `step` is the time between 2 start times in ms. */
+  full: { readonly seeds: number; readonly step: number } | undefined
+
+  constructor(
+    readonly cases: Cases,
+    private readonly requirements: readonly Requirement[],
+  ) {
+    this.failing = requirements.map(() => [])
+  }
+
+  get scenario(): Scenario {
+    return this.cases.scenario
+  }
+
+  get runs(): number {
+    return this.tallies[0]?.runs ?? 0
+  }
+
+  /** The scenario as it is. */
+  first(): Job[] {
+    return this.jobsOf([{ arrangement: 0, delay: 0, seed: this.scenario.seed }], true)
+  }
+
+  /** Up to `count` cases in each arrangement, as far as `events` allow. Each has its own seed and start. */
+  sample(count: number, events: number): Job[] {
+    return this.jobsOf(this.cases.first(this.affordable(count, events, MIN_CASES)), true)
+  }
+
+  /** The start times that are `step` ms apart. */
+  starts(step: number, seed = this.scenario.seed): Job[] {
+    return this.jobsOf(this.cases.starts(step, seed))
+  }
+
+  /** Cases that failed with another value. */
+  repeat(cases: readonly Case[]): Job[] {
+    return this.jobsOf(
+      cases.filter(
+        ({ arrangement, delay, seed }) =>
+          delay <
+            (seed === this.scenario.seed
+              ? this.cases.lateDelay + this.cases.period
+              : Math.max(this.cases.span, this.cases.period)) && arrangement <= this.cases.arrangements.length,
+      ),
+    )
+  }
+
+  /**
+   * Tests all seeds, and all start times with the scenario's own seed. If the runs are too large for that, it tests
+   * fewer. For the worst seed and those of `hints`, it tries other starts and narrows in on the worst.
+   */
+  *testFully(hints: readonly Case[]): Experiment<void> {
+    let seeds = this.cases.hasSeeds ? this.affordable(seedsFor(this.events / this.runs), SEED_EVENTS, MIN_CASES) : 1
+    const step = Math.ceil(this.cases.period / this.affordable(this.cases.period, START_EVENTS, MIN_STARTS))
+    yield* runJobs(this.sample(seeds, Infinity))
+    if (
+      this.cases.period === 1 &&
+      this.tallies.some(
+        ({ least, most, failed }, n) => least < most && failed === 0 && this.requirements[n].limit < Infinity,
+      )
+    ) {
+      seeds = this.affordable(MORE_SEEDS, START_EVENTS, seeds)
+      yield* runJobs(this.sample(seeds, Infinity))
+    }
+    yield* runJobs(this.cases.isDrifting ? yield* this.startsAtEvents() : this.starts(step))
+    const coarse = Math.max(step, Math.ceil(this.cases.period / MIN_STARTS))
+    const suspects = (): Case[] => [...this.tallies.map(({ worst }) => worst), ...hints]
+    yield* runJobs(suspects().flatMap(({ seed }) => this.starts(coarse, seed)))
+    for (let distance = coarse; distance > 1; ) {
+      distance = Math.ceil(distance / 2)
+      const around = ({ delay, ...rest }: Case): Case[] =>
+        [delay - distance, delay + distance].flatMap((near) => (near < 0 ? [] : { ...rest, delay: near }))
+      yield* runJobs(this.repeat(suspects().flatMap(around)))
+    }
+    this.full = { seeds, step }
+  }
+
+  /** Between 2 events of a run without the faults, a later start only shifts the result. So the extremes are at the events. */
+  private *startsAtEvents(): Experiment<Job[]> {
+    const { seed, world } = this.scenario
+    const first = Math.min(...this.cases.movable.map((n) => world.faults[n].at))
+    const length = { until: Math.min(first + this.cases.lateDelay + this.cases.period, limits.untilMs), extend: false }
+    const healthy = this.cases.first(1).map((each) => ({
+      scenario: withoutFaults({ ...this.cases.arranged(each), until: 'auto' }, this.cases.movable),
+      withTrace: true,
+    }))
+    const results = yield healthy.map((each) => trialOf(this.cases.model, each, length, MAX_RUN_EVENTS))
+    return results.flatMap(({ measured: { trace } = {} }, arrangement) => {
+      const times = trace ? Array.from({ length: trace.rows }, (_, row) => timeOfRow(trace, row) - first) : []
+      const delays = [...new Set(times.flatMap((at) => [at, at + 1]))].filter((delay) => delay >= 0)
+      const stride = Math.ceil(delays.length / this.affordable(delays.length, DRIFT_EVENTS, MIN_STARTS))
+      this.skipsEvents ||= stride > 1 || !trace
+      return this.repeat(delays.filter((_, n) => n % stride === 0).map((delay) => ({ arrangement, delay, seed })))
+    })
+  }
+
+  /** Only the readings in `own` need all measures. */
+  trialOf(tested: Case): Trial {
+    return this.cases.trialOf(tested, this.scenario, this.runs > 0 ? this.requirements.map(({ id }) => id) : undefined)
+  }
+
+  record({ case: tested, isSample = false }: Job, { events, measured }: TrialResult): void {
+    const { arrangement, delay, seed } = tested
+    const until = measured?.until
+    const scenario = (): Scenario => ({ ...this.cases.arranged(tested), seed, until: until ?? 'auto' })
+    const isStart = seed === this.scenario.seed
+    if (this.runs === 0) this.own = measured?.readings
+    this.events += events
+    const passes = this.requirements.some((each) => holds(each, measured?.readings[each.id]))
+    this.openRuns += Number(passes && !measured?.isSettled)
+    this.tallies = this.requirements.map((requirement, n) => {
+      const run: TestedRun = {
+        ...{ arrangement, delay, seed, scenario },
+        reading: measured?.readings[requirement.id],
+        reachesLimit: !measured,
+        condition: this.cases.arrangements[arrangement - 1],
+      }
+      const tally = tallyOf(requirement, run, isStart, isSample)
+      if (tally.failedStarts > 0) this.failing[n].push(tested)
+      return this.tallies[n] ? merged(requirement, this.tallies[n], tally) : tally
+    })
+  }
+
+  /** How many cases per arrangement the events allow, between `least` and `most`. */
+  private affordable(most: number, events: number, least: number): number {
+    const cost = this.events / this.runs
+    return Math.min(most, Math.max(least, Math.floor(events / cost)))
+  }
+
+  /** Leaves out the cases that were given out before. The caller must run the others. */
+  private jobsOf(cases: readonly Case[], isSample = false): Job[] {
+    return cases.flatMap(({ arrangement, delay, seed }) => {
+      const key = `${arrangement} ${delay} ${seed}`
+      if (this.done.has(key)) return []
+      this.done.add(key)
+      return { check: this, case: { arrangement, delay, seed }, isSample }
+    })
+  }
+}
+
+/** The page handles input between batches. */
+const BATCH_SIZE = 64
+
+export function* runJobs(jobs: readonly Job[]): Experiment<void> {
+  for (let from = 0; from < jobs.length; from += BATCH_SIZE) {
+    const batch = jobs.slice(from, from + BATCH_SIZE)
+    const results = yield batch.map((job) => job.check.trialOf(job.case))
+    batch.forEach((job, n) => job.check.record(job, results[n]))
+  }
+}
+
+/** Whether the requirements hold in all cases of `verify`, or in as many of its first ones as `effort` says. */
+export function* passes(
+  model: LabModel,
+  scenario: Scenario,
+  requirements: readonly Requirement[],
+  effort: number | 'full',
+): Experiment<boolean> {
+  if (requirements.length === 0) return true
+  const check = new CaseCheck(new Cases(model, scenario), requirements)
+  yield* runJobs(check.first())
+  yield* effort === 'full' ? check.testFully([]) : runJobs(check.sample(effort, SEED_EVENTS / 4))
+  return check.tallies.every(({ failed }) => failed === 0)
+}

@@ -1,0 +1,121 @@
+// Runs the trials of one variant within a budget of events, so that an analysis is the same on every machine.
+
+import { memoize } from '../../base/core/memoize.ts'
+import { planOf } from '../../base/runs/plan.ts'
+import type { Experiment, Measurement, Trial } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
+import type { LabModel } from '../results/labModel.ts'
+
+/** `until` is in ms. With `extend`, a run goes on while its outcome is open. */
+export type Length = { readonly until: number; readonly extend: boolean }
+
+export type TrialRequest = {
+  /** It has 1 variant. */
+  readonly scenario: Scenario
+  /** Replaces the scenario's seed. */
+  readonly seed?: number
+  /** The faults start this many ms later, so the run is longer by as much. */
+  readonly delay?: number
+  readonly withTrace?: boolean
+  /** The ids of the measures that are needed. By default, all are. */
+  readonly measures?: readonly string[] | undefined
+}
+
+/** The budget is checked between batches, and the page handles input between them. */
+const BATCH_SIZE = 24
+/** A trial may take this many times the events of the variant's own run, or `MIN_TRIAL_EVENTS`. */
+const TRIAL_FACTOR = 4
+const MIN_TRIAL_EVENTS = 20_000
+
+export class Tester {
+  /** The number of trials that were run to their end, and of those that the budget or a limit did not allow. */
+  runs = 0
+  skipped = 0
+  /** The searches for the causes of several measures try many of the same changes. */
+  private readonly known = new Map<string, Measurement | undefined>()
+
+  constructor(
+    readonly model: LabModel,
+    /** That of the next trials. */
+    public length: Length,
+    /** The events of the variant's own run. */
+    readonly cost: number,
+    private budget: number,
+    private readonly measures?: TrialRequest['measures'],
+  ) {}
+
+  /** Whether the budget allows this many more trials of the usual cost. */
+  allows(trials: number): boolean {
+    return trials * this.cost <= this.budget
+  }
+
+  /** A measurement is undefined if the budget is used up, or if its run reaches a limit. */
+  *measure(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
+    const keys = cases.map((each) => JSON.stringify([each, this.length]))
+    const missing = [...keys.keys()].filter((n) => !this.known.has(keys[n]))
+    const results = yield* this.run(missing.map((n) => cases[n]))
+    for (const [n, index] of missing.entries()) this.known.set(keys[index], results[n])
+    return keys.map((key) => this.known.get(key))
+  }
+
+  private *run(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
+    const found: (Measurement | undefined)[] = []
+    const maxEvents = Math.max(TRIAL_FACTOR * this.cost, MIN_TRIAL_EVENTS)
+    while (found.length < cases.length && this.allows(1)) {
+      const count = Math.min(BATCH_SIZE, Math.ceil(this.budget / (TRIAL_FACTOR * this.cost)))
+      const batch = cases.slice(found.length, found.length + count)
+      for (const { events, measured } of yield batch.map((each) =>
+        trialOf(this.model, { measures: this.measures, ...each }, this.length, maxEvents),
+      )) {
+        this.budget -= events
+        found.push(measured)
+      }
+    }
+    const finished = found.filter(Boolean).length
+    this.runs += finished
+    this.skipped += cases.length - finished
+    return found
+  }
+}
+
+const compiled = memoize((scenario: Scenario, model: LabModel) => ({
+  plan: planOf(model, scenario, { extend: false }),
+  text: JSON.stringify(scenario),
+}))
+
+export function trialOf(
+  model: LabModel,
+  { scenario, seed, delay = 0, withTrace = false, measures }: TrialRequest,
+  length: Length,
+  maxEvents: number,
+): Trial {
+  const { plan, text } = compiled(scenario, model)
+  const { lab, faultsEndAt } = plan
+  const inputs = seed === undefined ? plan.inputs : [{ ...plan.inputs[0], seed }]
+  const all = labOf(scenario).measures
+  return {
+    plan: { lab, inputs, faultsEndAt, until: length.until + delay },
+    source: `${seed ?? scenario.seed} ${text}`,
+    endsEarly: (measures ?? Object.keys(all)).every((id) => !all[id].needsWholeRun),
+    extend: length.extend,
+    maxEvents,
+    withTrace,
+  }
+}
+
+/** A variant as a scenario of its own, without an end. The faults keep their indexes. */
+export function variantAlone(scenario: Scenario, variant: number): Scenario {
+  const { v, lab, title, until } = scenario
+  const { world: _, ...own } = scenario.variants[variant]
+  return {
+    v,
+    lab,
+    title,
+    seed: seedOf(scenario, variant),
+    until: labOf(scenario).steps ? until : 'auto',
+    world: worldOf(scenario, variant),
+    variants: [own],
+  }
+}

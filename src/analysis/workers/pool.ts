@@ -1,0 +1,102 @@
+// The pool for all work with many runs. Its workers start when they are first needed, and none of them handles edits.
+
+import type { Trial, TrialResult } from '../../base/runs/trial.ts'
+import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
+
+/** A Web Worker or a worker thread that runs `createJobHost`. */
+export type PoolWorker = { post(request: JobRequest): void; terminate(): void }
+
+/** `onError` is for what the worker cannot report itself, such as running out of memory. */
+export type Spawn = (onResponse: (response: JobResponse) => void, onError: (message: string) => void) => PoolWorker
+
+export type Task<Result> = {
+  /** Rejects if the job fails or is canceled. */
+  readonly result: Promise<Result>
+  setPaused(isPaused: boolean): void
+}
+
+type TaskOptions<Progress> = {
+  /** Cancels the job within one time slice of its worker. */
+  readonly signal?: AbortSignal | undefined
+  /** Called about 10 times per second. */
+  onProgress?(progress: Progress): void
+}
+
+type Listener = (response: JobResponse) => void
+type Member = { readonly worker: PoolWorker; readonly tasks: Map<number, Listener> }
+
+export class Pool {
+  private members: Member[] = []
+  private lastId = 0
+
+  constructor(
+    private readonly spawn: Spawn,
+    /** The most workers. */
+    readonly size: number,
+  ) {}
+
+  /** Starts the first worker ahead of its first job. */
+  prepare(): void {
+    if (this.members.length === 0) this.addMember()
+  }
+
+  /** Starts a job in the worker that has the fewest. */
+  start<Name extends JobName>(
+    job: Name,
+    input: Jobs[Name]['input'],
+    { signal, onProgress }: TaskOptions<Jobs[Name]['progress']> = {},
+  ): Task<Jobs[Name]['result']> {
+    const id = ++this.lastId
+    const [idlest] = this.members.toSorted((a, b) => a.tasks.size - b.tasks.size)
+    const isEnough = idlest && (idlest.tasks.size === 0 || this.members.length >= this.size)
+    const { worker, tasks } = isEnough ? idlest : this.addMember()
+    const result = new Promise<Jobs[Name]['result']>((resolve, reject) => {
+      signal?.throwIfAborted()
+      const cancel = (): void => {
+        tasks.delete(id)
+        worker.post({ kind: 'cancel', id })
+        reject(signal?.reason)
+      }
+      const receive = (response: JobResponse): void => {
+        if (response.kind === 'progress') return onProgress?.(response.value as Jobs[Name]['progress'])
+        tasks.delete(id)
+        signal?.removeEventListener('abort', cancel)
+        if (response.kind === 'failed') reject(new Error(response.message))
+        else resolve(response.value as Jobs[Name]['result'])
+      }
+      tasks.set(id, receive)
+      signal?.addEventListener('abort', cancel)
+      worker.post({ kind: 'start', id, job, input })
+    })
+    return { result, setPaused: (isPaused) => worker.post({ kind: isPaused ? 'pause' : 'resume', id }) }
+  }
+
+  /** Spreads trials over the workers. The results are in the order of the trials. */
+  async runTrials(trials: readonly Trial[], signal?: AbortSignal): Promise<TrialResult[]> {
+    const share = Math.ceil(trials.length / this.size)
+    const parts = Array.from({ length: Math.ceil(trials.length / share) }, (_, n) =>
+      trials.slice(n * share, (n + 1) * share),
+    )
+    return (await Promise.all(parts.map((part) => this.start('trials', part, { signal }).result))).flat()
+  }
+
+  /** Ends all workers. Their jobs never finish. */
+  close(): void {
+    for (const { worker } of this.members.splice(0)) worker.terminate()
+  }
+
+  private addMember(): Member {
+    const tasks = new Map<number, Listener>()
+    const worker = this.spawn(
+      (response) => tasks.get(response.id)?.(response),
+      (message) => {
+        worker.terminate()
+        this.members = this.members.filter((member) => member.worker !== worker)
+        for (const [id, receive] of tasks) receive({ kind: 'failed', id, message })
+      },
+    )
+    const member = { worker, tasks }
+    this.members.push(member)
+    return member
+  }
+}

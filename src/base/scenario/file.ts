@@ -1,0 +1,95 @@
+// Scenarios as files: for editors, version control, and scenarios that are too long for a link. People write files, so
+// reading is forgiving (docs/scenario.md). The page loads this module only when a file is opened.
+
+import type { Problem } from '../core/problem.ts'
+import { matchWord } from '../core/text/spelling.ts'
+import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
+import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
+import { readJson, readStandardJson } from './file/json.ts'
+import { labNames, labOfInput, workloadKinds } from './labs.ts'
+import { limits } from './limits.ts'
+import { parse } from './parse/parse.ts'
+import { formatChoices, isObject } from './parse/reader.ts'
+import type { Scenario } from './scenario.ts'
+
+export { toFile } from './file/write.ts'
+
+/** A scenario or all of its problems. `warnings` names what was ignored or is in doubt, and is absent if there are none. */
+export type FileRead = ({ readonly scenario: Scenario } | { readonly problems: readonly Problem[] }) & {
+  readonly warnings?: readonly Problem[]
+}
+
+/** Without one of these, any JSON object would be read as the default scenario. */
+const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
+
+const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
+
+/** Browsers and Node both have it, but this folder is compiled without their types. */
+declare const TextDecoder: new (
+  label: string,
+  options?: { fatal: boolean; ignoreBOM: boolean },
+) => { decode(bytes: Uint8Array): string }
+
+/** The name of the encoding, if a file starts as UTF-16 does. */
+export function utf16Of([first, second]: Uint8Array): string | undefined {
+  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
+  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : undefined
+}
+
+/** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. `keepBom` applies to UTF-8. */
+export function textOfFile(bytes: Uint8Array, { keepBom = false } = {}): string {
+  const utf16 = utf16Of(bytes)
+  if (utf16) return new TextDecoder(utf16).decode(bytes)
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: keepBom }).decode(bytes)
+  } catch {
+    return new TextDecoder('windows-1252').decode(bytes)
+  }
+}
+
+/** Parses the text of a file.  */
+export function fromFile(text: string): FileRead {
+  if (text.length > limits.fileBytes) {
+    const what = `This file has ${text.length} characters. The limit is ${limits.fileBytes}.`
+    return refuse(what, 'Check that it is a scenario file.')
+  }
+  const json = readJson(text)
+  return 'value' in json ? readData(json.value, readStandardJson(text) ?? json.value) : { problems: [json.problem] }
+}
+
+/** Parses data with the same defaults and spellings as a file. Of saved results, it reads the `scenario` field. */
+export const fromValue = (value: unknown): FileRead => readData(value, value)
+
+/** `standard` is the same data as standard JSON has it. If that is a complete scenario, it opens as it is written. */
+function readData(value: unknown, standard: unknown): FileRead {
+  const inner = writtenField(value, 'scenario')
+  const data = isObject(inner) ? inner : value
+  if (!isObject(data) || mainFields.every((key) => writtenField(data, key) === undefined))
+    return refuse('This is not a scenario.', `Use an object with ${formatChoices(mainFields)}.`)
+  const [wording, keep] = KEEP_WORDING
+  const keepsWording = wordIn(data, wording, [keep]) !== undefined
+  const skipped = keepsWording ? ['$schema', wording] : ['$schema']
+  const reader = readerFor(data)
+  const forgiving = parse(Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, skipped))), reader)
+  const strict = parse(standard)
+  const parsed = 'scenario' in strict ? strict : forgiving
+  const warnings = [...reader.warnings(), ...('scenario' in strict ? reader.problems.map(asWarning) : [])]
+  const read = 'scenario' in parsed && !keepsWording ? { scenario: withCurrentWording(parsed.scenario) } : parsed
+  return warnings.length > 0 ? { ...read, warnings } : read
+}
+
+const asWarning = (problem: Problem): Problem => ({
+  ...problem,
+  what: `${problem.what} It is read as in standard JSON, where a period starts a fraction.`,
+})
+
+/** The defaults depend on the lab and on the kind of workload. */
+function readerFor(data: unknown): ForgivingReader {
+  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds())
+  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames()), kind), kind)
+}
+
+function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {
+  const value = asOneOf(writtenField(data, key), words)
+  return words.find((word) => word === value)
+}

@@ -1,0 +1,41 @@
+// The schema of a lab's variants.
+
+import { minorOf, patchesOf } from '../../kafka/versions.ts'
+import { overrideFields } from '../declared/world.ts'
+import type { Schema } from '../fields/field.ts'
+import { schemaOf } from '../fields/field.ts'
+import { described, listSchema, objectSchema } from '../fields/jsonSchema.ts'
+import { text } from '../fields/scalars.ts'
+import type { Lab, SwitchTexts } from '../lab.ts'
+import { limits } from '../limits.ts'
+import { parseKafkaVersion } from '../parse/versions.ts'
+import type { Variant } from '../scenario.ts'
+import { overridableFieldsOf } from '../variantWorld.ts'
+import { configSchema } from './settings.ts'
+
+/** By the name of the switch, for all labs. */
+export type AllSwitchTexts = { readonly [name: string]: SwitchTexts }
+
+function versionsOf(lab: Lab): string[] {
+  const versions = lab.releases.flatMap(({ id, draft }) =>
+    draft ? [id] : [minorOf(id), id, ...patchesOf(minorOf(id))],
+  )
+  return [...new Set(versions)].filter((version) => 'value' in parseKafkaVersion(version, '', lab))
+}
+
+export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
+  const switches = Object.entries(lab.switches).map(([name, { values }]) => [
+    name,
+    described(texts[name].help, { enum: values }),
+  ])
+  const overrides = overridableFieldsOf(lab).map((name) => [name, schemaOf(overrideFields[name])])
+  const fields: { readonly [field in keyof Variant]-?: Schema } = {
+    name: schemaOf(text(limits.nameLength, { help: 'The name in results.' })),
+    kafka: described('The Kafka release or draft.', { enum: versionsOf(lab), default: lab.blank.variants[0].kafka }),
+    config: configSchema([...new Set(Object.values(lab.workloads))]),
+    knobs: described('The behavior switches that differ from the release.', objectSchema(Object.fromEntries(switches))),
+    world: described('A different cluster or network for this variant.', objectSchema(Object.fromEntries(overrides))),
+    parked: { description: 'Settings that the page keeps for other releases. They have no effect.', type: 'object' },
+  }
+  return described('The configurations to compare.', listSchema(objectSchema(fields), 1, limits.variants))
+}

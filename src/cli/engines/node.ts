@@ -1,9 +1,0 @@
-// Runs every preset in Node and prints its id and digest to stdout.
-
-import '../../labs/headless.ts'
-import { runScenario } from '../../results/runScenario.ts'
-import { allPresets } from '../../scenario/findPreset.ts'
-import { digestOf } from './digest.ts'
-
-const digests = allPresets().map(({ id, scenario }) => [id, digestOf(runScenario(scenario).traces)])
-process.stdout.write(JSON.stringify(digests))

@@ -1,0 +1,106 @@
+// What a lab provides for the cluster view of one variant. Times are in ms, and a row is -1 if there is none.
+
+import type { ArmedTimer } from '../../analysis/results/result.ts'
+import type { SequenceMessage } from '../../analysis/results/sequence.ts'
+import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+/** Exported as `clusterOf` by each lab's `cluster.ts`. */
+export type ClusterBuilder = (source: ClusterSource) => Cluster
+
+export type ClusterSource = {
+  readonly scenario: Scenario
+  readonly variant: number
+  readonly trace: Trace
+  /** Its lanes. The detail lanes of a partial group are missing. */
+  readonly group: LaneGroup
+  readonly messages: readonly SequenceMessage[]
+}
+
+export type Cluster = {
+  /** The hubs are on the left and the others on the right. Without a hub, the nodes form a ring. */
+  readonly nodes: readonly ClusterNode[]
+  readonly links: readonly ClusterLink[]
+  readonly messages: readonly ClusterMessage[]
+  /** Earliest deadline first. Absent in a lab without time. */
+  timersAt?(at: number): readonly (ArmedTimer & { readonly isRoutine?: boolean })[]
+}
+
+/** An edit that the user can make in the picture. */
+export type Action = {
+  readonly label: string
+  /** The instant at which its effect shows, if that is after the cursor. */
+  readonly showsAt?: number
+  /** It adds no fault, so it also works at the limit of faults. */
+  readonly endsFaults?: true
+  apply(scenario: Scenario): Scenario
+}
+
+export type ClusterNode = {
+  /** It identifies the node, also in links. */
+  readonly name: string
+  readonly isHub?: true
+  /** It plays no part, so it can be summarized. */
+  readonly isMinor?: boolean
+  stateAt(at: number): NodeState
+  machineAt?(at: number): MachineState
+  actionsAt?(at: number): readonly Action[]
+}
+
+export type NodeState = {
+  readonly state: string
+  readonly tone: Tone
+  /** The event that began the state. */
+  readonly row: number
+  /** Further facts. The first is drawn if it fits. */
+  readonly facts?: readonly string[]
+  /** Its records or partitions. */
+  readonly items?: readonly { readonly label: string; readonly tone: Tone }[]
+  /** The number of items that are below the high watermark. */
+  readonly highWatermark?: number
+}
+
+export type ClusterLink = {
+  readonly ends: readonly [string, string]
+  /** Undefined while there is no connection. */
+  stateAt(at: number): LinkState | undefined
+  actionsAt?(at: number): readonly Action[]
+}
+
+export type LinkState = {
+  readonly state: string
+  readonly tone: Tone
+  /** It carries no requests yet, or it has a fault. */
+  readonly isDashed?: boolean
+}
+
+export type ClusterMessage = Pick<SequenceMessage, 'row' | 'text' | 'isResponse' | 'isLost' | 'isRoutine'> & {
+  readonly from: string
+  readonly to: string
+  readonly sentAt: number
+  /** When it arrives, or would have arrived. */
+  readonly endsAt: number
+  /** The edit that loses it. Absent if the lab has no such fault. */
+  readonly lose?: (() => Action) | undefined
+}
+
+/** Each of Kafka's states with those that can follow it, in clockwise order. */
+export type Diagram = { readonly [state: string]: readonly string[] }
+
+export type MachineState = {
+  readonly title: string
+  readonly diagram: Diagram
+  /** The last transition. A state that the diagram lacks stands for a machine that does not exist then. */
+  readonly from: string
+  readonly to: string
+  readonly row: number
+  /** The event that made it happen. */
+  readonly triggerRow: number
+}
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly clusterOf: ClusterBuilder
+  }
+}

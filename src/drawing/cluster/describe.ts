@@ -1,0 +1,39 @@
+// The parts of a cluster's state in words, for screen readers and for the details of a selected part.
+
+import type { ArmedTimer } from '../../analysis/results/result.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import type { Trace } from '../../base/core/trace/trace.ts'
+import { declarationOf, fieldOf, wordAt } from '../../base/core/trace/trace.ts'
+import type { ClusterMessage, MachineState } from './cluster.ts'
+import type { ShownLink, ShownNode } from './state.ts'
+
+export function describeNode({ node, state, facts = [], items = [] }: ShownNode): string {
+  const list = items.map(({ label }) => label).join(' ')
+  return `${capitalize(node.name)}: ${[state, ...facts, list].filter(Boolean).join(', ')}`
+}
+
+export const describeLink = ({ link, state }: ShownLink): string => `Link between ${link.ends.join(' and ')}: ${state}`
+
+export const describeMessage = ({ text, from, to, isLost }: ClusterMessage): string =>
+  `${text.replaceAll(' · ', ', ').replace(/ lost$/, '')} from ${from} to ${to}${isLost ? ', lost' : ''}`
+
+export function describeTimeLeft({ deadline }: ArmedTimer, at: number): string {
+  return `${formatDuration(Math.abs(deadline - at))} ${deadline < at ? 'overdue' : 'left'}`
+}
+
+export const describeMachine = ({ title, from, to, diagram }: MachineState): string =>
+  `${title}: ${to}${from in diagram && from !== to ? `, after ${from}` : ''}`
+
+/** Fields that only number a message, or that its text and its ends already say. */
+const UNLISTED_FIELDS = ['message', 'api', 'to', 'nth', 'fate', 'half', 'request', 'lost']
+
+/** The fields of a message's event that have a value: `epoch 5`. */
+export function messageFields(trace: Trace, { row, text }: ClusterMessage): string[] {
+  const fields = declarationOf(trace, row).fields.flatMap(([name, type]) => {
+    const value = fieldOf(trace, row, name)
+    if (UNLISTED_FIELDS.includes(name) || !Number.isFinite(value)) return []
+    return type === 'count' ? `${name} ${value}` : type === 'word' ? `${name} ${wordAt(trace, row, name)}` : []
+  })
+  return fields.filter((field) => !text.includes(field) && field !== 'error NONE')
+}

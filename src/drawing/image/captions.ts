@@ -1,0 +1,43 @@
+// The legend and the source of an image.
+
+import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import { version } from '../../analysis/export/version.ts'
+import { legendOf } from '../../analysis/results/legend.ts'
+import { tones } from '../../base/core/lanes/lane.ts'
+import { textElement, textWidth } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
+import { type Block, MARGIN, paragraph, stack } from './block.ts'
+import type { Sheet } from './sheet.ts'
+
+const SWATCH = { width: 24, height: 14 }
+const LEGEND_ROW_HEIGHT = 22
+/** Nobody would type a longer link from a picture. */
+const MAX_PRINTED_URL_LENGTH = 300
+
+export function legendBlock({ model, shown }: Snapshot, { width, palette, theme }: Sheet): Block {
+  const style = { size: 12, color: palette.ink2 }
+  const indent = SWATCH.width + 6
+  const parts: string[] = []
+  let [x, y] = [MARGIN, 0]
+  for (const [tone, meaning] of legendOf(model, shown)) {
+    const entryWidth = indent + textWidth(meaning, style)
+    if (x + entryWidth > width - MARGIN) [x, y] = [MARGIN, y + LEGEND_ROW_HEIGHT]
+    const { fill, edge } = theme.looks[tones.indexOf(tone)]
+    parts.push(
+      element('rect', { x, y, ...SWATCH, rx: 3, fill: String(fill), stroke: edge, 'stroke-opacity': 0.45 }),
+      textElement(meaning, x + indent, y + SWATCH.height / 2, style),
+    )
+    x += Math.ceil(entryWidth) + MARGIN
+  }
+  return { xml: parts.join('\n'), height: y + LEGEND_ROW_HEIGHT }
+}
+
+/** The version, the date and the link. The link is also written out, because a PNG or a printout cannot be clicked. */
+export function sourceBlock({ url, date }: Pick<Snapshot, 'url' | 'date'>, sheet: Sheet): Block {
+  const style = { size: 12, color: sheet.palette.ink3 }
+  const source = paragraph(`Simulated with Timeout Lab ${version} on ${date}`, style, sheet)
+  if (url === undefined) return source
+  const text = url.length > MAX_PRINTED_URL_LENGTH ? `${url.split('#')[0]}#… (the full link is too long to show)` : url
+  const { xml, height } = paragraph(text, { ...style, color: sheet.palette.act }, sheet)
+  return stack([source, { xml: element('a', { href: url }, xml), height }])
+}

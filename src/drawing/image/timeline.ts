@@ -1,0 +1,100 @@
+// The timeline of an image. The page's own code draws the lanes. This file adds what the page shows as DOM elements:
+// the axis, the playhead, the selection and the marked range.
+
+import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import type { Summary } from '../../analysis/export/summary.ts'
+import { faultLaneOf } from '../../analysis/results/faultLane.ts'
+import { chainOf } from '../../analysis/results/view.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { fontOf, textElement, textWidth } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
+import { type Axis, axisLayoutOf, axisOf } from '../timeline/axis/axis.ts'
+import { foldsOf } from '../timeline/axis/folds.ts'
+import { type AxisLabels, axisLabelsOf } from '../timeline/axis/ticks.ts'
+import { clampView } from '../timeline/axis/view.ts'
+import { markOfRow } from '../timeline/hitTest.ts'
+import { layoutOf, RIGHT_MARGIN } from '../timeline/layout.ts'
+import { outlineOf } from '../timeline/overlay/highlight.ts'
+import { drawScene, type Scene } from '../timeline/scene.ts'
+import { withShownMessages } from '../timeline/shownMessages.ts'
+import { type Block, moved, stack } from './block.ts'
+import type { Sheet } from './sheet.ts'
+import { SvgCanvas } from './svgCanvas.ts'
+import { SvgPath } from './svgPath.ts'
+import { SvgPixelColumns } from './svgPixelColumns.ts'
+import { variantLabels } from './variantLabels.ts'
+
+const AXIS_HEIGHT = 32
+const AXIS_FONT = { size: 12 }
+
+/** The axis, and the band and the lanes of each variant. */
+export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet): Block {
+  const { scenario, until, shown, overlay, selected, allMessages } = snapshot
+  const layout = layoutOf(shown, { overlay, faults: faultLaneOf(snapshot) })
+  const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
+  const plotWidth = sheet.width - layout.left - RIGHT_MARGIN
+  const axis = axisOf(axisLayoutOf(folds, until), clampView(snapshot.range, until), plotWidth)
+  const chain = selected && chainOf(snapshot, selected)
+  const groups = withShownMessages(shown, axis, { chain, allMessages })
+
+  const marking = axisLabelsOf(axis, (text) => textWidth(text, AXIS_FONT), [], labOf(scenario).steps !== undefined)
+  const scene = { groups, layout, marking, top: 0, bottom: layout.height }
+  // The reader cannot move the playhead away from a label, so it is behind the lanes.
+  const plot = [
+    markedRange(snapshot, axis, layout.height, sheet),
+    playhead(snapshot, axis, layout.height, sheet),
+    lanes(scene, axis, sheet),
+  ]
+  const body = [
+    moved(plot.join('\n'), layout.left, 0),
+    selection(snapshot, scene, axis, sheet),
+    variantLabels(snapshot, summary, layout, sheet),
+  ]
+  return stack([
+    { xml: moved(axisLabels(marking, sheet), layout.left, 0), height: AXIS_HEIGHT },
+    { xml: body.join('\n'), height: layout.height },
+  ])
+}
+
+function lanes(scene: Scene, axis: Axis, { theme }: Sheet): string {
+  const canvas = new SvgCanvas()
+  canvas.rect(-RIGHT_MARGIN / 2, 0, axis.width + 1.5 * RIGHT_MARGIN, scene.bottom)
+  canvas.clip()
+  const paint = { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 }
+  drawScene(paint, scene, (text, font) => textWidth(text, fontOf(font)))
+  return canvas.toXml()
+}
+
+function axisLabels({ ticks, cuts }: AxisLabels, { palette }: Sheet): string {
+  const [textY, lineY] = [14, 27]
+  const dotted = { y1: lineY, y2: lineY, stroke: palette.edge, 'stroke-width': 2, 'stroke-dasharray': '2 2' }
+  return [
+    ...ticks.map(({ text, textX }) => textElement(text, textX, textY, { ...AXIS_FONT, color: palette.ink2 })),
+    ...cuts.flatMap(({ left, right, text }) => [
+      element('line', { x1: left, x2: right, ...dotted }),
+      textElement(text, (left + right) / 2, textY, { ...AXIS_FONT, color: palette.ink3, anchor: 'middle' }),
+    ]),
+  ].join('\n')
+}
+
+/** A line with a triangle on top. Empty if the playhead is out of view. */
+function playhead({ cursor }: Snapshot, { view, x }: Axis, height: number, { palette }: Sheet): string {
+  if (cursor < view.from || cursor > view.to) return ''
+  const d = `M${Math.round(x(cursor)) - 6} -8h12l-5 7V${height}h-2V-1Z`
+  return element('path', { class: 'playhead', d, fill: palette.act, opacity: 0.55 })
+}
+
+function markedRange({ scenario }: Snapshot, axis: Axis, height: number, { palette }: Sheet): string {
+  const [from, to] = scenario.view?.brush ?? [0, 0]
+  const [left, right] = [Math.max(axis.x(from), 0), Math.min(axis.x(to), axis.width)]
+  if (right <= left) return ''
+  const look = { fill: palette.act, 'fill-opacity': 0.08, stroke: palette.act, 'stroke-dasharray': '4 3' }
+  return element('rect', { class: 'marked', x: left, y: -8, width: right - left, height: height + 8, ...look })
+}
+
+function selection({ selected }: Snapshot, scene: Scene, axis: Axis, { palette }: Sheet): string {
+  const mark = selected && markOfRow(scene.groups, selected.variant, selected.row)
+  const box = mark && outlineOf(scene, mark, axis)
+  if (!box) return ''
+  return element('rect', { class: 'selected', ...box, rx: 7, fill: 'none', stroke: palette.act, 'stroke-width': 1.5 })
+}

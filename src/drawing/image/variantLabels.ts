@@ -1,0 +1,43 @@
+// The band of each variant and the names of its lanes, in the places that timeline/layout.ts reserves for them.
+
+import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import type { Summary } from '../../analysis/export/summary.ts'
+import type { Lane } from '../../base/core/lanes/lane.ts'
+import { textWidth, wrap, wrapAtMost } from '../svg/text.ts'
+import { element } from '../svg/xml.ts'
+import type { LaneBox, Layout } from '../timeline/layout.ts'
+import { OVERLAY_MARKERS } from '../timeline/layout.ts'
+import { MARGIN, moved, stack, textBlock } from './block.ts'
+import type { Sheet } from './sheet.ts'
+
+export function variantLabels({ shown, overlay }: Snapshot, { names }: Summary, layout: Layout, sheet: Sheet): string {
+  const parts = names.flatMap((variant, i) => {
+    const { top, lanes } = layout.groups[i]
+    const prefix = overlay?.includes(i) ? `${OVERLAY_MARKERS[overlay.indexOf(i)]} ` : ''
+    return [
+      moved(band(prefix + variant, layout, sheet), 0, top + (overlay?.[1] === i ? layout.header : 0)),
+      ...shown[i].lanes.map(({ name, about }, l) => laneName({ name: prefix + name, about }, lanes[l], sheet)),
+    ]
+  })
+  const { faults } = layout
+  return [...parts, faults ? laneName(faults.lane, faults.box, sheet) : ''].join('\n')
+}
+
+function band(name: string, { header }: Layout, { width, palette }: Sheet): string {
+  const style = { size: 15, isBold: true, color: palette.ink }
+  const { xml, height } = textBlock(wrapAtMost(name, style, width - 2 * MARGIN, 1), style)
+  return `${element('rect', { width, height: header, fill: palette.line2 })}\n${moved(xml, 0, (header - height) / 2)}`
+}
+
+function laneName({ name, about }: Pick<Lane, 'name' | 'about'>, box: LaneBox, { width, palette }: Sheet): string {
+  const small = { size: 12, color: palette.ink2 }
+  if (!box.isNameAbove) {
+    const { xml } = stack([textBlock([name], { size: 13, color: palette.ink }), textBlock([about], small)])
+    return moved(xml, 0, box.states.top + 3)
+  }
+  const lines = wrap(about ? `${name} · ${about}` : name, small, width - 2 * MARGIN)
+  const { xml, height } = textBlock(lines, small)
+  // Keeps the name readable over the arrows and the playhead.
+  const ground = element('rect', { x: MARGIN, width: textWidth(lines[0] ?? '', small), height, fill: palette.card })
+  return moved(ground + xml, 0, box.states.top - height - 6)
+}

@@ -1,0 +1,279 @@
+// The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
+// TimelineRenderer draws the rest.
+
+import type { LayoutOptions } from './layout.ts'
+import { OVERLAY_MARKERS } from './layout.ts'
+import './timeline.css'
+import {
+  type KeyboardEvent,
+  memo,
+  type ReactNode,
+  type Ref,
+  type RefObject,
+  useImperativeHandle,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { assert } from '../../base/core/assert.ts'
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Axis, AxisView } from './axis/axis.ts'
+import { instantAfterKey } from './axis/sliderKeys.ts'
+import { type GroupBox, type LaneBox, layoutOf } from './layout.ts'
+import type { SelectedRow } from './overlay/highlight.ts'
+import type { LayerFactory } from './overlay/layer.ts'
+import type { TooltipContent } from './overlay/overlay.ts'
+import { scrollOffsetFor } from './overlay/scrollTo.ts'
+import { type TimelineContent, TimelineRenderer, type ViewStateSource } from './renderer.ts'
+
+export type TimelineGroup = {
+  readonly name: string
+
+  readonly group: LaneGroup
+  /** Fills the band above the lanes, instead of the name. */
+  readonly header?: ReactNode
+}
+
+/** The imperative API of the timeline. */
+export type TimelineHandle = {
+  /** The axis of the current view, as needed by `zoomAt`, `pan` and `panToCenter`. */
+  readonly axis: () => Axis
+  /** Scrolls the page to the mark of an event unless it is already visible. */
+  readonly reveal: (chosen: SelectedRow) => void
+  readonly focus: () => void
+  /** Adds an interactive layer over the timeline. Returns a function that removes it. */
+  readonly join: (make: LayerFactory) => () => void
+}
+
+export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'> & {
+  readonly groups: readonly TimelineGroup[]
+
+  /** The indexes of two groups that are overlaid. */
+  readonly overlay?: readonly [first: number, second: number] | undefined
+  /** Renders a control next to the name of a lane. */
+  readonly tool?: ((lane: Lane) => ReactNode) | undefined
+  readonly until: number
+  /** The view, axis, playhead and selection. They are read in each frame, without a React render. */
+  readonly live: ViewStateSource
+  readonly tooltip: (group: number, row: number) => TooltipContent
+  readonly spoken: (at: number) => string
+  readonly onView: (view: AxisView) => void
+  readonly onCursor: (at: number) => void
+  readonly onSelect: (group: number, row: number) => void
+  readonly onDrawn: () => void
+  /**
+   * Goes to the explanation of the selected mark. Undefined if the explanation is already shown next to the timeline.
+   */
+  readonly onWhy?: (() => void) | undefined
+  readonly ref?: Ref<TimelineHandle>
+}
+
+/** The height of the bars that can cover the bottom of the window. */
+const BOTTOM_BAR_HEIGHT = 112
+
+export function Timeline(props: TimelineProps) {
+  const { groups, live, overlay, faults, isCompact, room } = props
+  const root = useRef<HTMLElement>(null)
+  const stage = useRef<TimelineRenderer>(undefined)
+  const axis = useRef<HTMLDivElement>(null)
+  const { narrow, scale } = useTimelineSize(axis)
+  const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
+  const layout = useMemo(
+    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, isCompact, room }),
+    [laneGroups, narrow, scale, overlay, faults, isCompact, room],
+  )
+  const content: TimelineContent = { ...props, groups: laneGroups, layout }
+
+  const latest = useRef(content)
+  latest.current = content
+  useLayoutEffect(() => {
+    if (!root.current) return undefined
+    const made = new TimelineRenderer(root.current, live, latest.current)
+    stage.current = made
+    return () => made.destroy()
+  }, [live])
+  useLayoutEffect(() => stage.current?.update(content))
+  useImperativeHandle(props.ref, () => createHandle(root, stage, latest), [])
+
+  return (
+    <section className={narrow ? 'timeline narrow' : 'timeline'} aria-label="Lanes" ref={root}>
+      <div className="timeline-axis" aria-hidden="true" ref={axis}>
+        <div className="timeline-strip" style={{ left: layout.left }} />
+      </div>
+      <div className="timeline-body" style={{ height: layout.height }}>
+        <div className="timeline-clip">
+          <canvas
+            className="timeline-marks"
+            role="img"
+            aria-label="Chart of the run. The Events tab lists the same events as text."
+          />
+        </div>
+        {faults && (
+          <p className="timeline-name" style={{ top: 0, width: layout.left }}>
+            <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
+            <span className="unseen">: {faults.labels.join(', ')}</span>
+          </p>
+        )}
+        {groups.map((group, i) => (
+          <LaneNames
+            key={i}
+            group={group}
+            box={layout.groups[i] as GroupBox}
+            left={layout.left}
+            half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
+            hasHeader={!isCompact}
+            tool={props.tool}
+          />
+        ))}
+        <div className="timeline-hovered" hidden />
+        <div className="timeline-selected" hidden />
+      </div>
+      <div className="timeline-cursor" />
+      <div className="timeline-grip">
+        <div
+          className="timeline-slider"
+          role="slider"
+          tabIndex={0}
+          aria-label="Playhead"
+          aria-valuenow={0}
+          onKeyDown={(event) => moveCursor(event, stage.current, latest.current, live)}
+        >
+          <span className="timeline-handle" />
+        </div>
+      </div>
+      <div className="timeline-tip" role="tooltip" hidden />
+    </section>
+  )
+}
+
+type LaneNamesProps = {
+  readonly group: TimelineGroup
+  readonly box: GroupBox
+  /** The left edge of the plot. */
+  readonly left: number
+  /** The position of the group in an overlay. */
+  readonly half: 'upper' | 'lower' | undefined
+  readonly hasHeader: boolean
+} & Pick<TimelineProps, 'tool'>
+
+/** The header of a group and the names of its lanes, next to or above the lanes. */
+const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool }: LaneNamesProps) {
+  const marker = half && <b className="timeline-marker">{OVERLAY_MARKERS[Number(half === 'lower')]}</b>
+  return (
+    <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
+      {hasHeader && (
+        <div className="timeline-header">
+          {marker}
+          {group.header ?? <h3>{group.name}</h3>}
+        </div>
+      )}
+      <ul>
+        {group.group.lanes.map((lane, i) => {
+          const { top, states, isNameAbove } = box.lanes[i] as LaneBox
+          const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
+          return (
+            <li
+              key={lane.id}
+              className={`timeline-name${isNameAbove ? ' above' : lane.isBrief ? ' brief' : ''}`}
+              style={style}
+            >
+              <span>
+                {marker}
+                {lane.name}
+              </span>
+              {lane.about && <small>{lane.about}</small>}
+              {tool?.(lane)}
+            </li>
+          )
+        })}
+      </ul>
+    </div>
+  )
+})
+
+/** Below this width in rem, names go above their lanes. */
+const NARROW_BELOW = 32
+const DEFAULT_FONT_SIZE = 16
+
+const rootFontSize = (): number => {
+  const { fontSize } = getComputedStyle(document.documentElement)
+  return fontSize.endsWith('px') ? Number.parseFloat(fontSize) : DEFAULT_FONT_SIZE
+}
+
+/**
+ * Tracks the browser's font size and whether the timeline is narrow.
+ * `ruler` must be as wide as the timeline and have a height in rem, so that it is resized when either value changes.
+ * The first render goes by the width of the window, which needs no layout.
+ */
+function useTimelineSize(ruler: RefObject<HTMLElement | null>): {
+  readonly narrow: boolean
+  readonly scale: number
+} {
+  const [narrow, setNarrow] = useState(() => window.matchMedia?.(`(width < ${NARROW_BELOW}rem)`).matches ?? false)
+  const [fontSize, setFontSize] = useState(rootFontSize)
+  useLayoutEffect(() => {
+    const element = ruler.current
+    if (!element) return undefined
+    const resized = new ResizeObserver(() => {
+      const size = rootFontSize()
+      setFontSize(size)
+      if (element.clientWidth > 0) setNarrow(element.clientWidth < NARROW_BELOW * size)
+    })
+    resized.observe(element)
+    return () => resized.disconnect()
+  }, [ruler])
+  return { narrow, scale: fontSize / DEFAULT_FONT_SIZE }
+}
+
+function createHandle(
+  root: RefObject<HTMLElement | null>,
+  stage: RefObject<TimelineRenderer | undefined>,
+  latest: RefObject<TimelineContent>,
+): TimelineHandle {
+  return {
+    axis: () => mountedRenderer(stage).axis(),
+    join: (make) => mountedRenderer(stage).addLayer(make),
+    reveal: (chosen) => root.current && reveal(root.current, latest.current, chosen),
+    focus: () => root.current?.querySelector<HTMLElement>('.timeline-slider')?.focus({ preventScroll: true }),
+  }
+}
+
+/** Scrolls the page to the selected mark, but only if part of the timeline is visible. */
+function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow): void {
+  const axis = root.firstElementChild
+  const body = root.querySelector('.timeline-body')?.getBoundingClientRect()
+  if (!axis || !body) return
+  const head = Number.parseFloat(getComputedStyle(axis).top) + axis.clientHeight
+  const seen = {
+    from: head - body.top,
+    to: innerHeight - BOTTOM_BAR_HEIGHT * layout.scale - body.top,
+  }
+  if (seen.to < 0 || seen.from > body.height) return
+  const to = scrollOffsetFor(groups, layout, chosen, seen)
+  if (to === undefined) return
+  const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth'
+  document.documentElement.scrollBy({ top: to - seen.from, behavior })
+}
+
+function mountedRenderer(stage: RefObject<TimelineRenderer | undefined>): TimelineRenderer {
+  assert(stage.current !== undefined, 'the timeline is not mounted')
+  return stage.current
+}
+
+/**
+ * Handles keys on the playhead slider. It calls preventDefault on handled keys so that the page's shortcuts ignore
+ * them.
+ */
+function moveCursor(
+  event: KeyboardEvent,
+  stage: TimelineRenderer | undefined,
+  { until, onCursor }: TimelineContent,
+  live: ViewStateSource,
+): void {
+  if (!stage || event.altKey || event.ctrlKey || event.metaKey) return
+  const next = instantAfterKey(stage.axis(), live.get().cursor, event.key, until)
+  if (next === undefined) return
+  event.preventDefault()
+  onCursor(next)
+}

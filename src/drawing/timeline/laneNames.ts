@@ -1,0 +1,50 @@
+// The space that lane names need. Widths are estimated for the widest common system font, so that the layout is known
+// before anything is rendered or measured. All sizes are in pixels at the default font size.
+
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+
+const NAME_SIZE = 13
+const ABOUT_SIZE = 12
+/** The margins on both sides of a name, together. */
+const MARGINS = 22
+const MIN_COLUMN_WIDTH = 112
+const MAX_COLUMN_WIDTH = 152
+/** The width of a line above a lane, on a small phone and on the smallest wide timeline. */
+const LINE_WIDTH = { narrow: 296, wide: 520 } as const
+const LINE_HEIGHT = 16
+/** The height of the buttons of an expandable lane. */
+const TOOL_HEIGHT = 28
+
+function widthInEms(char: string): number {
+  if (/[\sfijlrt().,:-]/.test(char)) return 0.4
+  if (/[mwMW]|\W/.test(char)) return 1
+  return /[A-Z]/.test(char) ? 0.78 : 0.64
+}
+
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => widthInEms(String.fromCharCode(code)))
+
+/** An upper estimate of the width of a text. */
+export function estimateWidth(text: string, fontSize: number): number {
+  let ems = 0
+  for (const char of text) ems += ASCII_WIDTHS[char.charCodeAt(0)] ?? widthInEms(char)
+  return ems * fontSize
+}
+
+const columnWidthFor = ({ name, about }: Lane): number =>
+  MARGINS + Math.max(estimateWidth(name, NAME_SIZE), estimateWidth(about, ABOUT_SIZE))
+
+const fitsInColumn = (lane: Lane): boolean => !lane.inside && columnWidthFor(lane) <= MAX_COLUMN_WIDTH
+
+/** The width of the column of names to the left of the plot. */
+export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>
+  Math.max(MIN_COLUMN_WIDTH, ...groups.flatMap(({ lanes }) => lanes.filter(fitsInColumn).map(columnWidthFor)))
+
+/** The height of the name above a lane, or 0 if the name is in the column. */
+export function nameHeightAbove(lane: Lane, narrow: boolean): number {
+  if (narrow ? lane.isBrief : fitsInColumn(lane)) return 0
+  const lines = Math.ceil(
+    estimateWidth(`${lane.name}  ${lane.about}`, NAME_SIZE) / LINE_WIDTH[narrow ? 'narrow' : 'wide'],
+  )
+  if (!lane.inside) return lines * LINE_HEIGHT
+  return narrow ? lines * LINE_HEIGHT + TOOL_HEIGHT : TOOL_HEIGHT
+}

@@ -1,0 +1,146 @@
+// The vertical layout: each group has a header band, and its lanes below it. A lane's name is to its left, or above it
+// if there is no room. In an overlay, the lanes of two groups alternate, so hit testing and drawing need no special
+// case.
+
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
+import { type Box, laneRowsOf } from './laneRows.ts'
+
+export type { Box }
+
+export type LaneBox = Box & {
+  /** One box per track, in track order. A fault can be pointed at in the whole height of its lane. */
+  readonly tracks: readonly Box[]
+  /** The y positions of labels in the state row (`span`) and in the row below the marks (`words`), if there is one. */
+  readonly rows: { readonly span: number; readonly words: number | undefined }
+  /** The state row, where arrows start and end. */
+  readonly states: Box
+  readonly isNameAbove: boolean
+}
+
+export type GroupBox = Box & { readonly lanes: readonly LaneBox[] }
+
+export type Layout = {
+  readonly narrow: boolean
+  /** The browser's font size relative to the default of 16 px. */
+  readonly scale: number
+  /** The width of the name column, to the left of the plot. */
+  readonly left: number
+  /** The height of a group's header band. */
+  readonly header: number
+  /** Indexed like the groups, whatever their order on the screen. */
+  readonly groups: readonly GroupBox[]
+  /** The lane above the groups. */
+  readonly faults: { readonly lane: Lane; readonly box: LaneBox } | undefined
+  readonly height: number
+}
+
+export type LayoutOptions = {
+  readonly narrow?: boolean
+  readonly scale?: number
+  /** Two groups that are both drawn at the position of the first. */
+  readonly overlay?: readonly [upper: number, lower: number] | undefined
+
+  /** A lane above the groups. */
+  readonly faults?: Lane | undefined
+  /** The groups have no header band. */
+  readonly isCompact?: boolean | undefined
+  /** The height that is available. Arrows between lanes get what is left of it. */
+  readonly room?: number | undefined
+}
+
+/** The margin to the right of the plot. */
+export const RIGHT_MARGIN = 16
+// The following sizes are in pixels at the default font size.
+const HEADER_HEIGHT = 30
+const NARROW_LEFT_MARGIN = 16
+/** In an overlay, each name starts with a marker for its variant. */
+const MARKER_WIDTH = 16
+/** The most space that is added between 2 lanes for arrows. */
+const MAX_ARROW_SPACE = 48
+/** Arrows leave this much of the room for the row below the lanes. */
+const BELOW_LANES = 32
+/** The space above and below the rows of a lane. */
+const LANE_PADDING = 6
+/** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
+const GROUP_PADDING = 2
+/** A name and a subtitle need 2 lines. */
+const MIN_HEIGHT_WITH_SUBTITLE = 42
+
+/** In an overlay, the markers of the upper and the lower variant. */
+export const OVERLAY_MARKERS = ['●', '○'] as const
+
+const hasArrows = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark === 'arrow')
+
+export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
+  const tight = layoutWith(groups, options, 0)
+  const gaps = groups.flatMap(({ lanes }) => lanes.slice(0, -1).filter(hasArrows)).length
+  const space = Math.min(Math.floor(((options.room ?? 0) - BELOW_LANES - tight.height) / gaps), MAX_ARROW_SPACE)
+  return gaps > 0 && space > 0 ? layoutWith(groups, options, space) : tight
+}
+
+function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowSpace: number): Layout {
+  const { narrow = false, scale = 1, overlay, faults: lane } = options
+  const header = options.isCompact ? 0 : HEADER_HEIGHT * scale
+  const boxes: GroupBox[] = []
+  // Its labels say what the lane is, so it needs no name above it.
+  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace }) }
+  let bottom = faults?.box.height ?? 0
+  for (const first of groups.keys()) {
+    if (first === overlay?.[1]) continue
+    const members = first === overlay?.[0] ? overlay : [first]
+    const entries = interleave(members.map((i) => groups[i]?.lanes ?? []))
+    const padding = narrow && entries.length > 0 ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
+    const lanes = members.map((): LaneBox[] => [])
+    const top = bottom
+    bottom += Math.ceil(members.length * header) + padding
+    for (const { member, index, lane } of entries) {
+      const box = laneBox(lane, bottom, { narrow, scale, arrowSpace, isLast: lane === entries.at(-1)?.lane })
+      const own = lanes[member] as LaneBox[]
+      own[index] = box
+      bottom += box.height
+    }
+    bottom += padding
+    for (const [member, i] of members.entries()) boxes[i] = { top, height: bottom - top, lanes: lanes[member] ?? [] }
+  }
+  const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
+  return { narrow, scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
+}
+
+type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }
+
+/** The lanes of one or more groups, ordered so that lanes with the same id follow each other. */
+function interleave(members: readonly (readonly Lane[])[]): LaneEntry[] {
+  const entries = members.flatMap((lanes, member) => lanes.map((lane, index) => ({ member, index, lane })))
+  const ids = entries.map(({ lane }) => lane.id)
+  return entries.sort((a, b) => ids.indexOf(a.lane.id) - ids.indexOf(b.lane.id))
+}
+
+type LaneOptions = {
+  readonly narrow: boolean
+  readonly scale: number
+  readonly isLast: boolean
+  readonly arrowSpace: number
+}
+
+function laneBox(lane: Lane, top: number, { narrow, scale, isLast, arrowSpace }: LaneOptions): LaneBox {
+  const above = nameHeightAbove(lane, narrow)
+  const { states, words, tracks, bottom } = laneRowsOf(
+    lane,
+    top + Math.round((above + LANE_PADDING) * scale),
+    scale,
+    isLast,
+  )
+  // The label row is mostly empty, so it also separates two lanes unless it holds messages.
+  const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
+  const space = hasArrows(lane) && !isLast ? arrowSpace : 0
+  const height = Math.ceil(Math.max(bottom + padding + space - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
+  return {
+    top,
+    height,
+    states,
+    isNameAbove: above > 0,
+    rows: { span: states.top + states.height / 2, words: words && words.top + words.height / 2 },
+    tracks: tracks.map((box, i) => (lane.tracks[i]?.mark === 'band' ? { top, height } : box)),
+  }
+}

@@ -1,0 +1,62 @@
+// Draws a timeout as a labeled bracket over what it limits.
+//
+//   ┌────────┐          it expires
+//   ┌─────              it ends early
+//   ┌────────┬╌╌╌╌┐     it is detected late
+
+import { isMostlyUsed } from '../../../base/core/lanes/columns.ts'
+import { tones } from '../../../base/core/lanes/lane.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { LABEL_RANK, LINE_HEIGHT, labelFormsOf } from '../labels.ts'
+import { type DrawMark, labelOf } from './mark.ts'
+import { forEachVisibleMark } from './visibleMarks.ts'
+
+/** A shorter bracket or delay is not drawn. */
+const MIN_WIDTH = 4
+const TICK = 4
+const LABEL_INSET = 2
+/** At the right edge, a label can start this far before its bracket. */
+const MAX_OVERHANG = 160
+
+export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box, { words }) => {
+  const y = box.top + box.height - TICK + 0.5
+  const clipped = (x: number): number => Math.min(Math.max(x, 0), axis.width)
+  const stroke = (from: number, to: number, ticks: readonly number[]): void => {
+    canvas.beginPath()
+    canvas.moveTo(clipped(from), y)
+    canvas.lineTo(clipped(to), y)
+    for (const x of ticks.filter((each) => each === clipped(each))) {
+      canvas.moveTo(x, y)
+      canvas.lineTo(x, y + TICK)
+    }
+    canvas.stroke()
+  }
+  const label = (x: number, text: string, ink: string): void => {
+    const style = { y: y - LINE_HEIGHT / 2 - 2, ink, texts: labelFormsOf(text), rank: LABEL_RANK.moment, over: true }
+    const after = { ...style, from: clipped(x) + LABEL_INSET, to: axis.width, align: 'start', slides: true } as const
+    words.request(theme.quietFont, [
+      after,
+      { ...after, from: Math.max(x - MAX_OVERHANG, 0), align: 'end', slides: false },
+    ])
+  }
+  canvas.lineWidth = 1.25
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const deadline = (track.deadline ?? track.to)[i]
+      const [start, limit, end] = [track.from[i], deadline, track.to[i]].map(axis.x)
+      if (Math.min(limit, end) - start < MIN_WIDTH) return
+      const isUsed = isMostlyUsed(track, i)
+      const ink = !isUsed ? theme.ink3 : tones[track.tone[i]] === 'kernel' ? theme.warn : theme.act
+      canvas.strokeStyle = ink
+      stroke(start, Math.min(limit, end), track.to[i] < deadline ? [start] : [start, limit])
+      if ((isUsed || track.detail) && limit > 0) label(start, labelOf(lane, track, i), ink)
+      if (end - limit < MIN_WIDTH) return
+      canvas.strokeStyle = theme.fail
+      canvas.setLineDash([3, 3])
+      stroke(limit, end, [end])
+      canvas.setLineDash([])
+      const delay = formatDuration(track.to[i] - deadline)
+      label(limit, track.to[i] < axis.axisLayout.until ? `detected ${delay} late` : 'not detected yet', theme.fail)
+    },
+  })
+}

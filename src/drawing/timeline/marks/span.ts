@@ -1,0 +1,198 @@
+// Draws a state or a wait as a filled bar with a label.
+
+import type { Tone, Track } from '../../../base/core/lanes/lane.ts'
+import { tones } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import type { Axis } from '../axis/axis.ts'
+import { clampView } from '../axis/view.ts'
+import type { CanvasApi } from '../canvasApi.ts'
+import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
+import type { Box } from '../layout.ts'
+import type { ToneStyle } from '../theme.ts'
+import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
+import type { Piles } from './pixelColumns.ts'
+import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
+
+/** Keeps a span of 1 ms visible. */
+const MIN_WIDTH = 2
+/** A span up to this width is drawn as plain pixel columns. */
+const TINY_WIDTH = 6
+/** Short spans of these tones are routine, and get no label below them. */
+const ROUTINE_TONES: readonly Tone[] = ['plain', 'healthy', 'pending']
+const RADIUS = 5
+const INSET = 8
+/** The minimum space after a label. */
+const END_INSET = 4
+/** A span gets no label if it has less space than this, both inside and after it. */
+const MIN_LABEL_WIDTH = 24
+
+export const drawSpans: DrawMark = (paint, lane, track, box, labels) =>
+  (track.chip ? requestChips : drawBars)(paint, lane, track, box, labels)
+
+const requestChips: DrawMark = (paint, lane, track, box, { words }) => {
+  const { axis, theme } = paint
+  const style = { y: centerY(box), align: 'end', rank: LABEL_RANK.chip, ink: theme.ink } as const
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const [left, right] = edgesOf(paint, track, i)
+      const texts = labelFormsOf(labelOf(lane, track, i))
+      words.request(theme.quietFont, [{ ...style, from: left + END_INSET, to: right - INSET, texts, slides: true }])
+    },
+  })
+}
+
+const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) => {
+  const { canvas, axis, theme, piles } = paint
+  const font = box === states && !track.within ? theme.strongFont : theme.smallFont
+  let drawnTo = Number.NEGATIVE_INFINITY
+  piles.begin(axis.columns.length - 1)
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const [start, stop] = edgesOf(paint, track, i)
+      const text = labelOf(lane, track, i)
+      if (text === track.idle) return
+      // If the previous span was widened to stay visible, start after it.
+      const left = snapToPixel(
+        paint,
+        start < drawnTo && stop > drawnTo + MIN_WIDTH ? Math.min(drawnTo, start + MIN_WIDTH) : start,
+      )
+      const right = Math.max(snapToPixel(paint, stop), left + MIN_WIDTH)
+      const look = theme.looks[track.tone[i] as number] as ToneStyle
+      drawnTo = right
+      if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
+      else fillSpan(paint, track, i, look, { left, right, ...box })
+      words.addSpan(centerY(box), left, right)
+      const below =
+        track.refers || track.within || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
+      const label = {
+        left,
+        right,
+        text,
+        font,
+        room: nextSpanX(paint, track, i),
+        ink: look.ink,
+        isInFaultLane: lane.id === 'faults',
+      }
+      const zoom = zoomRangeOf(track, i, axis)
+      if (zoom && below !== undefined)
+        requestZoomLabel(paint, words, { ...label, y: below, zoom, length: track.to[i] - track.from[i] })
+      else requestLabel(paint, words, box, label)
+    },
+    pile: (first, end, x) => {
+      piles.add(x, (theme.looks[topPriorityTone(track, first, end)] as ToneStyle).pile)
+      words.addSpan(centerY(box), x, x + 1)
+    },
+  })
+  piles.draw(canvas, box)
+}
+
+/** The range that shows a span well, if it is too short to see. */
+export function zoomRangeOf({ mark, from, to, chip }: Track, i: number, { x, axisLayout }: Axis): Range | undefined {
+  const length = to[i] - from[i]
+  if (mark !== 'span' || chip || length === 0 || x(to[i]) - x(from[i]) > TINY_WIDTH) return undefined
+  return clampView({ from: from[i] - 2 * length, to: to[i] + 2 * length }, axisLayout.until)
+}
+
+function requestZoomLabel(
+  { axis, theme }: DrawContext,
+  words: LabelPlacer,
+  { left, text, y, zoom, length }: SpanLabel & { y: number; zoom: Range; length: number },
+): void {
+  const name = text.split(' · ')[0]
+  const style = { y, zoom, ink: theme.ink2, rank: LABEL_RANK.beside, key: name }
+  words.request(theme.quietFont, [
+    {
+      ...style,
+      from: Math.max(left - END_INSET, 0),
+      to: axis.width,
+      align: 'start',
+      texts: [`↑ ${name} ${formatDuration(length)}`],
+    },
+    { ...style, from: 0, to: left + END_INSET, align: 'end', texts: [`${name} ${formatDuration(length)} ↑`] },
+  ])
+}
+
+function fillColumns(piles: Piles, left: number, right: number, color: string): void {
+  for (let x = Math.round(left); x < Math.max(Math.round(right), left + 1); x++) piles.add(x, color)
+}
+
+type Area = Box & { readonly left: number; readonly right: number }
+
+/** Corners are rounded where the span begins and ends, and square where the view clips it. */
+function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, area: Area): void {
+  const { canvas } = paint
+  const { left, right, top, height } = area
+  const start = (track.from[i] as number) < paint.axis.view.from ? 0 : RADIUS
+  const stop = (track.to[i] as number) > paint.axis.view.to ? 0 : RADIUS
+  const width = right - left - (stop ? 1 : 0)
+  canvas.fillStyle = look.fill
+  fillAnchoredAt(paint, track.from[i] as number, (shift) => {
+    canvas.beginPath()
+    canvas.roundRect(left - shift, top, width, height, [start, stop, stop, start])
+    canvas.fill()
+  })
+  if (look.edge && width > 2 * RADIUS)
+    outline(canvas, look.edge, { left, right: left + width, top, height }, [start, stop])
+}
+
+function outline(canvas: CanvasApi, ink: string, area: Area, [start, stop]: [number, number]): void {
+  canvas.strokeStyle = ink
+  canvas.lineWidth = 1
+  canvas.globalAlpha = 0.45
+  canvas.beginPath()
+  const { left, right, top, height } = area
+  canvas.roundRect(left + 0.5, top + 0.5, right - left - 1, height - 1, [start, stop, stop, start])
+  canvas.stroke()
+  canvas.globalAlpha = 1
+}
+
+/** The x position where the next span begins or the plot ends. */
+function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
+  const next = track.from[i + 1]
+  return next === undefined ? axis.width : Math.min(axis.x(next), axis.width)
+}
+
+type SpanLabel = {
+  left: number
+  right: number
+  text: string
+  room: number
+  font: string
+  ink: string
+  isInFaultLane: boolean
+}
+
+/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
+function requestLabel(
+  { axis, theme }: DrawContext,
+  words: LabelPlacer,
+  box: Box,
+  { left, right, text, room, font, ink, isInFaultLane }: SpanLabel,
+): void {
+  if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane)) return
+  // Equal faults each have their label.
+  const key = isInFaultLane ? `${box.top} ${left}` : undefined
+  const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text), key } as const
+  const inside = {
+    ...common,
+    from: Math.max(left, 0) + INSET,
+    to: Math.min(right, axis.width) - END_INSET,
+    ink,
+    slides: true,
+    rank: LABEL_RANK.inside,
+  }
+  const beside = { ...common, from: right + INSET, to: room - INSET, ink: theme.ink2, rank: LABEL_RANK.beside }
+  const tight = { ...inside, from: Math.max(left, 0) + END_INSET, font: theme.quietFont }
+  const before = {
+    ...beside,
+    from: 0,
+    to: left - INSET,
+    align: 'end',
+    onGround: true,
+    texts: common.texts.slice(0, 1),
+  } as const
+  // The label of the last fault or step must not be lost at the right edge.
+  const sides = isInFaultLane && room === axis.width ? [{ ...beside, texts: before.texts }, before, beside] : [beside]
+  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont }))])
+}

@@ -1,0 +1,176 @@
+// The outlines of the hovered and the selected mark, and the tooltip. The tooltip shows the hovered mark. Otherwise it
+// shows the selected mark if it was clicked or the playhead has the focus, until the user presses Escape.
+
+import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import type { Axis } from '../axis/axis.ts'
+import type { Point } from '../gestures.ts'
+import { hitTest, markOfRow } from '../hitTest.ts'
+import { type GroupBox, type Layout, RIGHT_MARGIN } from '../layout.ts'
+import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
+import { CROSS, centerY } from '../marks/mark.ts'
+import type { MarkRef } from '../marks/nearMarks.ts'
+import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
+
+export type SelectedRow = { readonly group: number; readonly row: number }
+
+/** The content that can be hovered and selected. */
+export type SelectableContent = {
+  readonly groups: readonly LaneGroup[]
+  readonly layout: Layout
+  /** Returns the tooltip of an event. */
+
+  readonly tooltip: (group: number, row: number) => TooltipContent
+  /** Goes from a pinned tooltip to the explanation when that is out of view. It must be the same function each time. */
+  readonly onWhy?: (() => void) | undefined
+}
+
+type Parts = Readonly<Record<'root' | 'body' | 'slider' | 'selected' | 'hovered' | 'tip', HTMLElement>>
+type CachedSelection = {
+  readonly selected: SelectedRow
+  readonly groups: readonly LaneGroup[]
+  readonly spot: MarkRef | undefined
+}
+
+/** Half the size of the outline around a dot. */
+const DOT_OUTLINE_RADIUS = 8
+/** The minimum width of the outline around a slanted message. */
+const MIN_MESSAGE_WIDTH = 9
+
+export class MarkHighlighter {
+  private readonly parts: Parts
+  private pointer: Point | undefined
+  private pinned = false
+  private dismissed = false
+  private found: CachedSelection | undefined
+
+  constructor(parts: Parts) {
+    this.parts = parts
+  }
+
+  /** Sets the pointer position in the plot. Undefined means that the pointer has left. */
+  hover(point: Point | undefined): void {
+    this.pointer = point
+  }
+
+  /**
+   * Handles a click and returns the clicked mark. A click on a mark pins its tooltip. A click elsewhere hides the
+   * tooltip.
+   */
+  click(picture: SelectableContent, axis: Axis, point: Point): MarkRef | undefined {
+    const spot = markAt(picture, axis, point)
+    // Marks in several lanes can link to the same event, so remember which one was clicked.
+    if (spot) this.found = { selected: spot, groups: picture.groups, spot }
+    this.parts.slider.focus({ preventScroll: true })
+    this.pinned = spot !== undefined
+    this.dismissed = spot === undefined
+    return spot
+  }
+
+  /** Hides the tooltip. Returns false if it was already hidden. */
+  dismiss(): boolean {
+    if (this.parts.tip.hidden) return false
+    this.pinned = false
+    this.dismissed = true
+    this.pointer = undefined
+    return true
+  }
+
+  /** Focuses the playhead without showing the tooltip. */
+  focusPlayhead(): void {
+    this.pinned = false
+    this.dismissed = true
+    this.parts.slider.focus({ preventScroll: true })
+  }
+
+  /** Positions the outlines and the tooltip for the current axis. */
+  show(picture: SelectableContent, axis: Axis, selected: SelectedRow | undefined): void {
+    const { parts, pointer } = this
+    const hovered = pointer && markAt(picture, axis, pointer)
+    const chosen = selected && this.selectedMark(picture.groups, selected)
+    const hoveredBox = hovered && outlineOf(picture, hovered, axis)
+    const chosenBox = chosen && outlineOf(picture, chosen, axis)
+    parts.root.classList.toggle('points', hovered !== undefined)
+    placeElement(parts.hovered, hoveredBox)
+    placeElement(parts.selected, chosenBox)
+    if (hovered && hoveredBox && pointer) {
+      this.showTooltip(picture, hovered, { ...hoveredBox, x: picture.layout.left + pointer.x + 10 })
+    } else if (chosen && chosenBox && this.keepsTooltip()) this.showTooltip(picture, chosen, chosenBox, picture.onWhy)
+    else parts.tip.hidden = true
+    parts.tip.classList.toggle('pinned', hovered === undefined)
+  }
+
+  private keepsTooltip(): boolean {
+    return !this.dismissed && (this.pinned || this.parts.slider === document.activeElement)
+  }
+
+  /** The selected mark, cached per selection and run. A new selection shows a dismissed tooltip again. */
+  private selectedMark(groups: readonly LaneGroup[], selected: SelectedRow): MarkRef | undefined {
+    const { found } = this
+    const isSame = found?.selected.group === selected.group && found.selected.row === selected.row
+    if (!found || !isSame || found.groups !== groups) {
+      // Selecting a mark changes which messages are shown. The clicked mark stays selected if it is still there.
+      const clicked = isSame && found?.spot && isStillAt(groups, found.spot) ? found.spot : undefined
+      this.found = { selected, groups, spot: clicked ?? markOfRow(groups, selected.group, selected.row) }
+      if (found && !isSame) this.dismissed = false
+    }
+    return this.found?.spot
+  }
+
+  private showTooltip(
+    { tooltip }: SelectableContent,
+    { group, row }: MarkRef,
+    { x, y, height }: Box,
+    onWhy?: () => void,
+  ): void {
+    const { tip, body } = this.parts
+    const { left, top } = body.getBoundingClientRect()
+    renderTooltip(tip, tooltip(group, row), onWhy)
+    const tools = this.parts.root.querySelector('[role=toolbar]')?.getBoundingClientRect()
+    placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, tools)
+  }
+}
+
+const isStillAt = (groups: readonly LaneGroup[], { group, lane, track, index, row }: MarkRef): boolean =>
+  groups[group]?.lanes[lane]?.tracks[track]?.row[index] === row
+
+function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: Point): MarkRef | undefined {
+  return x < -RIGHT_MARGIN || x > axis.width + RIGHT_MARGIN ? undefined : hitTest(groups, layout, axis, x, y)
+}
+
+type Box = Required<Placement>
+
+/** The outline around a dot, a cross or an arrowhead. */
+const pointBox = (x: number, y: number): Box => ({
+  x: x - DOT_OUTLINE_RADIUS,
+  y: y - DOT_OUTLINE_RADIUS,
+  width: 2 * DOT_OUTLINE_RADIUS,
+  height: 2 * DOT_OUTLINE_RADIUS,
+})
+
+/** The outline of a mark, in pixels relative to the timeline body. Undefined if the mark is out of view. */
+export function outlineOf(
+  { groups, layout }: Pick<SelectableContent, 'groups' | 'layout'>,
+  { group, lane, track, index, head }: MarkRef,
+  axis: Axis,
+): Box | undefined {
+  const columns = groups[group]?.lanes[lane]?.tracks[track]
+  const box = layout.groups[group]?.lanes[lane]?.tracks[track]
+  if (!columns || !box) return undefined
+  const left = Math.max(axis.x(columns.from[index] as number), -2)
+  const right = Math.min(axis.x(columns.to[index] as number), axis.width + 2)
+  if (left > axis.width + 2 || right < -2) return undefined
+  const x = Math.round(layout.left + left)
+  if (columns.mark === 'dot') return pointBox(x, centerY(box))
+  const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
+  const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group] as GroupBox, lane, columns.other ?? lane)
+  if (columns.mark === 'message' && columns.lost[index]) return pointBox(x + CROSS, centerY(box))
+  if (course && columns.lost[index] === 1) {
+    const part = lostFractionOf(layout.groups[group] as GroupBox, course)
+    const [start, end] = [axis.x(columns.from[index] as number), axis.x(columns.to[index] as number)]
+    return pointBox(layout.left + start + (end - start) * part, course.startY + (course.endY - course.startY) * part)
+  }
+  if (course && head) return pointBox(layout.left + axis.x(columns.to[index] as number), course.endY)
+  // An outline around a whole arrow would cross the labels next to it.
+  if (course) return pointBox(x, course.startY)
+  return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
+}

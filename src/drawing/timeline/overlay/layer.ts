@@ -1,0 +1,49 @@
+// A layer over the timeline has its own elements and can handle drags. It can be added after the timeline is mounted.
+
+import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import type { Axis } from '../axis/axis.ts'
+import type { CoveredRange } from '../axis/ticks.ts'
+import type { DragHandler, Point } from '../gestures.ts'
+import type { Layout } from '../layout.ts'
+import type { MarkRef } from '../marks/nearMarks.ts'
+
+/** The interface that the timeline provides to a layer. */
+export type LayerHost = {
+  readonly root: HTMLElement
+  /**
+   * The element that contains the lanes. Its origin is at the top of the first group and the left edge of the lane
+   * names.
+   */
+  readonly body: HTMLElement
+  readonly axis: () => Axis
+  readonly layout: () => Layout
+  readonly groups: () => readonly LaneGroup[]
+  /** The position of an event in plot pixels. */
+  readonly point: (event: MouseEvent) => Point
+  /**
+   * Focuses the playhead. The tooltip stays hidden until the next selection, because it could cover the element that
+   * had the focus.
+   */
+  readonly toPlayhead: () => void
+  /** Requests a frame, in which `place` is called. */
+  readonly redraw: () => void
+}
+
+export type Layer = {
+  /**
+   * Returns a handler if the layer has something to drag at the point. The folds of the axis do not change until the
+   * drag ends.
+   */
+  readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
+  /** Called after the timeline has handled a click. `spot` is the clicked mark, if any. */
+  readonly clicked?: (point: Point, spot: MarkRef | undefined) => void
+  /** The ranges of the axis that the layer's elements cover, in plot pixels. No axis label is placed there. */
+  readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
+  /** While this returns true, the axis is linear and has no folds. */
+  readonly straightens?: () => boolean
+  /** Positions the layer's elements for the current axis. Called once per frame. */
+  readonly place: (axis: Axis, layout: Layout) => void
+  readonly leave: () => void
+}
+
+export type LayerFactory = (timeline: LayerHost) => Layer

@@ -1,0 +1,146 @@
+// Draws everything on the timeline canvas: gridlines, and lanes with their marks and labels.
+
+import type { Lane, LaneGroup, Mark } from '../../base/core/lanes/lane.ts'
+import type { Range } from '../../base/core/range.ts'
+import type { AxisLabels } from './axis/ticks.ts'
+import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type PlacedLabel, type WidthOf } from './labels.ts'
+import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
+import type { GroupDrawing } from './marks/arrow.ts'
+import { drawArrows } from './marks/arrow.ts'
+import { drawBands } from './marks/band.ts'
+import { drawBrackets } from './marks/bracket.ts'
+import { drawCurve } from './marks/curve.ts'
+import { drawDensity } from './marks/density.ts'
+import { drawDots } from './marks/dot.ts'
+import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
+import { drawMessages } from './marks/message.ts'
+import { drawSawtooth } from './marks/sawtooth.ts'
+import { drawSpans } from './marks/span.ts'
+
+export type Scene = {
+  readonly groups: readonly LaneGroup[]
+  readonly layout: Layout
+  readonly marking: AxisLabels
+  /** The vertical range to draw. */
+  readonly top: number
+  readonly bottom: number
+}
+
+const drawByMark = {
+  band: drawBands,
+  span: drawSpans,
+  bracket: drawBrackets,
+  curve: drawCurve,
+  message: drawMessages,
+  dot: drawDots,
+  density: drawDensity,
+  saw: drawSawtooth,
+} satisfies Partial<Record<Mark, DrawMark>>
+
+/** The space around the text of a chip, and before a placeholder. */
+const PADDING = 4
+/** The width of the halo around a label that overlaps a line. */
+const HALO = 4
+
+/** The marks drawn under and over the arrows between lanes, from back to front. */
+const UNDER_ARROWS = ['band', 'saw', 'curve'] as const
+const OVER_ARROWS = ['density', 'span', 'bracket', 'message', 'dot'] as const
+
+/** A label that zooms to a range when it is clicked. `y` is its center. */
+export type ZoomLabel = { readonly x: number; readonly y: number; readonly width: number; readonly zoom: Range }
+
+/** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
+export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): ZoomLabel[] {
+  const { groups, faults, scale } = scene.layout
+  drawGridlines(paint, scene)
+  const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
+  const drawings = [
+    ...groups.flatMap((box, g) => (shows(box) ? drawingOf(scene.groups[g]?.lanes ?? [], box, scale, shows) : [])),
+    ...(faults ? [drawingOf([faults.lane], { ...faults.box, lanes: [faults.box] }, scale, shows)] : []),
+  ]
+  drawGroups(paint, drawings)
+  const zoomLabels: ZoomLabel[] = []
+  for (const { lanes, labels: byLane } of drawings)
+    for (const [l, lane] of lanes.entries()) {
+      const labels = byLane[l]
+      if (!labels) continue
+      if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
+      if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
+      for (const label of labels.words.placeAll(widthOf)) {
+        const { x, y, zoom } = label
+        const width = widthOf(label.text, label.font)
+        drawLabel(paint, label, width, LINE_HEIGHT * scale)
+        if (zoom) zoomLabels.push({ x, y, width, zoom })
+      }
+    }
+  return zoomLabels
+}
+
+function drawGridlines(paint: DrawContext, { marking, top, bottom }: Scene): void {
+  const { canvas, theme } = paint
+  canvas.fillStyle = theme.line2
+  for (const { x } of marking.ticks)
+    canvas.fillRect(snapToPixel(paint, x), top, 1 / Math.min(paint.density, 1), bottom - top)
+}
+
+/** Prepares a group for drawing. Each visible lane gets a label placer, and the others get undefined. */
+const drawingOf = (
+  lanes: readonly Lane[],
+  box: GroupBox,
+  scale: number,
+  shows: (box: Box) => boolean,
+): GroupDrawing => ({
+  lanes,
+  box,
+  labels: box.lanes.map((lane) =>
+    shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, states: lane.states } : undefined,
+  ),
+})
+
+/** Draws layer by layer instead of group by group, because two groups may be overlaid. */
+function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[]): void {
+  const drawLanes = (order: readonly LaneMark[]) => {
+    for (const { lanes, box, labels } of drawings)
+      for (const [l, laneLabels] of labels.entries()) {
+        const lane = lanes[l]
+        if (lane && laneLabels) drawTracks(paint, lane, box.lanes[l] as LaneBox, laneLabels, order)
+      }
+  }
+  drawLanes(UNDER_ARROWS)
+  const arrowLabelRequests = drawings.map((drawing) => drawArrows(paint, drawing))
+  drawLanes(OVER_ARROWS)
+  for (const request of arrowLabelRequests) request()
+}
+
+type LaneMark = (typeof UNDER_ARROWS | typeof OVER_ARROWS)[number]
+
+function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, labels: LaneLabels, order: readonly LaneMark[]) {
+  for (const mark of order) {
+    for (const [i, track] of lane.tracks.entries())
+      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i] as Box, labels)
+  }
+}
+
+function requestText({ axis, theme }: DrawContext, { words }: LaneLabels, text: string, y: number): void {
+  const range = { y, from: PADDING, to: axis.width, align: 'start', slides: true } as const
+  words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.inside, ink: theme.ink3, texts: [text] }])
+}
+
+function drawLabel({ canvas, theme }: DrawContext, label: PlacedLabel, width: number, height: number): void {
+  const { text, x, y } = label
+  canvas.textBaseline = 'middle'
+  canvas.font = label.font
+  if (label.isChip) {
+    canvas.fillStyle = theme.card
+    canvas.beginPath()
+    canvas.roundRect(x - PADDING, y - (height + PADDING + 1) / 2, width + 2 * PADDING, height + PADDING + 1, PADDING)
+    canvas.fill()
+  } else if (label.isOver) {
+    canvas.strokeStyle = theme.card
+    canvas.lineWidth = HALO
+    canvas.lineJoin = 'round'
+    canvas.strokeText(text, x, y + 0.5)
+  }
+  canvas.fillStyle = label.ink
+  canvas.fillText(text, x, y + 0.5)
+}

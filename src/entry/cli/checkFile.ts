@@ -1,0 +1,59 @@
+// Reads and checks one configuration file for the command line.
+
+import { basename, relative, sep } from 'node:path'
+import { readLog } from '../../analysis/diagnose/readLog.ts'
+import { fullReport, quickReport } from '../../analysis/doctor/buildReport.ts'
+import type { CheckedFile } from '../../analysis/doctor/formats/format.ts'
+import type { ReadOptions } from '../../analysis/doctor/input/context.ts'
+import { readInput } from '../../analysis/doctor/input/read.ts'
+import { rewrite } from '../../analysis/doctor/input/rewrite.ts'
+import type { Options, Report } from '../../analysis/doctor/report.ts'
+import type { Terminal } from './command.ts'
+import { InputError } from './command.ts'
+import { openInput, readText } from './readText.ts'
+import { runnerOf } from './simulate.ts'
+
+type Job = {
+  readonly readOptions: ReadOptions
+  readonly checkOptions: Options
+  readonly terminal: Terminal
+  /** No other file is checked, so there is no report to keep. */
+  readonly isAlone: boolean
+}
+
+/** Throws an InputError if nothing in the file can be checked. */
+async function reportOf(file: string, { readOptions, checkOptions, terminal, isAlone }: Job): Promise<Report> {
+  const [stream, source] = openInput(file, terminal)
+  const text = await readText(stream, source, 'Kafka settings', { keepBom: true })
+  if (readLog(text).occurrences.length > 0)
+    terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)
+  const options = { ...readOptions, name: file === '-' ? undefined : basename(file) }
+  const input = readInput(text, options)
+  const notes = input.notes.map(({ line, says }) => `Line ${line}: ${says}`)
+  if (input.sections.length === 0) throw new InputError([`${source} cannot be checked.`, ...notes].join('\n  '))
+  const { kafka, library } = input.context
+  if (isAlone && kafka.basis !== 'option' && library.value === 'java')
+    terminal.warn(`Assuming Kafka ${kafka.value}. ${kafka.evidence} Use --kafka to change it.`)
+  const report = await fullReport(input, checkOptions, runnerOf(terminal), async (edits) =>
+    rewrite(text, options, edits),
+  )
+  if (report.sections.length === 0) throw new InputError(report.failures.join('\n'))
+  return report
+}
+
+/** `-` is standard input. If the file is the only one and cannot be checked, it throws an InputError. */
+export async function checkFile(file: string, job: Job): Promise<CheckedFile> {
+  const path = file === '-' ? 'stdin' : relative('.', file).split(sep).join('/')
+  const report = await reportOf(file, job).catch((error): Report => {
+    if (job.isAlone || !(error instanceof InputError)) throw error
+    return {
+      ...quickReport(readInput(''), {}),
+      complete: true,
+      notes: [],
+      failures: [error.message.replace(/\n +/g, ' ')],
+    }
+  })
+  for (const failure of report.failures)
+    job.terminal.warn(job.isAlone || report.sections.length === 0 ? failure : `${path}: ${failure}`)
+  return { path, report }
+}

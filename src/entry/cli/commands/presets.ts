@@ -1,0 +1,39 @@
+import { normalizeSpaces } from '../../../analysis/results/transcript.ts'
+import { allPresets } from '../../../base/scenario/findPreset.ts'
+import { choiceOf, describeOptions, formatColumns, formatOption, parseArguments } from '../arguments.ts'
+import { type Command, EXIT, UsageError } from '../command.ts'
+
+const formats = new Map([
+  ['text', listAsText],
+  ['json', listAsJson],
+])
+
+const options = { format: formatOption(formats) } as const
+
+export const presets: Command = {
+  name: 'presets',
+  usage: '[options]',
+  summary: 'lists the built-in scenarios',
+  help: `Lists the built-in scenarios, 1 per line: name, lab and title.\n\n${describeOptions(options)}`,
+  run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    if (positionals.length > 0) throw new UsageError(`This command takes no arguments. Remove '${positionals[0]}'.`)
+    const list = choiceOf('--format', values.format ?? 'text', formats)
+    terminal.write(`${normalizeSpaces(list())}\n`)
+    return EXIT.fine
+  },
+}
+
+function listAsText(): string {
+  return formatColumns(allPresets().map(({ id, scenario, title }) => [id, scenario.lab, title]))
+}
+
+function listAsJson(): string {
+  const rows = allPresets().map(({ id, scenario, title, question }) => ({
+    name: id,
+    lab: scenario.lab,
+    title,
+    question,
+  }))
+  return JSON.stringify(rows, null, 2)
+}

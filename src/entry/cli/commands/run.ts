@@ -1,0 +1,53 @@
+import { compareCheck } from '../../../analysis/export/compareCheck.ts'
+import { describeOptions, parseArguments } from '../arguments.ts'
+import { type Command, EXIT, type Terminal } from '../command.ts'
+import { outputOf, outputOptions, runFormats } from '../output.ts'
+import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+import { analyze, simulate } from '../simulate.ts'
+
+const CHARACTERS_PER_WRITE = 65_536
+const LONG_OUTPUT = 5_000_000
+
+const options = {
+  ...outputOptions,
+  quick: { help: 'runs each variant once, and does not test the cause or other seeds' },
+  ...scenarioOptions,
+} as const
+
+export const run: Command = {
+  name: 'run',
+  usage: 'SCENARIO [options]',
+  summary: 'runs a scenario and prints the result',
+  help: `Runs all variants of a scenario, tests what causes the result, and prints both.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
+  async run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    const { format, settings } = outputOf(values, runFormats, terminal.warn)
+    const { scenario, check, source } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    const result = simulate(scenario, format.rowLimit, terminal)
+    const analysis = values.quick ? undefined : await analyze(result, terminal)
+    await writeParts(await format.write({ ...result, analysis }, settings), terminal)
+    if (check !== undefined) {
+      const { text, details = [] } = compareCheck(check, result, source)
+      for (const line of [text, ...details.map((detail) => `  ${detail}`)]) terminal.warn(line)
+    }
+    return EXIT.fine
+  },
+}
+
+/** Writes at the reader's pace, and stops when the reader closes the pipe. */
+async function writeParts(parts: Iterable<string>, terminal: Terminal): Promise<void> {
+  let pending = ''
+  let written = 0
+  for (const part of parts) {
+    pending += part
+    if (pending.length < CHARACTERS_PER_WRITE) continue
+    terminal.write(pending)
+    written += pending.length
+    pending = ''
+    if (!(await terminal.flush())) return
+    // A reader such as less can pause a short output, and would show the message.
+    if (written > LONG_OUTPUT) terminal.progress(`${Math.floor(written / 1_000_000)} MB written`)
+  }
+  terminal.write(pending)
+}

@@ -1,0 +1,80 @@
+import { runScenario } from '../../../analysis/results/runScenario.ts'
+import { sweepToText } from '../../../analysis/sweep/card.ts'
+import { sweepToMarkdown } from '../../../analysis/sweep/markdown.ts'
+import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../../analysis/sweep/report.ts'
+import { isIncomplete, withSuggestions } from '../../../analysis/sweep/suggest.ts'
+import type { Sweep } from '../../../analysis/sweep/sweep.ts'
+import { sweepOf } from '../../../analysis/sweep/sweep.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import { sweepToSvg } from '../../../drawing/chart/cardImage.ts'
+import { describeOptions, parseArguments } from '../arguments.ts'
+import { htmlFileOf } from '../builtPage.ts'
+import { type Command, EXIT } from '../command.ts'
+import type { OutputOptions } from '../output.ts'
+import { outputOf, outputOptions } from '../output.ts'
+import { teamAddress } from '../pageAddress.ts'
+import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
+import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+import { performWithProgress } from '../simulate.ts'
+
+type Format = {
+  readonly options: readonly (keyof OutputOptions)[]
+  write(sweep: Sweep, settings: OutputOptions): string | Promise<string>
+}
+
+function toHtml(sweep: Sweep, { base }: OutputOptions): Promise<string> {
+  const options = { ...cardOptionsOf(base), ...(!teamAddress(base) && { urlOf: () => undefined }) }
+  return htmlFileOf(scenarioOfSweep(sweep), sweepToSvg(sweep, options), base)
+}
+
+const formats = new Map<string, Format>([
+  ['text', { options: ['base'], write: (sweep, { base }) => sweepToText(sweep, cardOptionsOf(base)) }],
+  ['json', { options: [], write: (sweep) => `${JSON.stringify(sweepReportOf(sweep), undefined, 2)}\n` }],
+  ['csv', { options: [], write: sweepToCsv }],
+  ['md', { options: ['base'], write: (sweep, { base }) => sweepToMarkdown(sweep, cardOptionsOf(base)) }],
+  [
+    'svg',
+    {
+      options: ['theme', 'width', 'base'],
+      write: (sweep, settings) => sweepToSvg(sweep, { ...settings, ...cardOptionsOf(settings.base) }).text,
+    },
+  ],
+  ['html', { options: ['base'], write: toHtml }],
+])
+
+const { events: _, ...outputs } = outputOptions
+const { measure: __, ...changes } = scenarioOptions
+
+const options = {
+  vary: {
+    value: 'ID=FROM..TO',
+    multiple: true,
+    help: `an input and its values, such as linger.ms=0..1s, acks=1,all or kafka=3.7..4.4 (at most ${limits.axes})`,
+  },
+  require: requireOption,
+  ...outputs,
+  format: { value: 'FORMAT', help: `${formatList([...formats.keys()], 'or')} (default: text)` },
+  ...changes,
+} as const
+
+export const sweep: Command = {
+  name: 'sweep',
+  usage: 'SCENARIO [--vary ID=FROM..TO] [--require CONDITION] [options]',
+  summary: 'finds the values of an input for which requirements hold',
+  help: `Runs a scenario with many values, seeds and fault times, and prints the range in which all requirements hold.
+Without --vary or --require, it uses those of the scenario, or suggests them. 'timeout-lab inputs' lists inputs and measures.
+${SCENARIO_HELP}\n\n${describeOptions(options)}`,
+  async run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    const { format, settings } = outputOf(values, formats, terminal.warn)
+    const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    const { scenario: given } = questionOf(withGiven(scenario, values), values)
+    const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
+    terminal.write(
+      await format.write(await performWithProgress(sweepOf(questionOf(complete, values)), 'Sweep', terminal), settings),
+    )
+    return EXIT.fine
+  },
+}

@@ -1,0 +1,66 @@
+import { verifyReportOf } from '../../../analysis/sweep/report.ts'
+import { describeFailure, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
+import { describeTests } from '../../../analysis/sweep/scope.ts'
+import type { Sweep } from '../../../analysis/sweep/sweep.ts'
+import { sweepOf } from '../../../analysis/sweep/sweep.ts'
+import { formatTally } from '../../../analysis/sweep/table.ts'
+import { formatRequirement } from '../../../analysis/trials/requirement.ts'
+import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import { type Command, EXIT, InputError } from '../command.ts'
+import { baseOption } from '../pageAddress.ts'
+import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
+import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+import { performWithProgress } from '../simulate.ts'
+
+const formats = new Map([
+  ['text', toText],
+  ['json', (sweep: Sweep) => `${JSON.stringify(verifyReportOf(sweep), undefined, 2)}\n`],
+])
+
+const { measure: _, ...changes } = scenarioOptions
+
+const options = {
+  require: requireOption,
+  format: { value: 'FORMAT', help: 'text or json (default: text)' },
+  base: baseOption,
+  ...changes,
+} as const
+
+export const verify: Command = {
+  name: 'verify',
+  usage: 'SCENARIO [options]',
+  summary: 'checks that a scenario meets its requirements',
+  help: `Runs a scenario with many seeds and fault times. If a requirement fails, it prints a link to that run and exits with 1.
+${SCENARIO_HELP}\n\n${describeOptions(options)}`,
+  async run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    const write = choiceOf('--format', values.format ?? 'text', formats)
+    const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    const question = questionOf(withGiven(scenario, { ...values, vary: [] }), values)
+    if (question.requirements.length === 0)
+      throw new InputError(
+        'The scenario has no requirements. Add a list of "requirements" to its file, or use --require.',
+      )
+    const sweep = await performWithProgress(sweepOf(question), 'Verifying', terminal)
+    terminal.write(write(sweep, values.base))
+    return verifyReportOf(sweep).holds ? EXIT.fine : EXIT.findings
+  },
+}
+
+function toText(sweep: Sweep, base?: string): string {
+  const { question, variants } = sweep
+  const { urlOf } = cardOptionsOf(base)
+  const lines = variants.flatMap(({ name, own }) => {
+    if (own?.rejection !== undefined) return `FAILED  ${name}: ${own.rejection}`
+    return (own?.tallies ?? []).flatMap((tally, n) => {
+      const requirement = question.requirements[n]
+      if (tally.failed === 0)
+        return `passed  ${name}: ${formatRequirement(requirement)} (measured: ${formatTally(requirement, tally)})`
+      const url = urlOf(scenarioOfRun(question, n, tally.worst, [])) ?? 'The run is too long for a link.'
+      return [`FAILED  ${name}: ${describeFailure(question, n, tally)}`, `        ${url}`]
+    })
+  })
+  const notes = [...new Set(variants.flatMap(({ caveats }) => caveats))].map((text) => `note    ${text}`)
+  return `${[...lines, ...notes].join('\n')}\n\n${describeTests(sweep).join(' ')}\n`
+}

@@ -1,0 +1,12 @@
+// The entry point of `timeout-lab`, and of its worker threads.
+
+import '../../labs/headless.ts'
+import { isMainThread } from 'node:worker_threads'
+import { runCommandLine } from './commands.ts'
+import { openTerminal } from './terminal.ts'
+import { enableThreads, serveJobs } from './threads.ts'
+
+if (isMainThread) {
+  enableThreads(new URL(import.meta.url))
+  process.exitCode = await runCommandLine(process.argv.slice(2), openTerminal())
+} else serveJobs()

@@ -1,0 +1,127 @@
+// The formats of `timeout-lab run`, and the options that choose a format.
+
+import { toCsv } from '../../analysis/export/csv.ts'
+import { toJson } from '../../analysis/export/json.ts'
+import { toMarkdownCard } from '../../analysis/export/markdown.ts'
+import { toMermaid } from '../../analysis/export/mermaid.ts'
+import { checkedLink } from '../../analysis/export/resultCheck.ts'
+import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import { snapshotOf } from '../../analysis/export/snapshotOf.ts'
+import { referralOf } from '../../analysis/results/caveats.ts'
+import { comparedOf } from '../../analysis/results/measures.ts'
+import type { Run } from '../../analysis/results/run.ts'
+import { transcriptLines } from '../../analysis/results/transcript.ts'
+import { withWaitLane } from '../../analysis/results/waitLane.ts'
+import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
+import { labOf, partOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { encode } from '../../base/scenario/link/link.ts'
+import { toSvg } from '../../drawing/image/svg.ts'
+import { choiceOf, choices, type OptionValues } from './arguments.ts'
+import { htmlFileOf } from './builtPage.ts'
+import { InputError, UsageError } from './command.ts'
+import { baseOption, shareableUrlOf, teamAddress } from './pageAddress.ts'
+
+const WIDTH = { least: 600, usual: 1000, most: 4000 }
+
+export type OutputOptions = {
+  readonly events: boolean
+  readonly theme: 'light' | 'dark'
+  readonly width: number
+  readonly base: string | undefined
+}
+
+type Format = {
+  /** The options that affect it. */
+  readonly options: readonly (keyof OutputOptions)[]
+  /** The most events that a variant may have. */
+  readonly rowLimit: number
+  /** Returns the text in parts, because the events of a long run do not fit in one string. */
+  write(run: Run, settings: OutputOptions): Iterable<string> | Promise<Iterable<string>>
+}
+
+const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
+
+/** A format that shows a run as the page does. */
+const ofSnapshot = (
+  write: (snapshot: Snapshot, settings: OutputOptions) => string,
+  options: Format['options'],
+): Format => ({
+  options,
+  rowLimit: limits.rows,
+  write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
+})
+
+const toText = (run: Run, { events, base }: OutputOptions): Iterable<string> =>
+  transcriptLines(run, { events, referral: describeReferral(run, base) })
+
+/** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
+function describeReferral(run: Run, base: string | undefined): string | undefined {
+  const lab = referralOf(run, comparedOf(run))
+  const scenario = lab && partOf(lab, 'convert')?.(run.scenario)
+  if (!scenario) return undefined
+  const url = shareableUrlOf(encode(scenario), base)
+  return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
+}
+
+async function toHtml(run: Run, { base }: OutputOptions): Promise<Iterable<string>> {
+  const snapshot = takeSnapshot(run, base)
+  return [await htmlFileOf(run.scenario, toSvg({ ...snapshot, url: teamAddress(base) && snapshot.url }), base)]
+}
+
+export const runFormats: ReadonlyMap<string, Format> = new Map([
+  ['text', { ...ofTraces(toText), options: ['events', 'base'] }],
+  ['json', ofTraces(toJson)],
+  ['csv', ofTraces(toCsv)],
+  ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],
+  ['md', ofSnapshot(toMarkdownCard, ['base'])],
+  ['mermaid', ofSnapshot(toMermaid, [])],
+  ['html', { options: ['base'], rowLimit: limits.rows, write: toHtml }],
+])
+
+const themes = choices(['light', 'dark'])
+
+export const outputOptions = {
+  events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },
+  format: { value: 'FORMAT', help: `${formatList([...runFormats.keys()], 'or')} (default: text)` },
+  theme: { value: [...themes.keys()].join('|'), help: 'the colors of an SVG image (default: light)' },
+  width: { value: 'PIXELS', help: `the width of an SVG image (default: ${WIDTH.usual})` },
+  base: baseOption,
+} as const
+
+/** Throws an InputError for an invalid value. `warn` gets a message for each option that has no effect. */
+export function outputOf<Chosen extends Pick<Format, 'options'>>(
+  values: OptionValues<typeof outputOptions>,
+  formats: ReadonlyMap<string, Chosen>,
+  warn: (message: string) => void,
+): { readonly format: Chosen; readonly settings: OutputOptions } {
+  const { format: name = 'text', events = false, theme = 'light', width, base } = values
+  if (name.toLowerCase() === 'png')
+    throw new InputError("PNG needs a browser. Use --format svg, or the Share menu after 'timeout-lab open SCENARIO'.")
+  const format = choiceOf('--format', name, formats)
+  const settings = { events, theme: choiceOf('--theme', theme, themes), width: parseWidth(width), base }
+  for (const option of Object.keys(settings))
+    if (option in values && !format.options.some((each) => each === option))
+      warn(`--${option} has no effect on --format ${name}.`)
+  return { format, settings }
+}
+
+function parseWidth(text: string | undefined): number {
+  if (text === undefined) return WIDTH.usual
+  const width = Number(/^(\d+) ?(?:px)?$/i.exec(text)?.[1])
+  if (width >= WIDTH.least && width <= WIDTH.most) return width
+  throw new UsageError(`--width must be a whole number from ${WIDTH.least} to ${WIDTH.most}, not '${text}'.`)
+}
+
+function takeSnapshot(run: Run, base: string | undefined): Snapshot {
+  const { scenario, model, traces } = run
+  const variants = traces.map((trace, variant) => {
+    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant))
+    return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
+  })
+  const url = shareableUrlOf(checkedLink(run), base)
+  return snapshotOf({ ...run, variants }, { url, date: today() })
+}
+
+export const today = (): string => new Date().toISOString().slice(0, 10)

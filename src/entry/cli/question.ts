@@ -1,0 +1,40 @@
+// The question of `sweep` and `verify`: that of the scenario, with the command's options in its place.
+
+import type { CardOptions } from '../../analysis/sweep/card.ts'
+import type { Question } from '../../analysis/sweep/question.ts'
+import { readQuestion } from '../../analysis/sweep/question.ts'
+import { setQuestion } from '../../base/scenario/edit/edit.ts'
+import { partOf } from '../../base/scenario/labs.ts'
+import { encode } from '../../base/scenario/link/link.ts'
+import { describeProblem } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { InputError } from './command.ts'
+import { today } from './output.ts'
+import { shareableUrlOf } from './pageAddress.ts'
+
+export const requireOption = {
+  value: 'CONDITION',
+  multiple: true,
+  help: "what must hold, such as 'elections=0' or 'leaderless<=7s with fault 2' (repeatable). It replaces the file's.",
+} as const
+
+type Given = { readonly vary?: readonly string[] | undefined; readonly require?: readonly string[] | undefined }
+
+export const withGiven = (scenario: Scenario, { vary, require }: Given): Scenario =>
+  setQuestion(scenario, { ...(vary && { vary }), ...(require && { requirements: require }) })
+
+/** Throws an InputError that lists all problems, each under its option or its place in the file. */
+export function questionOf(scenario: Scenario, { vary, require }: Given): Question {
+  const question = readQuestion(partOf(scenario.lab, 'model'), scenario)
+  if (!('problems' in question)) return question
+  const placeOf = (path: string): string =>
+    (path.startsWith('vary') ? vary && '--vary' : require && '--require') ?? path
+  throw new InputError(
+    question.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) })).join('\n'),
+  )
+}
+
+export const cardOptionsOf = (base: string | undefined): CardOptions => ({
+  date: today(),
+  urlOf: (scenario) => shareableUrlOf(encode(scenario), base),
+})

@@ -1,0 +1,89 @@
+// The options that change a scenario before a command uses it.
+
+import { matchWord } from '../../base/core/text/spelling.ts'
+import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
+import { seedField, untilField } from '../../base/scenario/declared/world.ts'
+import { setMeasure, setSeed, setUntil, setVariantWorld } from '../../base/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
+import { withSourcePreset } from '../../base/scenario/findPreset.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { parseField } from '../../base/scenario/parse/bounds.ts'
+import type { parse } from '../../base/scenario/parse/parse.ts'
+import { describeProblem, Reader } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { OptionValues } from './arguments.ts'
+import { InputError, type Terminal } from './command.ts'
+import type { Opened } from './readScenario.ts'
+import { withInputs } from './setOption.ts'
+import { withKernel, withReleases } from './versionOptions.ts'
+
+export const scenarioOptions = {
+  kafka: { value: 'VERSION', multiple: true, help: 'replaces the variants. Repeat it to compare versions.' },
+  kernel: { value: 'VERSION', help: 'the Linux version of all variants, such as 5.15' },
+  seed: { value: 'N', help: 'the random seed of all variants' },
+  until: {
+    value: 'TIME',
+    help: 'the end of the run, such as 30000, 30s or 2min. With auto, it lasts until the outcome is known.',
+  },
+  measure: { value: 'ID', help: 'the measure to compare (default: the most serious one that occurs)' },
+  set: {
+    value: 'ID=VALUE',
+    multiple: true,
+    help: "an input of all variants, such as request.timeout.ms=5s (repeatable). 'timeout-lab inputs' lists them.",
+  },
+} as const
+
+type Values = OptionValues<typeof scenarioOptions>
+
+/** Applies the options. A changed scenario loses its result check. Throws an InputError that lists all problems. */
+export function applyOptions(opened: Opened, values: Values, terminal: Terminal): Opened {
+  const changed = withOptions(opened.scenario, values, terminal.warn)
+  if ('scenario' in changed) return changed.scenario === opened.scenario ? opened : changed
+  throw new InputError([...new Set(changed.problems.map(describeProblem))].join('\n'))
+}
+
+/** Returns the changed scenario or all problems. `warn` gets a message for each setting that has no effect. */
+export function withOptions(
+  original: Scenario,
+  { kafka, kernel, seed, until, measure, set }: Values,
+  warn: Terminal['warn'] = () => undefined,
+): ReturnType<typeof parse> {
+  const reader = new Reader()
+  const compared = kafka ? withReleases(original, kafka, reader) : original
+  let scenario = compared
+  if (kernel !== undefined) scenario = withKernel(scenario, kernel, reader)
+  if (seed !== undefined) scenario = withSeed(scenario, seed, reader)
+  if (until !== undefined) scenario = withUntil(scenario, until, reader)
+  if (measure !== undefined) scenario = withMeasure(scenario, measure, reader)
+  if (set) scenario = withInputs(scenario, set, reader, warn)
+  // Settings depend on each other, so only the end result is validated.
+  if (kafka || set)
+    for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)
+  if (reader.problems.length > 0) return { problems: reader.problems }
+  const renamed = scenario === compared ? scenario : renameOutdatedVariants(compared, scenario)
+  return { scenario: withSourcePreset(original, renamed) }
+}
+
+function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
+  const seed = reader.take(parseField(seedField.bounds, text, '--seed')) ?? scenario.seed
+  return scenario.variants.reduce(
+    (after, _, index) => setVariantWorld(after, index, { seed: undefined }),
+    setSeed(scenario, seed),
+  )
+}
+
+function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
+  if (labOf(scenario).steps)
+    reader.add(
+      '--until',
+      `In the ${scenario.lab} lab, the workload determines the end of the run.`,
+      'Remove this option.',
+    )
+  if (text.trim().toLowerCase() === 'auto') return setUntil(scenario, 'auto')
+  return setUntil(scenario, reader.take(parseField(untilField.bounds, text, '--until')) ?? scenario.until)
+}
+
+function withMeasure(scenario: Scenario, text: string, reader: Reader): Scenario {
+  const ids = Object.keys(labOf(scenario).measures)
+  return setMeasure(scenario, reader.oneOf(matchWord(text, ids) ?? text, '--measure', ids))
+}

@@ -1,0 +1,67 @@
+// Runs a scenario for a command, and reports progress and limits on stderr.
+
+import { analysisOf } from '../../analysis/causes/analyze.ts'
+import type { CheckRunner } from '../../analysis/doctor/check.ts'
+import type { Analysis } from '../../analysis/results/analysis.ts'
+import { formatStop } from '../../analysis/results/instants.ts'
+import { comparedOf } from '../../analysis/results/measures.ts'
+import type { Run } from '../../analysis/results/run.ts'
+import { runScenario, runTrialsHere, stepsOf } from '../../analysis/results/runScenario.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { type Experiment, performWith, type Trial, type TrialResult } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Terminal } from './command.ts'
+import { createTrialRunner } from './threads.ts'
+
+const STEPS_PER_REPORT = 20
+
+/** Each variant has at most `rowLimit` events. */
+export function simulate(scenario: Scenario, rowLimit: number, terminal: Terminal): Run {
+  const steps = stepsOf(scenario, { rowLimit })
+  let step = steps.next()
+  for (let count = 1; !step.done; count++, step = steps.next()) {
+    const { simulation, variant, until } = step.value
+    if (count % STEPS_PER_REPORT === 0)
+      terminal.progress(`${variantName(scenario, variant)}: ${Math.floor((100 * simulation.now()) / until)}% simulated`)
+  }
+  for (const [variant, trace] of step.value.traces.entries()) {
+    const [name, end] = [variantName(scenario, variant), formatStop(trace)]
+    if (trace.ended === 'rows' || trace.ended === 'events an instant')
+      terminal.warn(`${name}: The run reaches an event limit and stops at ${end}.`)
+    if (trace.ended === 'steps') terminal.warn(`${name}: The run has too many polls and requests, and stops at ${end}.`)
+  }
+  return step.value
+}
+
+/** Tests the result of a run. */
+export const analyze = (run: Run, terminal: Terminal): Promise<Analysis> =>
+  performWithProgress(analysisOf(run, comparedOf(run)), 'Testing the cause', terminal)
+
+/** Runs an experiment. Progress is reported as `activity` and the number of runs. */
+export async function performWithProgress<Result>(
+  experiment: Experiment<Result>,
+  activity: string,
+  terminal: Terminal,
+): Promise<Result> {
+  const trials = createTrialRunner()
+  let runs = 0
+  try {
+    return await performWith(experiment, (batch) => {
+      terminal.progress(`${activity}: ${formatCount(runs, 'run')}`)
+      runs += batch.length
+      return trials.run(batch)
+    })
+  } finally {
+    trials.close()
+  }
+}
+
+/** Runs the scenarios of a check or a diagnosis in this thread. */
+export function runnerOf(terminal: Terminal): CheckRunner {
+  const run = async (scenario: Scenario): Promise<Run> => {
+    terminal.progress(`Simulating: ${scenario.title}`)
+    return runScenario(scenario, { extend: false })
+  }
+  return Object.assign(run, { trials: async (batch: readonly Trial[]): Promise<TrialResult[]> => runTrialsHere(batch) })
+}

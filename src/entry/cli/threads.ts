@@ -1,0 +1,56 @@
+// The command's pool. A thread has to load and compile the simulation again, so only long work uses threads.
+
+import { availableParallelism } from 'node:os'
+import { parentPort, Worker } from 'node:worker_threads'
+import { runTrialsHere } from '../../analysis/results/runScenario.ts'
+import { createJobHost } from '../../analysis/workers/jobHost.ts'
+import { Pool } from '../../analysis/workers/pool.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
+import type { Trial, TrialResult } from '../../base/runs/trial.ts'
+
+/** Threads start once the work has taken this many events. Most analyses are done before. */
+const EVENTS_BEFORE_THREADS = 600_000
+/** With 2 cores, the compiler and the garbage collector already use the second one. */
+const MIN_CORES = 3
+const MAX_THREADS = 8
+
+/** The script that calls `serveJobs` in a thread. Undefined if the command does not run from a bundle. */
+let threadScript: URL | undefined
+
+export function enableThreads(script: URL): void {
+  threadScript = script
+}
+
+/** Makes this thread a worker of the pool. */
+export function serveJobs(): void {
+  parentPort?.on(
+    'message',
+    createJobHost((response) => parentPort?.postMessage(response)),
+  )
+}
+
+function createPool(script: URL): Pool {
+  return new Pool(
+    (onResponse, onError) => {
+      const thread = new Worker(script).on('message', onResponse).on('error', (error) => onError(errorMessage(error)))
+      return { post: (request) => thread.postMessage(request), terminate: () => void thread.terminate() }
+    },
+    Math.min(availableParallelism(), MAX_THREADS),
+  )
+}
+
+/** Runs trials in this thread at first, and then in the pool. The results are the same. */
+export function createTrialRunner(): { run(trials: readonly Trial[]): Promise<readonly TrialResult[]>; close(): void } {
+  let events = 0
+  let pool: Pool | undefined
+  return {
+    async run(trials) {
+      if (threadScript && events > EVENTS_BEFORE_THREADS && availableParallelism() >= MIN_CORES)
+        pool ??= createPool(threadScript)
+      const results = pool ? await pool.runTrials(trials) : runTrialsHere(trials)
+      events += results.reduce((sum, each) => sum + each.events, 0)
+      return results
+    },
+    close: () => pool?.close(),
+  }
+}

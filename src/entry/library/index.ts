@@ -1,0 +1,136 @@
+// The library (docs/library.md). Later releases keep everything that this file exports.
+
+import { partOf } from '../../base/scenario/labs.ts'
+import '../../labs/headless.ts'
+import { analysisOf } from '../../analysis/causes/analyze.ts'
+import { readFileText } from '../../analysis/export/reopen.ts'
+import { reportOf } from '../../analysis/export/report.ts'
+import type { ReportOptions, RunReport } from '../../analysis/export/types.ts'
+import { comparedOf } from '../../analysis/results/measures.ts'
+import { perform, runScenario } from '../../analysis/results/runScenario.ts'
+import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
+import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
+import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
+import { sweepOf } from '../../analysis/sweep/sweep.ts'
+import type { SweepReport, VerifyReport } from '../../analysis/sweep/types.ts'
+import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
+import { fromValue, textOfFile } from '../../base/scenario/file.ts'
+import { allPresets, presetOf } from '../../base/scenario/findPreset.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
+import { describeProblem } from '../../base/scenario/parse/reader.ts'
+import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
+import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
+
+export type { Preset, Problem, Scenario, SweepReport, VerifyReport }
+
+/** What `timeout-lab run --format json` prints. */
+export type Result = RunReport<Scenario>
+
+/** The input is not a valid scenario. The message has a line per problem. */
+export class ScenarioError extends Error {
+  override readonly name = 'ScenarioError'
+  readonly problems: readonly Problem[]
+
+  constructor(problems: readonly Problem[]) {
+    super(problems.map((problem) => describeProblem(problem).trim()).join('\n'))
+    this.problems = problems
+  }
+}
+
+/** The built-in scenarios, grouped by lab. */
+export const presets: readonly Preset[] = allPresets().map(({ id, title, question, scenario }) =>
+  copyOf({ id, title, question, scenario }),
+)
+
+/** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
+export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
+  return copyOf(read(input instanceof Uint8Array ? textOfFile(input) : input, options))
+}
+
+/** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
+export function run(input: ScenarioInput, options?: ReportOptions): Result {
+  const scenario = scenarioOf(input)
+  return { ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options), scenario: copyOf(scenario) }
+}
+
+/**
+ * Like `run`, and also tests the result with a few hundred further runs: the report gains the cause, the spread over
+ * seeds and fault times, and what to set. The same scenario always has the same analysis. Throws a `ScenarioError`.
+ */
+export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
+  const scenario = scenarioOf(input)
+  const result = runScenario(scenario, { rowLimit: limits.rowsHeadless })
+  const analysis = perform(analysisOf(result, comparedOf(result)))
+  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(scenario) }
+}
+
+/**
+ * Finds the values of an input for which the requirements hold. It takes thousands of runs. `question` replaces the
+ * scenario's own, and what neither has is suggested. Throws a `ScenarioError`.
+ */
+export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'requirements'> = {}): SweepReport {
+  const { scenario } = questionOf(input, question)
+  const complete = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
+  return sweepReportOf(perform(sweepOf(questionOf(complete, {}))))
+}
+
+/** Tests the requirements with the scenario's own values. Throws a `ScenarioError`, also if there are none. */
+export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'requirements'> = {}): VerifyReport {
+  const question = questionOf(input, { vary: [], ...(requirements && { requirements }) })
+  if (question.requirements.length === 0) throw inputError('The scenario has no requirements.', 'Add at least 1.')
+  return verifyReportOf(perform(sweepOf(question)))
+}
+
+function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): Question {
+  const { vary, requirements, ...scenario } = scenarioOf(input)
+  const complete = scenarioOf({
+    ...scenario,
+    vary: given.vary ?? vary ?? [],
+    requirements: given.requirements ?? requirements ?? [],
+  })
+  const question = readQuestion(partOf(complete.lab, 'model'), complete)
+  if ('problems' in question) throw new ScenarioError(question.problems)
+  return question
+}
+
+/** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */
+export function fromLink(link: string): Scenario {
+  const decoded = decode(link)
+  if ('problem' in decoded) throw inputError(asRefusal(decoded.problem))
+  return copyOf(decoded.scenario)
+}
+
+/** The fragment to append to the page's address, with its `#`. Throws a `ScenarioError`, also if it is too long. */
+export function toLink(input: ScenarioInput): string {
+  const link = encode(scenarioOf(input))
+  if (link.length <= limits.linkLength) return `#${link}`
+  throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
+}
+
+function scenarioOf(input: ScenarioInput): ParsedScenario {
+  // The title and the names are the caller's own, even if a preset once had them.
+  if (typeof input !== 'string') return read({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
+  const preset = presetOf(input)
+  if (preset) return preset.scenario
+  throw inputError(
+    `There is no preset '${input.slice(0, 40)}'.`,
+    'Use an id from presets. Read a link with fromLink(), and the text of a file with parse().',
+  )
+}
+
+function read(input: string | object, { onWarning = printWarning }: ParseOptions = {}): ParsedScenario {
+  const parsed = typeof input === 'string' ? readFileText(input) : fromValue(input)
+  for (const warning of parsed.warnings ?? []) onWarning(warning)
+  if ('problems' in parsed) throw new ScenarioError(parsed.problems)
+  return parsed.scenario
+}
+
+const printWarning = (warning: Problem): void => console.warn(`timeout-lab: ${describeProblem(warning)}`)
+
+const inputError = (what: string, hint = ''): ScenarioError => new ScenarioError([{ path: '', what, hint }])
+
+/** Callers may change what they get. `structuredClone` would keep the objects that variants share with each other. */
+function copyOf<Data>(data: Data): Data {
+  return JSON.parse(JSON.stringify(data))
+}

@@ -1,0 +1,66 @@
+// Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
+
+import '../labs/forPage.ts'
+import { type ReactNode, StrictMode, startTransition } from 'react'
+import { createRoot } from 'react-dom/client'
+import { createWorker, createWorkerClient } from '../analysis/workers/client.ts'
+import { preparePool } from '../analysis/workers/pagePool.ts'
+import { App } from '../app/App.tsx'
+import { EffectsBeforePaint } from '../app/controls/EffectsBeforePaint.tsx'
+import { LoadError } from '../app/controls/ErrorBoundary.tsx'
+import { followRoom } from '../app/frame/screenSize.ts'
+import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
+import { analyzeRuns } from '../app/state/analysis.ts'
+import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
+import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
+import { errorMessage } from '../base/core/errorMessage.ts'
+
+restoreEscapedHash()
+analyzeRuns()
+
+let firstLab: string | undefined
+
+/** The workers load the engine while the page loads its own part of the lab. */
+function startWorkers(lab: string): void {
+  if (firstLab) return
+  firstLab = lab
+  startWorker((onReply) => createWorkerClient(onReply, () => createWorker(lab)))
+  preparePool(lab)
+}
+
+/** Startup runs in short tasks, so that a slow phone stays responsive. */
+const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
+
+async function firstScreen(): Promise<ReactNode> {
+  await nextTask()
+  initTheme()
+  initLetterShortcuts()
+  const isEmbedded = new URLSearchParams(location.search).has('embed')
+  const [embed] = await Promise.all([isEmbedded && import('../app/embed/Embed.tsx'), openInitialUrl(startWorkers)])
+  await nextTask()
+  runCurrentScenario()
+  if (!embed) {
+    startUrlSync()
+    followRoom()
+  }
+  await firstResult
+  return embed ? <embed.default /> : <App />
+}
+
+const loadError = (error: unknown): ReactNode => <LoadError reason={errorMessage(error)} />
+
+void firstScreen()
+  .catch(loadError)
+  .then((screen) => {
+    const root = document.getElementById('root')
+    // A transition renders in short slices.
+    if (root)
+      startTransition(() =>
+        createRoot(root).render(
+          <StrictMode>
+            {screen}
+            <EffectsBeforePaint />
+          </StrictMode>,
+        ),
+      )
+  })

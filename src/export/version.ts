@@ -1,4 +1,0 @@
-import { version as packageVersion } from '../../package.json'
-
-/** The version of Timeout Lab. */
-export const version: string = packageVersion

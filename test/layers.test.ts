@@ -1,0 +1,36 @@
+// The linter checks the imports between layers. This also checks those between the folders of a layer.
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { expect, test } from 'vitest'
+
+const inLayer = (layer, folders) => folders.split(' ').map((folder) => `${layer}/${folder}`)
+
+const order = [
+  ...inLayer('base', 'core kafka scenario runs'),
+  ...inLayer('analysis', 'results trials causes export sweep doctor diagnose learn workers'),
+  ...inLayer('drawing', 'timeline svg cluster image chart htmlFile'),
+  ...['app', 'models', 'labs', 'entry'],
+]
+
+const levelOf = (file) => order.findIndex((folder) => file.startsWith(`${folder}/`))
+
+const files = readdirSync('src', { recursive: true })
+  .map((file) => file.replaceAll('\\', '/'))
+  .filter((file) => /\.tsx?$/.test(file))
+const imports = files.flatMap((file) =>
+  [...readFileSync(`src/${file}`, 'utf8').matchAll(/(?:from |import[ (]|module )'(\.[^']+)'/g)].map(([, path]) => [
+    file,
+    posix.join(file, '..', path),
+  ]),
+)
+
+test('each file is in a listed folder', () => expect(files.filter((file) => levelOf(file) < 0)).toEqual([]))
+
+test('no import runs upward', () => expect(imports.filter(([from, to]) => levelOf(to) > levelOf(from))).toEqual([]))
+
+test('only the entry points import the list of labs', () => {
+  const isList = (file) => /^labs\/[^/]+$/.test(file)
+  const importers = imports.filter(([from, to]) => isList(to) && !isList(from)).map(([from]) => from.split('/')[0])
+  expect(new Set(importers)).toEqual(new Set(['entry']))
+})
