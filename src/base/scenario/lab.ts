@@ -2,16 +2,16 @@
 
 import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
-import type { Release } from '../kafka/releases.ts'
 import type { Component } from '../kafka/settings/types.ts'
 import type { Node, NodesField } from './declared/nodes.ts'
 import type { FaultKinds } from './faultKind.ts'
 import type { RecordField } from './fields/records.ts'
 import type { Input } from './inputs/input.ts'
+import type { OfferedReleases } from './parse/versions.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario, Variant, Workload } from './scenario.ts'
 
-export type Lab = {
+export type Lab = OfferedReleases & {
   /** Its name in scenarios and links. */
   readonly name: string
   /** The tab label. */
@@ -27,10 +27,6 @@ export type Lab = {
   readonly workload: RecordField<Workload>
   /** Updates a workload after nodes were removed. `moved` maps an old node index to the new one. */
   withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
-  /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
-  readonly releases: readonly Release[]
-  /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
-  readonly notOffered?: readonly { readonly label: string; readonly reason: string }[]
   /** Kafka's behavior as named switches, in the order of the form. */
   readonly switches: { readonly [name: string]: BehaviorSwitch }
   /** The switches of a release and their values, in a fixed order. An unsupported release falls back to the newest. */

@@ -9,7 +9,7 @@ import { choice, count, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { numberOrText } from '../link/text.ts'
 
-export const viewTabs = ['cluster', 'sweep'] as const
+const viewTabs = ['cluster', 'sweep'] as const
 
 /** A time of the run in ms. It can have a fraction. */
 const instant = (help = ''): Field<number> =>

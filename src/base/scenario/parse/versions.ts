@@ -2,11 +2,18 @@
 
 import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
+import type { Release } from '../../kafka/releases.ts'
 import { listedRelease } from '../../kafka/releases.ts'
 import { compareVersions, kafkaVersionIn, minorOf, patchesOf } from '../../kafka/versions.ts'
-import type { Lab } from '../lab.ts'
 import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'
+
+export type OfferedReleases = {
+  /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
+  readonly releases: readonly Release[]
+  /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
+  readonly notOffered?: readonly { readonly label: string; readonly reason: string }[]
+}
 
 const MAX_LENGTH = 80
 
@@ -20,7 +27,7 @@ function textOf(input: unknown): string {
 export function parseKafkaVersion(
   input: unknown,
   path: string,
-  { releases, notOffered = [] }: Pick<Lab, 'releases' | 'notOffered'>,
+  { releases, notOffered = [] }: OfferedReleases,
 ): Parsed<string> {
   // As a number, 0.10 is 0.1.
   const text = input === 0.1 ? '0.10' : textOf(input)

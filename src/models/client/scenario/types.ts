@@ -30,7 +30,7 @@ export type ConsumerCall = ValueOf<typeof consumerCall>
 
 /** The workload kinds of each of the two labs. */
 export const connectionWorkloads = ['send', 'refresh', 'leader', 'busy'] as const
-export const requestWorkloads = ['produce', 'consumer', 'admin'] as const
+const requestWorkloads = ['produce', 'consumer', 'admin'] as const
 
 const kinds: readonly string[] = [...connectionWorkloads, ...requestWorkloads]
 
