@@ -117,3 +117,6 @@ export interface FaultValues extends ValuesOf<typeof faultTimes & typeof linkFie
 }
 
 export type Fault = Readonly<FaultValues>
+
+/** The fields of a fault's kind, for a compiled fault that has its own names for the common ones. */
+export type KindValues = Omit<Fault, 'kind' | 'node' | 'at' | 'until' | 'on'>

@@ -52,8 +52,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     behavior,
     brokers: [...world.nodes.keys()],
     faults: world.faults
-      .flatMap(({ kind, node, at, until = Infinity, on }, index) =>
-        on && node < brokers && isClusterFault(kind) ? { index, kind, broker: node, at, until } : [],
+      .flatMap(({ kind, node, at, until = Infinity, on, ...own }, index) =>
+        on && node < brokers && isClusterFault(kind) ? { index, kind, broker: node, at, until, ...own } : [],
       )
       .sort((a, b) => a.at - b.at),
     ...withRandomness(client, scenario, variant),

@@ -1,5 +1,6 @@
 // The input of a failover run. Times are in ms, and brokers are identified by their index.
 
+import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { ClientInput, ProducerWorld } from '../../../models/client/compile/world.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import type { ClusterFaultKind } from '../faults.ts'
@@ -21,7 +22,7 @@ export type ClusterConfig = {
   readonly fetchBackoff: number
 }
 
-export type ClusterFault = {
+export type ClusterFault = KindValues & {
   /** Its index in the scenario. */
   readonly index: number
   readonly kind: ClusterFaultKind

@@ -3,14 +3,14 @@
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { fieldOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import { endsProcess, type GroupFaultKind } from '../faults.ts'
+import { endsProcess, type GroupFaultKind, groupFaults } from '../faults.ts'
 import { type EventDescriber, type EventText, nameAt } from './rows.ts'
 
 export const describeFault: EventDescriber = (trace, row) => {
   const name = nameAt(trace, row)
   const length = fieldOf(trace, row, 'until') - timeOfRow(trace, row)
   const lasting = Number.isFinite(length) ? ` for ${formatDuration(length)}` : ''
-  const texts: Record<GroupFaultKind, EventText> = {
+  const texts: Partial<Record<GroupFaultKind, EventText>> = {
     crash: [`${name} crashes.`, 'It does not commit or leave the group.'],
     close: [`${name} starts a clean shutdown.`],
     'close without leaving': [`${name} starts a clean shutdown without leaving the group.`],
@@ -24,7 +24,8 @@ export const describeFault: EventDescriber = (trace, row) => {
       `Consumers can fetch, but cannot commit or join${lasting}.`,
     ],
   }
-  const [brief, more] = texts[wordAt(trace, row, 'what') as GroupFaultKind]
+  const kind = wordAt(trace, row, 'what') as GroupFaultKind
+  const [brief, more] = texts[kind] ?? [`${name} ${groupFaults[kind].label}${lasting}.`]
   return [capitalize(brief), more]
 }
 

@@ -2,6 +2,7 @@
 
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { DEFAULT_EXTRA_LATENCY } from '../../../base/scenario/faults.ts'
+import { withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -9,12 +10,12 @@ import type { GroupBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { GroupFaultKind } from '../faults.ts'
 import { settingKeys as keys } from './settingKeys.ts'
-import { groupOf } from './types.ts'
+import { groupFields, groupOf } from './types.ts'
 import type { GroupConfig, GroupFault, GroupProtocol, GroupWorld } from './world.ts'
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): GroupWorld {
-  const { partitions, recordEvery, timePerRecord, backlog = 0, rebalanceListener = true } = groupOf(scenario)
+  const { kind: _, rebalanceListener, ...workload } = withDefaults(groupFields, groupOf(scenario))
   const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   const setting = effectiveSettings(spec, 'group')
@@ -35,16 +36,13 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     until: endOf(scenario),
     rowLimit,
     latency: world.latency,
-    partitions,
-    recordEvery,
-    timePerRecord,
-    backlog,
     hasListener: rebalanceListener,
     consumers: world.nodes.map((_, instance) => ({ ...(isStatic && { instance }), commitsSync })),
     faults: faultsOf(world),
     config,
     rejectsSession: protocol !== 'consumer' && exceededSessionLimit(appliedLimit, config.sessionTimeout) !== undefined,
     behavior,
+    ...workload,
   }
 }
 
@@ -81,11 +79,21 @@ function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior:
 
 function faultsOf({ faults, nodes }: World): readonly GroupFault[] {
   return faults
-    .flatMap(({ kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on }, index): GroupFault[] => {
-      if (!on || node >= nodes.length) return []
-      return [
-        { index, kind: kind as GroupFaultKind, consumer: node, at, until, slower: kind === 'slow link' ? slower : 0 },
-      ]
-    })
+    .flatMap(
+      ({ kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on, ...own }, index): GroupFault[] => {
+        if (!on || node >= nodes.length) return []
+        return [
+          {
+            index,
+            kind: kind as GroupFaultKind,
+            consumer: node,
+            at,
+            until,
+            slower: kind === 'slow link' ? slower : 0,
+            ...own,
+          },
+        ]
+      },
+    )
     .sort((a, b) => a.at - b.at)
 }

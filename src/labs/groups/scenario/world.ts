@@ -1,7 +1,9 @@
 // The input of a consumer group run. Times are in ms, and consumers are identified by their index.
 
+import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 import type { GroupFaultKind } from '../faults.ts'
+import type { Group } from './types.ts'
 
 export type GroupProtocol = 'eager' | 'cooperative' | 'consumer'
 
@@ -22,7 +24,7 @@ export type GroupConfig = {
   readonly commitTimeout: number
 }
 
-export type GroupFault = {
+export type GroupFault = KindValues & {
   /** Its index in the scenario. */
   readonly index: number
   readonly kind: GroupFaultKind
@@ -41,17 +43,12 @@ export type ConsumerSetup = {
   readonly commitsSync: boolean
 }
 
-export type GroupWorld = {
+export type GroupWorld = Required<Omit<Group, 'kind' | 'rebalanceListener'>> & {
   readonly seed: number
   readonly until: number
   readonly rowLimit: number
   /** One way. */
   readonly latency: number
-  readonly partitions: number
-  readonly recordEvery: number
-  readonly timePerRecord: number
-  /** The records in each partition at the start. */
-  readonly backlog: number
   readonly hasListener: boolean
   readonly consumers: readonly ConsumerSetup[]
   /** The enabled faults of existing consumers, sorted by `at`. */
