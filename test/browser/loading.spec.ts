@@ -6,7 +6,15 @@ import { test } from './sharedTab.ts'
 test.describe(() => {
   test.use({ hasOwnTab: true })
 
-  for (const link of ['', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.2'])
+  for (const link of [
+    '',
+    'c1.mute.2',
+    'c1.mute.2.r1-abcdefgh',
+    'c1.frozen.1',
+    'c1.enough.1',
+    'c1.k1555-1.1',
+    'c1.slow-batch.2',
+  ])
     test(`#${link} takes at most 350 kB of script until its table is complete, workers included`, async ({ page }) => {
       // The page requests the script for What to set as it completes the table.
       await page.route('**/analyze-*.js', () => undefined)

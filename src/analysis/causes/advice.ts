@@ -3,12 +3,13 @@
 import type { Reading } from '../../base/core/measure.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { costIfHigher, costIfLower } from '../../base/kafka/settings/costs.ts'
+import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
-import { labOf } from '../../base/scenario/labs.ts'
+import { componentOf, labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
@@ -152,9 +153,12 @@ function adviceOf({ scenario, settings, apply, costs }: Fixed<Option>, { id, aft
   const amount = amountOf({ scenario, readings: [{ [id]: usual }] }, id, 0)
   const clause = (most === 0 && usual.noun && usual.figure) || `${usual.subject} ${usual.predicate}`
   const label = formatList(settings.map(({ input, to }) => describeValue(input, to, [to])))
-  const others = settings.flatMap(
-    ({ input, from, to }) => (Number(to) < Number(from) ? costIfLower : costIfHigher)[input.id] ?? [],
-  )
+  const { variants, world } = scenario
+  const isIdempotent =
+    String(effectiveValueOf(variants[0], 'enable.idempotence', componentOf(world.workload))?.value) === 'true'
+  const others = settings
+    .filter(({ id }) => !isIdempotent || id !== 'request.timeout.ms')
+    .flatMap(({ input, from, to }) => (Number(to) < Number(from) ? costIfLower : costIfHigher)[input.id] ?? [])
   return {
     settings,
     apply,

@@ -1,10 +1,10 @@
 import { lazy, useEffect, useState } from 'react'
-import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import type { Status } from '../share/ShareMenu.tsx'
+import { loadWithLabs } from '../state/loadPage.ts'
 
-const ShareMenu = lazy(() => loadAll('clusterOf').then(() => import('../share/ShareMenu.tsx')))
+const ShareMenu = lazy(() => loadWithLabs('clusterOf').then(() => import('../share/ShareMenu.tsx')))
 
 /** How long a confirmation is shown. */
 const CONFIRMED_MS = 6000

@@ -1,8 +1,8 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
-import { loadAll } from '../../base/scenario/labs.ts'
 import type { Section } from '../labPage.ts'
+import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'
 import { setAppState } from '../state/state.ts'
@@ -12,7 +12,7 @@ const general: readonly Section[] = [
     id: 'explanation',
     title: 'Explanation and things to try',
     keywords: 'lesson summary',
-    Contents: lazy(() => loadAll('thingsToTry').then(() => import('./Explanation.tsx'))),
+    Contents: lazy(() => loadWithLabs('thingsToTry').then(() => import('./Explanation.tsx'))),
   },
   {
     id: 'results',

@@ -1,7 +1,17 @@
 // Loads what the page needs to show a scenario of a lab.
 
-import { loadPart, NotLoadedError, relatedLabNames } from '../../base/scenario/labs.ts'
+import type { PartName } from '../../base/scenario/labs.ts'
+import { loadedLabs, loadPart, NotLoadedError, relatedLabNames } from '../../base/scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
+
+/** The parts that views have asked for. */
+const usedParts = new Set<PartName>()
+
+/** Loads a part of each lab that is loaded, now or later. Rejects if a script cannot be fetched. */
+export function loadWithLabs(part: PartName): Promise<unknown> {
+  usedParts.add(part)
+  return Promise.all(loadedLabs().map(({ name }) => loadPart(name, part)))
+}
 
 /** Rejects if a script cannot be fetched. */
 export async function loadPage(lab: string): Promise<LabPage> {
@@ -9,6 +19,7 @@ export async function loadPage(lab: string): Promise<LabPage> {
     loadPart(lab, 'page'),
     ...relatedLabNames(lab).map((name) => loadPart(name, 'lab')),
   ])
+  await Promise.all([...usedParts].map((part) => loadPart(lab, part)))
   return page.model.realRuns ? { ...page, evidence: await import('../../analysis/results/realRun.ts') } : page
 }
 

@@ -2,11 +2,11 @@ import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from
 import { faultLaneOf } from '../../analysis/results/faultLane.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
-import { loadAll } from '../../base/scenario/labs.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { registerShortcuts } from '../frame/shortcuts.ts'
+import { loadWithLabs } from '../state/loadPage.ts'
 import { showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
@@ -29,7 +29,7 @@ import { VariantBand } from './VariantBand.tsx'
 import { registerTimeline } from './zoom.ts'
 import './timelines.css'
 
-const ClusterView = lazy(() => loadAll('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
+const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
 
 /** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {

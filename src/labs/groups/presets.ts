@@ -57,7 +57,7 @@ export const groupPresets: readonly Preset[] = [
     id: 'slow-batch',
     link: 'slow-batch',
     title: 'One batch takes longer than max.poll.interval.ms',
-    question: 'A consumer does not call poll() in time. What happens to its partitions and to its batch?',
+    question: 'A consumer calls poll() too late. What happens to its partitions and its batch?',
     background:
       'If the application does not call poll() within max.poll.interval.ms, the consumer logs "consumer poll timeout has expired" and leaves the group. The application still finishes its batch, but commitSync() throws CommitFailedException. The next owner processes the same records again.',
     problem: SLOW_PROCESSING,

@@ -1,7 +1,7 @@
 // The faults of a client's broker.
 
 import { formatDuration } from '../../base/core/text/duration.ts'
-import type { FaultKindRecord, FaultWording } from '../../base/scenario/faultKind.ts'
+import type { FaultKindRecord, FaultKinds, FaultWording } from '../../base/scenario/faultKind.ts'
 import { formatExtraLatency } from '../../base/scenario/faultKind.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { DEFAULT_IDLE_LIMIT, linkFields, lostMessageField, messageLabel } from '../../base/scenario/faults.ts'
@@ -104,75 +104,32 @@ const lacking = (target: string, state: string, end: string): FaultWording => ({
     `${state}${at > 0 ? ` from ${format(at)}` : ''}${until === undefined ? '' : ` until ${format(until)}`}`,
 })
 
-const unaffected = 'Not affected.'
-const retransmitted = 'Lost. Retransmitted until it arrives or the kernel times out.'
-
-export type BrokerFaultKind = FaultKindRecord & {
-  /** What happens to a SYN, an open connection, a request in flight and a response in flight. */
-  readonly effects: readonly [syn: string, connection: string, request: string, response: string]
-}
-
 const kinds = {
   'black hole': {
     label: 'drops all packets',
     help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
-    effects: [
-      'Dropped. A retransmission after the fault gets through.',
-      'Receives nothing.',
-      retransmitted,
-      retransmitted,
-    ],
   },
   unreachable: {
     label: 'is unreachable',
     help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
     fields: { by: { ...by, usual: 'ICMP host' } },
     details: reportOf,
-    effects: [
-      'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
-      'Receives nothing. ICMP errors undo the doubling of its retransmission timeout.',
-      retransmitted,
-      retransmitted,
-    ],
-    leavesOut: 'ICMP errors other than net, host and port. The errno with which an established connection ends.',
   },
   'backlog full': {
     label: 'has a full listen backlog',
     help: 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
-    effects: ['Ignored by the broker’s kernel, like a lost SYN.', unaffected, unaffected, unaffected],
-    leavesOut: 'A queue that overflows after the SYN-ACK.',
   },
   refuse: {
     label: 'refuses connections',
     help: 'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
-    effects: [
-      'Gets RST after a round trip.',
-      'Reset. The client detects this after the one-way latency.',
-      'Lost with the connection.',
-      'Lost, unless it was already sent.',
-    ],
   },
   stop: {
     label: 'stops',
     help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
-    effects: [
-      'Gets RST after a round trip.',
-      'Reset. The broker restarts when the fault ends, without its old connections.',
-      'Lost with the connection.',
-      'Lost, unless it was already sent.',
-    ],
-    leavesOut: 'FIN before RST. A clean shutdown is modeled like a crash.',
   },
   pause: {
     label: 'pauses',
     help: 'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
-    effects: [
-      'Accepted, because the kernel keeps running.',
-      'Stays open.',
-      'Acknowledged by TCP. The broker responds after the pause.',
-      'Arrives if it was already sent.',
-    ],
-    leavesOut: 'A backlog that fills up during the pause.',
   },
   mute: {
     label: 'stops responding',
@@ -180,58 +137,28 @@ const kinds = {
     fields: { answers },
     details: ({ answers }) =>
       answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
-    effects: [
-      'Accepted.',
-      'Stays open.',
-      'Gets no response and blocks all later requests on its connection. Exempt request types get a response unless they are blocked in this way.',
-      'Arrives.',
-    ],
   },
   stall: {
     label: 'stalls the handshake',
     help: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
-    effects: [
-      'Accepted. TCP connects.',
-      'A connection that opens during the fault never completes TLS or SASL. Others are not affected.',
-      'Not sent on a stalled connection.',
-      unaffected,
-    ],
   },
   'cut link': {
     label: 'has a cut link',
     help: 'Packets are lost in one or both directions. Connections are not closed.',
     fields: { way },
     details: direction,
-    effects: [
-      'The SYN or its SYN-ACK is lost, depending on the direction of the cut.',
-      'Carries nothing in that direction.',
-      'Lost and retransmitted if its direction is cut when it is sent or arrives.',
-      'Same as a request. Data is also retransmitted if only its acknowledgment is lost.',
-    ],
   },
   'slow link': {
     label: 'has a slow link',
     help: 'Packets take longer in one or both directions.',
     fields: { way, slower },
     details: (fault) => [formatExtraLatency(fault), direction(fault)].filter(Boolean).join(' '),
-    effects: [
-      'Delayed in each slow direction.',
-      'Stays open.',
-      'Delayed. The order is preserved.',
-      'Delayed. The order is preserved.',
-    ],
   },
   'lose message': {
     label: 'loses a message',
     help: 'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
     fields: { message: lostMessageField(losableMessages, 'request'), nth },
     details: ({ message = 'request', nth = 1 }) => `${messageLabel(message)}${nth > 1 ? ` ${nth}` : ''}`,
-    effects: [
-      'The chosen SYN or SYN-ACK is lost. Retransmissions are counted.',
-      'Stays open.',
-      'The chosen request is lost and retransmitted. Later ones wait for it.',
-      'The chosen response is lost and retransmitted. Later ones wait for it.',
-    ],
   },
   'forget connections': {
     label: 'loses its connections',
@@ -239,12 +166,6 @@ const kinds = {
     isMomentary: true,
     fields: { resets },
     details: ({ resets }) => (resets ? 'with RST' : undefined),
-    effects: [
-      unaffected,
-      'The network drops all its packets from then on. With the reset option, the host responds to the next segment with RST instead.',
-      'Retransmitted without success, or gets RST.',
-      'Lost. With the reset option, it arrives if it was already sent.',
-    ],
   },
   'take over': {
     label: 'becomes the leader',
@@ -252,19 +173,11 @@ const kinds = {
     workloads: withTopic,
     fields: { partition },
     details: ({ partition }) => (partition === undefined ? undefined : `partition ${partition}`),
-    effects: [
-      unaffected,
-      unaffected,
-      'The previous leader responds to PRODUCE with NOT_LEADER_OR_FOLLOWER.',
-      unaffected,
-    ],
-    leavesOut: 'The election. The broker leads from the start of the fault until its end.',
   },
   'no leader': {
     label: 'loses leadership',
     help: 'The partitions of this broker have no leader. Their records wait in the producer.',
     workloads: withTopic,
-    effects: [unaffected, unaffected, 'PRODUCE gets NOT_LEADER_OR_FOLLOWER. Metadata lists no leader.', unaffected],
   },
   'answer error': {
     label: 'returns an error',
@@ -272,7 +185,6 @@ const kinds = {
     workloads: ['produce'],
     fields: { error },
     details: ({ error = 'NOT_ENOUGH_REPLICAS' }) => error,
-    effects: [unaffected, unaffected, 'PRODUCE gets the chosen error. Its records are not appended.', unaffected],
   },
   'wrong address': {
     label: 'has a wrong address in advertised.listeners',
@@ -290,52 +202,34 @@ const kinds = {
       },
     },
     details: (fault) => reportOf(fault) ?? (fault.resets === false ? 'SYNs are dropped' : undefined),
-    effects: ['Fails, unless it goes to the bootstrap address.', unaffected, unaffected, unaffected],
-    leavesOut: 'A host name that does not resolve. An address that leads to another broker.',
   },
   'drop idle': {
     label: 'is behind a load balancer that drops idle connections',
     help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
     fields: { idleFor },
     details: ({ idleFor = DEFAULT_IDLE_LIMIT }) => `after ${formatDuration(idleFor)}`,
-    effects: [
-      unaffected,
-      'Dropped when it reaches the limit. A keepalive probe counts as traffic.',
-      'Lost on a dropped connection.',
-      'Same as a request.',
-    ],
   },
   'tls mismatch': {
     label: 'does not match the security.protocol of the client',
     help: 'Only one side uses TLS. TCP connects, and the broker closes the connection at the first request.',
-    effects: [
-      'Accepted.',
-      'Closed at its first request, if it opens during the fault.',
-      'Lost with the connection.',
-      unaffected,
-    ],
-    leavesOut: 'The OutOfMemoryError of a plaintext client with a small heap.',
   },
   'no topic': {
     label: 'topic does not exist',
     help: 'Metadata responses report UNKNOWN_TOPIC_OR_PARTITION until the topic is created.',
     workloads: withTopic,
     wording: lacking('topic', 'does not exist', 'Created at'),
-    effects: [unaffected, unaffected, 'Gets UNKNOWN_TOPIC_OR_PARTITION if it names the topic.', unaffected],
-    leavesOut: 'Automatic creation. A deleted topic keeps its log.',
   },
   'no coordinator': {
     label: 'coordinator is not available',
     help: 'The group has no coordinator, for example because __consumer_offsets cannot be created.',
     workloads: ['consumer'],
     wording: lacking('coordinator', 'is not available', 'Available at'),
-    effects: [unaffected, unaffected, 'Gets COORDINATOR_NOT_AVAILABLE if it names the group.', unaffected],
   },
-} satisfies { readonly [kind: string]: BrokerFaultKind }
+} satisfies FaultKinds
 
 export type ClientFaultKind = keyof typeof kinds
 
-export const brokerFaults: { readonly [kind in ClientFaultKind]: BrokerFaultKind } = kinds
+export const brokerFaults: { readonly [kind in ClientFaultKind]: FaultKindRecord } = kinds
 
 /** What a kind of fault affects instead of a broker, if anything. */
 export const faultTargetOf = (kind: string): string | undefined =>

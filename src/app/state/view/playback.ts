@@ -1,9 +1,9 @@
 // Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
 
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
-import { loadAll } from '../../../base/scenario/labs.ts'
 import { STILL } from '../../../drawing/cluster/stillCursor.ts'
 import { reportLoadError } from '../loadError.ts'
+import { loadWithLabs } from '../loadPage.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
 import { cursorTime, lastEvent, markedRange, seek } from './view.ts'
@@ -43,7 +43,7 @@ let advanceAutomatically: Advance | undefined
 /** The cursor waits until the automatic speed is loaded. */
 const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
   if (advanceAutomatically) return advanceAutomatically(state, range, at, elapsed)
-  loadAll('clusterOf')
+  loadWithLabs('clusterOf')
     .then(() => import('./automaticPace.ts'))
     .then(
       (loaded) => {

@@ -3,6 +3,8 @@ import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../../base/kafka/kernel/sysctls.ts'
 import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
+import { faultEffects } from '../../../models/client/faultEffects.ts'
+import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
 import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
 import { workloadHelp, workloadLabels } from '../scenario/applicationTexts.ts'
@@ -50,7 +52,8 @@ function FaultFacts() {
           </tr>
         </thead>
         <tbody>
-          {Object.entries(brokerFaults).map(([kind, { label, effects, leavesOut }]) => {
+          {Object.entries(brokerFaults).map(([kind, { label }]) => {
+            const { effects, leavesOut } = faultEffects[kind as ClientFaultKind]
             const [syn, connection, request, response] = effects
             return (
               <tr key={kind}>
