@@ -7,7 +7,7 @@ import { normalizePath } from 'vite'
 import { labFolders, partFiles } from '../../src/labs/index.ts'
 import { WORKER_ENTRY } from './worker.ts'
 
-type Modules = { getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null }
+type Modules = { getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null }
 
 const PAGE_ENTRY = join(import.meta.dirname, '../../src/entry/page.tsx')
 
@@ -31,6 +31,11 @@ function importsOf(modules: Modules, ...files: string[]): Set<string> {
 
 function scriptNames(modules: Modules): Map<string, string> {
   const start = importsOf(modules, PAGE_ENTRY)
+  // A worker also loads jobs later, and cannot run a script that has code for the DOM.
+  const jobs = [...importsOf(modules, WORKER_ENTRY)].flatMap(
+    (id) => modules.getModuleInfo(id)?.dynamicallyImportedIds ?? [],
+  )
+  const forWorkers = importsOf(modules, WORKER_ENTRY, ...jobs)
   const screens = [...labFolders.keys()].map((lab) => {
     const { sibling = lab } = JSON.parse(readFileSync(fileOf(lab, 'summary.json'), 'utf8'))
     const own = [fileOf(lab, partFiles.page), fileOf(lab, partFiles.lab), fileOf(sibling, partFiles.lab)]
@@ -45,7 +50,7 @@ function scriptNames(modules: Modules): Map<string, string> {
   for (const entry of [PAGE_ENTRY, WORKER_ENTRY]) all.delete(normalizePath(entry))
   const nameOf = (id: string): string => {
     const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
-    const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), users.some(({ worker }) => worker.has(id))]
+    const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), forWorkers.has(id)]
     const labs = start.has(id) ? 'start' : users.length >= MOST_LABS ? 'all' : users.map(({ lab }) => lab).join('-')
     return `${inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'}-${labs}`
   }
