@@ -1,8 +1,6 @@
 // npm run bench: prints rates and ratios, all measured in one run. Ratios vary less between machines than rates. No
 // test depends on them.
 
-import { partOf } from '../src/base/scenario/labs.ts'
-import '../src/labs/headless.ts'
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
 import { quickReport } from '../src/analysis/doctor/buildReport.ts'
@@ -13,12 +11,16 @@ import { buildLanes } from '../src/base/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/base/core/random.ts'
 import { definitionsOf } from '../src/base/kafka/verdicts/definitions.ts'
 import { allPresets } from '../src/base/scenario/findPreset.ts'
+import { partOf } from '../src/base/scenario/labs.ts'
 import { decode, encode } from '../src/base/scenario/link/link.ts'
 import { MAX_PASTED_LENGTH } from '../src/base/scenario/link/pasted.ts'
 import type { Scenario } from '../src/base/scenario/scenario.ts'
 import { endOf } from '../src/base/scenario/scenario.ts'
 import { replayRecording } from '../src/entry/cli/replay/layers.ts'
 import { readRecordings } from '../src/entry/cli/replay/read.ts'
+import { provideAllLabs } from '../src/labs/headless.ts'
+
+provideAllLabs()
 
 const ROUNDS = 9
 

@@ -11,7 +11,8 @@ const files = import.meta.glob<LabParts>(
   { eager: true },
 )
 
-for (const lab of labFolders.keys())
-  for (const part of parts) providePart(lab, part, labFileIn(files, lab, partFiles[part])?.[part])
-
-provideLabs([...labFolders.keys()].map((lab) => labSummaryOf(labOf({ lab }))))
+export function provideAllLabs(): void {
+  for (const lab of labFolders.keys())
+    for (const part of parts) providePart(lab, part, labFileIn(files, lab, partFiles[part])?.[part])
+  provideLabs([...labFolders.keys()].map((lab) => labSummaryOf(labOf({ lab }))))
+}

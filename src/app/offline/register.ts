@@ -1,7 +1,8 @@
 // Registers the service worker (scripts/offline) and reports a new version in the app state.
 
+import { useAnalysis } from '../state/analysis.ts'
 import { savedApplication } from '../state/savedPage.ts'
-import { setAppState } from '../state/state.ts'
+import { appState, setAppState } from '../state/state.ts'
 import { pageIsQuiet } from './quiet.ts'
 import { WORKER_FILE } from './workerFile.ts'
 
@@ -29,7 +30,11 @@ async function register(): Promise<void> {
   })
 }
 
+/** A sweep suspends the analysis. */
+const isTesting = (): boolean => useAnalysis.getState().isTesting && appState().tab !== 'sweep'
+
 async function firstScreenIdle(): Promise<void> {
-  while (!document.documentElement.dataset.ready) await new Promise((resolve) => setTimeout(resolve, 100))
+  while (!document.documentElement.dataset.ready || isTesting())
+    await new Promise((resolve) => setTimeout(resolve, 100))
   await pageIsQuiet()
 }

@@ -1,10 +1,12 @@
 // The entry point of `timeout-lab`, and of its worker threads.
 
-import '../../labs/headless.ts'
 import { isMainThread } from 'node:worker_threads'
+import { provideAllLabs } from '../../labs/headless.ts'
 import { runCommandLine } from './commands.ts'
 import { openTerminal } from './terminal.ts'
 import { enableThreads, serveJobs } from './threads.ts'
+
+provideAllLabs()
 
 if (isMainThread) {
   enableThreads(new URL(import.meta.url))

@@ -1,7 +1,5 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
-import { partOf } from '../../base/scenario/labs.ts'
-import '../../labs/headless.ts'
 import { analysisOf } from '../../analysis/causes/analyze.ts'
 import { readFileText } from '../../analysis/export/reopen.ts'
 import { reportOf } from '../../analysis/export/report.ts'
@@ -16,11 +14,15 @@ import type { SweepReport, VerifyReport } from '../../analysis/sweep/types.ts'
 import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
 import { fromValue, textOfFile } from '../../base/scenario/file.ts'
 import { allPresets, presetOf } from '../../base/scenario/findPreset.ts'
+import { partOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
+import { provideAllLabs } from '../../labs/headless.ts'
 import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
+
+provideAllLabs()
 
 export type { Preset, Problem, Scenario, SweepReport, VerifyReport }
 

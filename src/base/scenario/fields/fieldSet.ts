@@ -1,5 +1,6 @@
 // Reads, changes and writes the values of several fields together.
 
+import { memoize } from '../../core/memoize.ts'
 import type { PutParam, TakeParam } from '../link/text.ts'
 import { definedFields } from '../link/text.ts'
 import type { Fields } from '../parse/reader.ts'
@@ -31,10 +32,11 @@ export function readFields<Set extends FieldSet>(fields: Set, given: Fields, pla
 }
 
 /** In the order of links and forms. */
-export const listedFields = (fields: FieldSet): [name: string, field: Field][] =>
+export const listedFields = memoize((fields: FieldSet): readonly [name: string, field: Field][] =>
   Object.entries(fields).flatMap(([name, field], _, all) =>
     field.before ? [] : [...all.filter(([, other]) => other.before === name), [name, field] as [string, Field]],
-  )
+  ),
+)
 
 /** Writes a link parameter for each field. Its key starts with `prefix`. */
 export function putFields(fields: FieldSet, values: object, prefix: string, put: PutParam): void {
