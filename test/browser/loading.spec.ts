@@ -57,6 +57,19 @@ for (const [link, ownPanel] of [
     await expect(page.locator('html')).toHaveAttribute('data-missing', '')
   })
 
+test('a link loads only its lab, and an open view gets its part of the next lab', async ({ page }) => {
+  await holdTrials({ page })
+  await openLab(page, 'c1.slow-batch.2')
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await page.getByText('Explanation and things to try').click()
+  await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
+  const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name))
+  expect(scripts.filter((name) => /\/page-(?!start|all|[a-z-]*groups)/.test(name))).toEqual([])
+  await page.getByRole('button', { name: 'KRaft quorum' }).click()
+  await expect(page.locator('h1')).toContainText('quorum')
+  await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
+})
+
 test.describe('when the script of a lab cannot be fetched', () => {
   test.beforeEach(({ page }) => page.route('**/page-quorum-*.js', (route) => route.fulfill({ status: 404 })))
 

@@ -16,19 +16,29 @@ export function InputControls({ ids }: { readonly ids: readonly string[] }) {
     .filter(({ id }) => ids.includes(id))
     .sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))
     .map((input) => (
-      <InputControl key={input.id} input={ofSharedWorld(input)}>
-        {input.id === 'seed' && <NextSeedButton input={ofSharedWorld(input)} />}
+      <InputControl key={input.id} input={ofSharedWorld(input, scenario)}>
+        {input.id === 'seed' && <NextSeedButton input={ofSharedWorld(input, scenario)} />}
       </InputControl>
     ))
 }
 
+/** For a choice that only variants store. It changes in those that allow the value. */
+const inAllVariants = (input: Input): Input => ({
+  ...input,
+  set(scenario, _, value) {
+    const allows = (variant: number) => input.choices?.(scenario, variant).some(([each]) => each === value)
+    return input.set(scenario, [...scenario.variants.keys()].filter(allows), value)
+  },
+})
+
 /** The input as it is for a variant without overrides. */
-function ofSharedWorld(input: Input): Input {
+function ofSharedWorld(input: Input, shown: Scenario): Input {
   const plain = (scenario: Scenario): Scenario => ({
     ...scenario,
     variants: [{ name: '', kafka: scenario.variants[0].kafka, config: {} }],
   })
   if (input.isShared) return input
+  if (input.path(shown, 0).startsWith('variants.')) return inAllVariants(input)
   return {
     ...input,
     get: (scenario) => input.get(plain(scenario), 0),
