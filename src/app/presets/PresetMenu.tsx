@@ -103,7 +103,7 @@ function OpenFile({ onDone }: Props) {
   )
 }
 
-/** The labs that have arrived so far. One that cannot be fetched only lacks its own sections in the search. */
+/** The pages that have arrived so far. The search finds the sections of only these. */
 function useAllPages(): Pages {
   const { scenario, page } = useAppState((state) => state.draft)
   const [pages, setPages] = useState<Pages>({ [scenario.lab]: page })

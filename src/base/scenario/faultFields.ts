@@ -48,6 +48,10 @@ const fieldSetsOf = memoize((lab: Lab): Map<unknown, FieldSet> => {
 /** All fields of a fault of this kind. Without a known kind, those of all kinds in the lab. */
 export const faultFieldsOf = (lab: Lab, kind?: unknown): FieldSet => fieldSetsOf(lab).get(kind) ?? faultFieldsOf(lab)
 
+/** A lab's fields are known only at run time, so the type checker cannot see that they make a `Fault`. */
+export const storedFault = (fields: FieldSet, values: FieldValues): Fault =>
+  storedValues(fields, values) as unknown as Fault
+
 /** The kinds that have a field. */
 export const faultKindsWith = (lab: Lab, field: string): readonly string[] =>
   Object.keys(lab.faults).filter((kind) => field in faultFieldsOf(lab, kind))
@@ -85,5 +89,5 @@ export function normalizeFault(lab: Lab, fault: Fault): Fault {
     const value = bounds ? whole(Number(given), name === 'until' ? at + 1 : bounds.min, bounds.max) : given
     return check ? check(value, place) : value
   })
-  return storedValues(fields, values) as unknown as Fault
+  return storedFault(fields, values)
 }

@@ -64,6 +64,7 @@ function nodeList(
   options: NodeListOptions,
 ): NodesField {
   const { of, min = 1, max, maxCount = max } = options
+  // Each caller declares all fields of a `Node`, which the type `FieldSet` cannot express.
   const nodeAt = memoizeByValue(
     (n: number) =>
       ({

@@ -13,6 +13,7 @@ export const isFaultInput = ({ id }: Input): boolean => id.startsWith('fault.')
 
 export const faultInputs = (scenario: Scenario): Input[] =>
   scenario.world.faults.flatMap((fault, index) => {
+    // The other node is stored as a number, but is nothing to vary.
     const { peer: _, ...fields } = faultKindOf(scenario, fault.kind).fields ?? {}
     const numbers = ownFaultInputs(fields, scenario, index).filter(({ bounds }) => bounds)
     return [...faultTimeInputs(scenario, index), ...numbers].map(({ note: _, label, ...input }) => ({

@@ -1,11 +1,11 @@
 // Parses faults and the variants' fault overrides from untrusted input.
 
 import { faultOverrideField } from '../declared/world.ts'
-import { faultFieldsOf, faultKindsWith } from '../faultFields.ts'
+import { faultFieldsOf, faultKindsWith, storedFault } from '../faultFields.ts'
 import { type Fault, faultLengthField } from '../faults.ts'
 import type { FieldSet, Place } from '../fields/field.ts'
 import { placeIn, refuse } from '../fields/field.ts'
-import { readFields, storedValues, withoutFields } from '../fields/fieldSet.ts'
+import { readFields, withoutFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
 import { loadedLabs } from '../labs.ts'
 import { limits } from '../limits.ts'
@@ -54,7 +54,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
       `With this length, the fault ends at ${until} ms, not at ${fault.until} ms.`,
       'Use either "length" or "until".',
     )
-  return storedValues(fields, { kind, ...fault, until }) as unknown as Fault
+  return storedFault(fields, { kind, ...fault, until })
 }
 
 /** If only other labs have the kind, the problem names them. */

@@ -28,7 +28,7 @@ export type ApiWorkload = Omit<Extract<ClientWorkload, { kind: 'consumer' }>, 'k
 export type ProduceCall = ValueOf<typeof produceCall>
 export type ConsumerCall = ValueOf<typeof consumerCall>
 
-/** The workload kinds of each of the two labs. */
+/** The workload kinds of each of the two labs. They are listed here, so that a worker does not need the declarations. */
 export const connectionWorkloads = ['send', 'refresh', 'leader', 'busy'] as const
 const requestWorkloads = ['produce', 'consumer', 'admin'] as const
 
