@@ -42,6 +42,8 @@ export function describeTimer({ message, alternatives }: Occurrence, values: Val
     ])
     return ['The timer depends on the client: ', ...joinRichText(each, '; '), '.']
   }
+  if (settings.length === 0 && message.id.endsWith('call-timeout'))
+    return ['The timer is most likely the application’s own. The lines before the error can show another.']
   if (settings.length === 0) return ['No timeout setting of the client is behind this message.']
   if (settings[0] === BROKER_IDLE)
     return ['If the connection was idle, the timer is the broker’s ', code(BROKER_IDLE), '.']

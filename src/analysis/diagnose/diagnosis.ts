@@ -50,6 +50,7 @@ export const FIRST_CAUSES = 3
 const MANY_RETRIES = 10_000
 
 const NO_MATCH = 'No known message of Kafka’s clients or servers was found'
+const WHAT_TO_ADD = 'Try the whole stack trace with its “Caused by” lines, or the client’s log from before the error.'
 
 /** The diagnosis without its runs. */
 export function diagnosisOf({ kafka, versions, occurrences, unknown, retriesLeft }: Log): Diagnosis {
@@ -75,7 +76,8 @@ export function diagnosisOf({ kafka, versions, occurrences, unknown, retriesLeft
         causes: ranked.map((id) => ({ ...listedCause(id, message), evidence: evidenceFor(id) })),
       }
     })
-  if (matches.length === 0) return { kafka, headline: NO_MATCH, summary: describeUnknown(unknown), matches, unknown }
+  if (matches.length === 0)
+    return { kafka, headline: NO_MATCH, summary: `${describeUnknown(unknown)} ${WHAT_TO_ADD}`.trim(), matches, unknown }
   const all = matches.flatMap((match) => match.causes)
   const [best] = all.toSorted((a, b) => scoreOf(b.id) - scoreOf(a.id))
   const isOpen = !best.evidence && all.length > 1
@@ -151,7 +153,9 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
 }
 
 const isSameWriter = (a: Occurrence, b: Occurrence): boolean =>
-  a.process === b.process && a.message.client === b.message.client
+  a.process === b.process &&
+  a.message.client === b.message.client &&
+  (a.instances.length === 0 || b.instances.length === 0 || a.instances.some((n) => b.instances.includes(n)))
 
 function listedCause(id: CauseId, { client, settings }: MessageFacts): ListedCause {
   const cause: UsualCause = causes[id]

@@ -4,7 +4,7 @@
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import { namedReleaseIn } from '../doctor/input/release.ts'
-import { type Hit, hitsIn, writerOf } from './log/hits.ts'
+import { type Hit, hitsIn, requestOf, roleOf } from './log/hits.ts'
 import { continues, type Line, LineSplitter } from './log/lines.ts'
 import { type SettingList, SettingLists } from './log/settingLists.ts'
 import { clients } from './messages.ts'
@@ -19,6 +19,8 @@ export type Occurrence = {
   /** The kind of process, if the text shows it, and the one that the runs take. */
   readonly role: Process | undefined
   readonly process: Process
+  /** A number for each client ID in its lines. */
+  readonly instances: readonly number[]
   /** The type of the request, such as `Produce`. */
   readonly request: string | undefined
   /** The same line as other clients would mean it, if the log does not show who wrote it. */
@@ -55,18 +57,18 @@ export type Log = {
 }
 
 /** An occurrence while the log is read. `writers` are the ids of the clients that can have written its lines. */
-type Tally = ReturnType<typeof writerOf> &
-  Pick<Occurrence, 'line' | 'first'> & {
-    readonly message: Message
-    readonly writers: readonly string[]
-    readonly list: SettingList | undefined
-    readonly addresses: readonly string[]
-    readonly signs: Set<number>
-    readonly isError: boolean
-    values: Values
-    count: number
-    last: string | undefined
-  }
+type Tally = Pick<Occurrence, 'line' | 'first' | 'role' | 'request'> & {
+  readonly clientIds: Set<string>
+  readonly message: Message
+  readonly writers: readonly string[]
+  readonly list: SettingList | undefined
+  readonly addresses: readonly string[]
+  readonly signs: Set<number>
+  readonly isError: boolean
+  values: Values
+  count: number
+  last: string | undefined
+}
 
 /** Further lines of a message with other values count for its first occurrence. */
 const MAX_VARIANTS = 4
@@ -83,6 +85,7 @@ const RETRIES_LEFT = /, retrying \((\d{1,10}) attempts left\)/g
 const ANY_TIMEOUT = /imed out|TimeoutException|i\/o timeout/
 /** The configuration check also takes source code, which names exceptions. */
 const SOURCE_CODE = /^\s*(?:import |from \S+ import |except |(?:\} ?)?catch ?\()/
+const ONLY_SETTING = /^\t[\w.]+ = \S*$/
 const STACK_LINE = /Caused by: |\sat [\w.$/]+\(|\.\.\. \d+ |^\s*$|^\S{0,80}\s?\|? ?[\w.$]+(?:Exception|Error)\b/
 
 /** Java writes an address as `(name/ip:port)`. Returns `name:port` and `ip:port`. */
@@ -94,7 +97,7 @@ function addressesIn(text: string): string[] {
 export class LogReader {
   private readonly splitter = new LineSplitter((line) => this.readLine(line))
   private readonly lists = new SettingLists()
-  private readonly found = new Map<string, Tally[]>()
+  private readonly found = new Map<Message, Tally[]>()
   /** The clients that some line names, or that alone have one of the messages. */
   private readonly named = new Set<string>()
   private readonly versions: { [client: string]: string | undefined } = {}
@@ -150,8 +153,10 @@ export class LogReader {
   }
 
   private occurrenceOf(tally: Tally, all: readonly Tally[]): Occurrence {
-    const { message, role, request, id, values, count, line, first, last, addresses, isError } = tally
+    const { message, role, request, clientIds, values, count, line, first, last, addresses, isError } = tally
     const process = role ?? 'producer'
+    const [id] = clientIds
+    const allIds = all.flatMap((each) => [...each.clientIds])
     // If the newest entry is first, the settings follow the message.
     const list = message.client === 'java' ? (tally.list ?? this.lists.find(process, id)) : undefined
     const others = this.writersOf(tally)
@@ -161,6 +166,7 @@ export class LogReader {
       ...{ role, process, request, values, count, line, first, last, isError },
       message: factsOf(message),
       alternatives: others.map((other) => factsOf(other.message)),
+      instances: Array.from(clientIds, (each) => allIds.indexOf(each)),
       signs: [...tally.signs],
       settings: { ...list?.settings },
       lacksSettings: list !== undefined && !list.isComplete,
@@ -178,7 +184,7 @@ export class LogReader {
     }
     this.time = time ?? this.time
     this.lists.read(line, this.time)
-    if (SOURCE_CODE.test(text)) return
+    if (SOURCE_CODE.test(text) || ONLY_SETTING.test(text)) return
     if (!this.kafka && (text.includes('Kafka version') || text.includes('kafka-clients-')))
       this.kafka = namedReleaseIn(text)
     if (this.unknownLine === undefined && ANY_TIMEOUT.test(text)) this.unknownLine = line.number
@@ -192,7 +198,7 @@ export class LogReader {
     this.wrapped = []
     context.followsTimeout = this.lastTimeout === this.linesRead++
     let parts = wrapped.map(({ text }) => text)
-    let hits = hitsIn(parts.join(''), context, chosen)
+    let hits = hitsIn(parts.length > 1 ? parts.join('') : parts[0], context, chosen)
     if (parts.length > 1) {
       const spaced = parts.map((text) => `${text.replace(/^[\s>]+/, '').trimEnd()} `)
       const others = hitsIn(spaced.join(''), context, chosen)
@@ -231,7 +237,7 @@ export class LogReader {
     if (unknownLine !== undefined && this.inEntry.size === 0 && ++unknown.count <= MAX_UNKNOWN_LINES)
       unknown.lines.push(unknownLine)
     this.unknownLine = undefined
-    this.inEntry.clear()
+    if (this.inEntry.size > 0) this.inEntry.clear()
   }
 
   private readHit(hit: Hit, writers: readonly string[], line: number): void {
@@ -240,19 +246,20 @@ export class LogReader {
     if (this.inEntry.has(message.id)) return
     this.inEntry.add(message.id)
     if (writers.length === 1 && message.process !== 'server') this.named.add(message.client)
-    const key = `${message.id} ${message.settings} ${writers}`
-    const tallies = this.found.get(key) ?? []
-    this.found.set(key, tallies)
-    const writer = writerOf(hit)
-    let tally = tallies.find((each) => each.role === writer.role && areCompatible(each.values, values))
+    const all = this.found.get(message) ?? []
+    const tallies = all.filter((each) => each.writers.join() === writers.join())
+    const [role, id] = [roleOf(hit), hit.prefix[2]]
+    let tally = tallies.find((each) => each.role === role && areCompatible(each.values, values))
     if (tally) tally.values = tightest(tally.values, values)
     else if (tallies.length >= MAX_VARIANTS) tally = tallies[0]
     else {
-      const list = this.lists.find(writer.role ?? 'producer', writer.id)
+      const list = this.lists.find(role ?? 'producer', id)
       const isError = message.isError ?? text.includes('TimeoutException: ')
       const times = { first: this.time, last: this.time }
       tally = {
-        ...writer,
+        role,
+        request: requestOf(hit),
+        clientIds: new Set(),
         ...times,
         message,
         writers,
@@ -264,10 +271,11 @@ export class LogReader {
         addresses: addressesIn(text),
         signs: new Set(),
       }
-      tallies.push(tally)
+      this.found.set(message, [...all, tally])
     }
     tally.last = this.time
     if (++tally.count > SIGNS.entries) return
+    if (id) tally.clientIds.add(id)
     readSigns(tally, text)
     this.recent.tallies.push(tally)
   }
@@ -305,18 +313,19 @@ const merged = (a: Occurrence, b: Occurrence): Occurrence => ({
   ...(!a.role && { role: b.role, process: b.process }),
   values: tightest(a.values, b.values),
   signs: [...new Set([...a.signs, ...b.signs])],
+  instances: [...a.instances, ...b.instances],
   count: a.count + b.count,
   last: (b.last ?? '') > (a.last ?? '') ? b.last : a.last,
 })
 
 /** Only exact values tell 2 clients apart. An elapsed time can be any amount too high. */
 const areCompatible = (a: Values, b: Values): boolean =>
-  Object.entries(a).every(([key, { min, max }]) => min !== max || !b[key] || b[key].min === min)
+  Object.keys(a).every((key) => a[key].min !== a[key].max || !b[key] || b[key].min === a[key].min)
 
 /** Of 2 elapsed times, the shorter is closer to the timeout. */
 function tightest(a: Values, b: Values): Values {
-  const [limit, other] = [a, b].map((values) => Object.values(values).at(0)?.max ?? Infinity)
-  return other < limit ? b : a
+  const limitOf = (values: Values): number => values[Object.keys(values)[0]]?.max ?? Infinity
+  return limitOf(b) < limitOf(a) ? b : a
 }
 
 export function readLog(text: string, client?: string): Log {

@@ -27,3 +27,8 @@ export function elapsed(ms: number, usual: number): ValueRange {
     'The message has the elapsed time, which is usually less than 1 s above the timeout, but more after a pause.'
   return { min: Math.min(Math.max(ms - USUAL_DELAY, 0), likely), max: ms, likely, note }
 }
+
+/** The timeout behind an elapsed time that can be any amount above it. */
+export function noticedLate(ms: number, usual: number, note: string): ValueRange {
+  return { min: 0, max: ms, likely: ms >= usual ? usual : likelyTimeout(ms, 0), note }
+}

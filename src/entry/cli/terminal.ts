@@ -28,13 +28,15 @@ export function openTerminal(): Terminal {
   }
 }
 
-/** Passes on at most 1 message per second, starting 1 s after the first call. */
+/** Passes on at most 1 new message per second, starting 1 s after the first call. */
 export function oncePerSecond(print: (message: string) => void): (message: string) => void {
   let printedAt: number | undefined
+  let printed: string | undefined
   return (message) => {
     const now = performance.now()
     printedAt ??= now
-    if (now - printedAt < PROGRESS_INTERVAL_MS) return
+    if (now - printedAt < PROGRESS_INTERVAL_MS || message === printed) return
+    printed = message
     printedAt = now
     print(message)
   }

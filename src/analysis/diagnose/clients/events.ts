@@ -75,7 +75,7 @@ const events = {
   },
   'call-timeout': {
     title: 'A call reaches its deadline',
-    meaning: 'The application passed this limit to the call.',
+    meaning: 'The call did not end within its limit.',
     causes: ['bootstrap', 'advertised', 'broker-paused', 'tls', 'firewall', 'dns', 'too-fast'],
   },
   'metadata-timeout': {

@@ -1,7 +1,7 @@
 // kafka-python 2.0.2 and 3.0.13, and aiokafka 0.15.0, which began with the errors of kafka-python.
 
 import type { Values } from '../types.ts'
-import { elapsed, exactly } from '../values.ts'
+import { exactly, noticedLate } from '../values.ts'
 import { defineClient, generic, type Row } from './events.ts'
 
 const REQUEST = 'request_timeout_ms'
@@ -49,7 +49,7 @@ export const kafkaPython = defineClient({
   ['no-bootstrap', 'Unable to bootstrap from', [BOOTSTRAP], { unless: /from \[\(/ }],
   ['no-bootstrap', 'Unable to bootstrap from', [], { unless: /KafkaConnectionError/ }],
   ['metadata-timeout', 'Failed to update metadata after', [MAX_BLOCK], { pattern: /after (\S+) secs/, number: 'seconds' }],
-  ['batch-expired', 'seconds have passed since', [REQUEST], { pattern: /expired: (\S+) seconds/, values: (seconds) => ({ [REQUEST]: elapsed(1000 * seconds, 30_000) }) }],
+  ['batch-expired', 'seconds have passed since', [REQUEST], { pattern: /expired: (\S+) seconds/, values: (seconds) => ({ [REQUEST]: noticedLate(1000 * seconds, 30_000, 'The message has the age of the batch, which the client can check much later.') }) }],
   ['record-timeout', 'ms has passed since', [DELIVERY], { pattern: /TopicPartition\(.*?(\d+) ms has passed/, number: 'elapsed' }],
   ['buffer-full', 'within the configured max blocking time', [MAX_BLOCK], { unless: /blocking time \d/ }],
   ['call-timeout', 'Timeout after waiting for|Timeout waiting for future', [], { pattern: /secs|KafkaTimeoutError/ }],

@@ -45,7 +45,8 @@ export const producerMessages: readonly JavaMessage[] = [
   {
     id: 'expiring-unsent',
     clue: 'ms has passed since',
-    pattern: /\b(\w+)\W{0,2} ms has passed since (?:batch creation plus linger|last append|last attempt plus backoff)/,
+    pattern:
+      /ms has passed(?<=(\w+)\W{0,2} ms has passed) since (?:batch creation plus linger|last append|last attempt plus backoff)/,
     title: 'Expiring … record(s), before Kafka 2.1',
     source: 'ProducerBatch',
     settings: [REQUEST],
@@ -56,7 +57,7 @@ export const producerMessages: readonly JavaMessage[] = [
   },
   {
     id: 'batch-expired',
-    clue: 'TimeoutException: Batch Expired',
+    clue: 'Batch Expired',
     title: 'Batch Expired',
     source: 'RecordBatch',
     settings: [REQUEST],
@@ -68,7 +69,7 @@ export const producerMessages: readonly JavaMessage[] = [
     id: 'expiring',
     isError: true,
     clue: 'ms has passed since',
-    pattern: /\b(\w+)\W{0,2} ms has passed since batch creation/,
+    pattern: /ms has passed(?<=(\w+)\W{0,2} ms has passed) since batch creation/,
     title: 'Expiring … record(s)',
     source: 'Sender',
     settings: ['delivery.timeout.ms'],

@@ -1,7 +1,7 @@
 // The messages of brokers, controllers, Connect, Streams and Flink.
 
 import type { JavaMessage } from '../types.ts'
-import { elapsed, exactly } from '../values.ts'
+import { exactly, noticedLate } from '../values.ts'
 import { disconnected, FETCH, REQUEST, SESSION, timedOut } from './parts.ts'
 
 export const serverMessages: readonly JavaMessage[] = [
@@ -219,12 +219,7 @@ export const frameworkMessages: readonly JavaMessage[] = [
     source: 'AbstractTask',
     settings: ['task.timeout.ms'],
     values: (ms) => ({
-      'task.timeout.ms': {
-        min: 0,
-        max: ms,
-        likely: ms >= 300_000 ? 300_000 : elapsed(ms, 0).likely,
-        note: 'The message has the time since the first timeout.',
-      },
+      'task.timeout.ms': noticedLate(ms, 300_000, 'The message has the time since the first timeout.'),
     }),
     meaning: 'The task’s clients timed out again and again. Their own error follows after “Caused by”.',
     causes: ['broker-down', 'no-leader', 'no-coordinator'],

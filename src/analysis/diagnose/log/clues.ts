@@ -36,8 +36,9 @@ export function cluesIn(line: string): Found[] {
   for (let last = WINDOW - 1; last < line.length; ) {
     const hash = hashAt(line, last)
     const index = last + 1 - WINDOW
-    last += shifts[hash] || 1
-    const clue = shifts[hash] === 0 && longestAt(line, index, hash)
+    const shift = shifts[hash]
+    last += shift || 1
+    const clue = shift === 0 && longestAt(line, index, hash)
     if (clue) found.push({ index, candidates: byClue.get(clue) ?? [] })
   }
   for (let short = SHORT_CLUE.exec(line); short; short = SHORT_CLUE.exec(line))
@@ -45,5 +46,9 @@ export function cluesIn(line: string): Found[] {
   return found.length > 1 ? found.sort((a, b) => a.index - b.index) : found
 }
 
-const longestAt = (line: string, index: number, hash: number): string | undefined =>
-  byBlock.get(hash)?.find((clue) => clue[0] === line[index] && line.slice(index, index + clue.length) === clue)
+function longestAt(line: string, index: number, hash: number): string | undefined {
+  const first = line.charCodeAt(index)
+  for (const clue of byBlock.get(hash) ?? [])
+    if (clue.charCodeAt(0) === first && line.slice(index, index + clue.length) === clue) return clue
+  return undefined
+}

@@ -1,6 +1,6 @@
 // Finds the messages in a line, and the clients that can have written it.
 
-import { clients } from '../messages.ts'
+import { clientOf, clients } from '../messages.ts'
 import type { Context, Message, Process, Values } from '../types.ts'
 import { cluesIn } from './clues.ts'
 import { processes } from './settingLists.ts'
@@ -12,6 +12,8 @@ export type Hit = {
   readonly text: string
   readonly index: number
   readonly length: number
+  /** What a Java client or a server puts before its messages: the whole, the kind of client and its ID. */
+  readonly prefix: readonly (string | undefined)[]
 }
 
 /** A pattern sees this many characters before and after its clue. */
@@ -27,6 +29,14 @@ function clientsNamedIn(text: string): string[] {
   return (named.length > 0 ? named : clients.filter(({ sharedMarks }) => sharedMarks?.test(text))).map(({ id }) => id)
 }
 
+function fitsWriter({ client, isGeneric, process }: Message, text: string, isJava: boolean, chosen?: string): boolean {
+  if (!isGeneric && !isJava && clientOf(client).marks.test(text)) return true
+  const named = isJava ? ['java'] : clientsNamedIn(text)
+  // A server's line can have the name of any client in a member ID.
+  if (named.length > 0 && !named.includes(client) && process !== 'server') return false
+  return !isGeneric || named.length === 1 || client === chosen || ABOUT_KAFKA.test(text)
+}
+
 /** `chosen` is the id of the client that the user has named. */
 export function hitsIn(
   line: string,
@@ -36,20 +46,16 @@ export function hitsIn(
   const hits: Hit[] = []
   for (const { index, candidates } of cluesIn(line)) {
     const text = line.slice(Math.max(index - AROUND, 0), index + AROUND)
-    const [prefix, name] = PREFIX.exec(text) ?? []
-    const named = prefix ? ['java'] : clientsNamedIn(text)
-    const isOfServer = prefix !== undefined && name === undefined
+    const prefix = PREFIX.exec(text) ?? []
+    const isOfServer = prefix[0] !== undefined && prefix[1] === undefined
     for (const message of candidates) {
-      const { client, pattern, applies, isGeneric } = message
-      // A server's line can have the name of any client in a member ID.
-      if (named.length > 0 && !named.includes(client) && message.process !== 'server') continue
-      if (isGeneric && named.length !== 1 && client !== chosen && !ABOUT_KAFKA.test(text)) continue
+      const { client, pattern, applies } = message
       if (hits.at(-1)?.index === index && hits.at(-1)?.message.client === client) continue
       const match = pattern ? pattern.exec(text) : [message.clue]
-      if (!match) continue
+      if (!match || !fitsWriter(message, text, prefix.length > 0, chosen)) continue
       const numbers = match.slice(1).map(Number)
       if (applies?.({ numbers, text, isOfServer, ...log }) === false) continue
-      hits.push({ message, values: valuesOf(message, numbers, text), text, index, length: match[0].length })
+      hits.push({ message, values: valuesOf(message, numbers, text), text, index, length: match[0].length, prefix })
     }
   }
   return hits
@@ -58,24 +64,20 @@ export function hitsIn(
 /** A number can be missing, or masked by the person who reports it. */
 function valuesOf({ values, hasOtherValue }: Message, numbers: readonly number[], text: string): Values {
   if (!values || hasOtherValue?.test(text)) return {}
-  return Object.fromEntries(Object.entries(values(...numbers)).filter(([, { max }]) => Number.isFinite(max)))
+  const all = values(...numbers)
+  if (numbers.length > 0 && numbers.every(Number.isFinite)) return all
+  return Object.fromEntries(Object.entries(all).filter(([, { max }]) => Number.isFinite(max)))
 }
 
 const REQUEST_TYPE =
   /in-flight ([A-Z_]{4,30}) request|\b(Produce|Fetch|Metadata|Heartbeat|JoinGroup|SyncGroup|OffsetCommit|OffsetFetch|ListOffsets|FindCoordinator|ApiVersions?)(?:Request|\(key|: | to node)/
 
-/** What a line shows of its writer. `id` is that of a Java client. */
-export function writerOf({ message, text }: Hit): {
-  role: Process | undefined
-  id: string | undefined
-  request: string | undefined
-} {
-  const [prefix, name, id] = PREFIX.exec(text) ?? []
-  const [, ofJava, request = ofJava] = REQUEST_TYPE.exec(text) ?? []
-  const byWords = /consum(?:er|ing)|coordinator|kafka reader/i.test(text)
-    ? 'consumer'
-    : /produce/i.test(text)
-      ? 'producer'
-      : undefined
-  return { role: message.process ?? processes[name] ?? (prefix ? 'server' : byWords), id, request }
+export const requestOf = ({ text }: Hit): string | undefined => REQUEST_TYPE.exec(text)?.slice(1).find(Boolean)
+
+/** The kind of process, if the line shows it. */
+export function roleOf({ message, text, prefix }: Hit): Process | undefined {
+  if (message.process) return message.process
+  if (prefix[0]) return processes[prefix[1] ?? 'Kafka']
+  if (/consum(?:er|ing)|coordinator|kafka reader/i.test(text)) return 'consumer'
+  return /produce/i.test(text) ? 'producer' : undefined
 }

@@ -65,7 +65,9 @@ export class SettingLists {
     if (!open) return
     const { list } = open
     open.others++
-    for (const [, key, value = ''] of text.matchAll(SETTING)) {
+    // matchAll would copy the expression for each line.
+    for (let match = SETTING.exec(text); match; match = SETTING.exec(text)) {
+      const [, key, value = ''] = match
       open.others = 0
       if (key >= 'ssl') list.isComplete = true
       if (key === 'client.id') list.id ??= value
