@@ -137,8 +137,8 @@ test.each([
   ['{"acks": "1", "retries": 3}', '{"acks": "all", "linger.ms": 7}'],
   ['{\n  "acks": "1",\n  "retries": 3\n}', '{\n  "acks": "all",\n  "linger.ms": 7\n}'],
   [
-    'kafka:\n  producer:\n    acks: 1 # fast\n    retries: 3',
-    'kafka:\n  producer:\n    acks: all # fast\n    linger.ms: 7',
+    'kafka:\n  properties:\n    acks: 1 # fast\n    retries: 3',
+    'kafka:\n  properties:\n    acks: all # fast\n    linger.ms: 7',
   ],
   [
     'val p = mapOf(\n  "acks" to "1",\n  "retries" to 3\n)',

@@ -37,9 +37,9 @@ const cases: readonly Case[] = [
   ['M5', '5 in flight', producer('3.9', { [IN_FLIGHT]: 5 }), 'fine'],
   ['M5', 'an ignored default', producer('3.0.0', {}), 'risky', 'KAFKA-13598', 'enable.idempotence=true'],
   ['M5', 'off by default', producer('2.8', { acks: 1 }), 'notable', 'by default', 'acks=all enable.idempotence=true'],
-  ['M5', 'off on purpose', producer('4.4', { 'enable.idempotence': false }), 'fine'],
+  ['M5', 'off on purpose', producer('4.4', { 'enable.idempotence': false }), 'notable', 'written twice'],
   ['failover', 'defaults', producer('4.4', {}), 'fine', 'delivered after 30'],
-  ['failover', 'fail fast', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }), 'notable', `${DELIVERY}=5000`, `${DELIVERY}=40000`],
+  ['failover', 'fail fast', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }), 'notable', `${DELIVERY}=5000`, `${DELIVERY}=15000`],
   ['failover', 'enough for a single record only', producer('3.9', { [DELIVERY]: 35_000 }), 'notable', 'a record is sent every second', `${DELIVERY}=45000`],
   ['failover', 'acks=0', producer('4.4', { acks: 0 }), 'notable', 'lost without an error', 'acks=all'],
   ['failover', 'no retries by default', producer('2.0', {}), 'notable', 'retries=0', 'retries=200'],
@@ -70,7 +70,7 @@ test.for(cases)('%s: %s', async ([id, , config, severity, says = '', fix = '']) 
 test('a longer delivery timeout states its trade-off once', async () => {
   const outcome = await examine('failover', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }))
   expect(toPlainText(outcome?.withFix ?? [])).toMatch(
-    /^The record is delivered after \S+ s\. Trade-off: [^.]* fails after 40 s instead of 5 s\.$/,
+    /^The record is delivered after \S+ s\. Trade-off: [^.]* fails after 15 s instead of 5 s\.$/,
   )
 })
 

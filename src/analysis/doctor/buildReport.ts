@@ -17,11 +17,14 @@ import { ignoredFindings } from './ignoredSettings.ts'
 import { diffOf } from './input/diff.ts'
 import type { ConfigInput, Section } from './input/types.ts'
 import { withIntendedRun } from './intendedRun.ts'
-import { librdkafkaReport, librdkafkaVersionOf } from './librdkafka/report.ts'
+import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './librdkafka/report.ts'
 import { namesCheck } from './names.ts'
+import { ownKeysOf } from './ownKeys.ts'
 import { repair } from './repair.ts'
+import { withoutRepeats } from './repeats.ts'
 import type { Options, Report, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
+import { streamsFindings } from './streamsRules.ts'
 import { withoutHarm } from './trial.ts'
 import { unknownKeyFindings } from './unknownKeys.ts'
 import { unpinnedImageFindings } from './unpinnedImage.ts'
@@ -53,6 +56,8 @@ function prepare(
     component,
     kafka,
     defaults,
+    hasUnknownImage: component === 'broker' && context.framework.basis === 'guess',
+    own: ownKeysOf(entries),
     brokers: context.brokers,
     framework: context.framework.value,
     given: Object.fromEntries([...defaults, ...entries].map(({ key, value }) => [key, value])),
@@ -76,7 +81,7 @@ function prepare(
     frame: {
       context: input.context,
       kafka,
-      ...(librdkafka && { librdkafka }),
+      ...(librdkafka && { librdkafka, approximated: unrecordedVersionOf(options) }),
       ...(isUpgrade && { to }),
       complete: false,
       notes: input.notes,
@@ -118,7 +123,12 @@ function sectionReport(draft: Draft, config: Configuration, frame: Frame, { igno
   const { section } = draft
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
   const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
-  const all = [...dropped, ...unpinnedImageFindings(config, frame.context), ...draft.findings]
+  const all = [
+    ...streamsFindings(section, config.kafka),
+    ...dropped,
+    ...unpinnedImageFindings(config, frame.context),
+    ...draft.findings,
+  ]
   const weighed = withCertainty(all, frame, section, config)
   const judged = {
     ...draft,
@@ -163,10 +173,17 @@ function withReasons(finding: Finding, noRun: string): Finding {
   }
 }
 
+async function withFailover(config: Configuration, { doctors, run, fail }: RunContext): Promise<Configuration> {
+  if (config.component !== 'producer') return config
+  const measured = doctors.find(({ failover }) => failover)?.failover?.(config, run)
+  return { ...config, failover: await measured?.catch((error) => fail('Time of a failover', error)) }
+}
+
 /** A rejected configuration cannot run, so the checks get the repaired one. */
 async function examine(given: Configuration, to: string | undefined, context: RunContext): Promise<Found> {
   const repaired = await verifiedRepair(given, context).catch((error) => context.fail('Fixes of errors', error))
-  const { config, findings: rejections } = repaired ?? repair(given)
+  const { config: accepted, findings: rejections } = repaired ?? repair(given)
+  const config = await withFailover(accepted, context)
   const findings = rejections.map((finding) => withReasons(finding, 'Kafka does not run with this configuration.'))
   const unknown = unknownKeyFindings(config)
   if (verdictOf(config).verdict === 'rejected') return { findings: [...findings, ...unknown], upgrade: [] }
@@ -206,7 +223,9 @@ export async function fullReport(
     reportWithRuns(each, { ...options, kafka: options.kafka ?? input.context.kafka.value, to: undefined }, run)
   const report = await reportWithRuns(input, options, run)
   // What a fix does to the part that was not read is unknown.
-  return rewrite && unreadNotes(input).length === 0 ? withCombinedFix(report, { rewrite, check }) : report
+  return withoutRepeats(
+    rewrite && unreadNotes(input).length === 0 ? await withCombinedFix(report, { rewrite, check }) : report,
+  )
 }
 
 async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {

@@ -4,12 +4,15 @@ import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { configComponents } from '../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../base/kafka/verdicts/verdict.ts'
+import type { Configuration } from './check.ts'
 import { componentWithArticle } from './headline.ts'
 import type { Fact } from './input/context.ts'
 import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
 import { hasKey } from './input/keys.ts'
 import type { ConfigInput, InputNote, Section } from './input/types.ts'
+import { ownKeyHarm } from './ownKeys.ts'
 import type { ReportedFinding } from './report.ts'
+import { unknownKeyTexts } from './unknownKeys.ts'
 import { hasComponent } from './upgrade/releases.ts'
 
 export const unreadNotes = ({ notes }: Pick<ConfigInput, 'notes'>): InputNote[] => notes.filter(({ unread }) => unread)
@@ -19,7 +22,7 @@ type Doubt = { readonly says: string; mattersFor(finding: ReportedFinding): bool
 
 function doubtsOf(
   input: Pick<ConfigInput, 'context' | 'notes'>,
-  { context, component, entries, unresolved = [] }: Section,
+  { context, component, entries }: Section,
   config: GivenConfig,
 ): Doubt[] {
   const { syntax, library, kafka } = input.context
@@ -56,9 +59,12 @@ function doubtsOf(
     {
       says: 'This depends on a value that is not in this file.',
       mattersFor: (finding) =>
-        // A rejection that remains holds for any value of a placeholder.
-        (finding.keys.some((key) => unresolved.includes(key)) && unlessAllReject([config])(finding)) ||
-        (isCompletedElsewhere && finding.keys.some((key) => entries.every((entry) => entry.key !== key))),
+        isCompletedElsewhere && finding.keys.some((key) => entries.every((entry) => entry.key !== key)),
+    },
+    {
+      says: 'This assumes that the application or the chart passes its own keys on unchanged.',
+      mattersFor: ({ severity, keys }) =>
+        severity === 'broken' && entries.some(({ key, isOwn }) => isOwn && keys.includes(key)),
     },
     {
       says: 'If the application fills in the empty address, this does not apply.',
@@ -70,26 +76,36 @@ function doubtsOf(
   ]
 }
 
-/** A fix must not replace a value that the check has not seen. */
-function withoutBlindFix(finding: ReportedFinding, { unresolved }: Section): ReportedFinding {
+/** A fix must not replace a value that the check has not seen, or add or remove a key of the application. */
+function withoutBlindFix(finding: ReportedFinding, { unresolved }: Section, config: Configuration): ReportedFinding {
   const { fix, diff, withFix, ...rest } = finding
   const unseen = fix?.changes.find(({ key }) => unresolved?.includes(key))
-  return unseen ? { ...rest, noFix: `The fix needs ${unseen.key}, whose value is not in this file.` } : finding
+  const noFix = unseen
+    ? `The fix needs ${unseen.key}, whose value is not in this file.`
+    : ownKeyHarm(config, fix?.changes ?? [])
+  return noFix ? { ...rest, noFix } : finding
 }
 
-/** A finding that rests on a guess says so, and is at most risky. A check does not pass on a value that it has not seen. */
+/** A finding that rests on a guess says so, and is at most risky. Nothing follows from a value that is not in the file. */
 export function withCertainty(
   findings: readonly ReportedFinding[],
   input: Pick<ConfigInput, 'context' | 'notes'>,
   section: Section,
-  config: GivenConfig,
+  config: Configuration,
 ): ReportedFinding[] {
   const doubts = doubtsOf(input, section, config)
+  // The rules of librdkafka skip an unknown value, and a rejection that depends on one was left out with its line.
+  const holdsForAnyValue = ({ id, keys, severity }: ReportedFinding): boolean =>
+    input.context.library.value !== 'java' ||
+    id === 'not-passed-on' ||
+    id === unknownKeyTexts.id ||
+    (severity === 'broken' && rejectionsOf(config).some(({ involved }) => involved[0] === keys[0]))
   return findings
-    .map((finding) => withoutBlindFix(finding, section))
+    .map((finding) => withoutBlindFix(finding, section, config))
     .flatMap((finding): ReportedFinding[] => {
       const { severity, keys, sentence } = finding
-      if (severity === 'fine') return keys.some((key) => section.unresolved?.includes(key)) ? [] : [finding]
+      if (keys.some((key) => section.unresolved?.includes(key)) && !holdsForAnyValue(finding)) return []
+      if (severity === 'fine') return [finding]
       const doubt = doubts.find((each) => each.mattersFor(finding))
       return [
         doubt

@@ -37,6 +37,11 @@ export type Configuration = GivenConfig & {
   /** The size of the cluster. Absent if it is unknown. */
   readonly brokers?: Fact<number> | undefined
   readonly framework?: FrameworkId
+  readonly hasUnknownImage?: boolean
+  /** The keys that belong to an application or a chart. If the file has no others, it takes no new key. */
+  readonly own?: { readonly keys: readonly string[]; readonly isAll: boolean }
+  /** The simulated time from the failure of a leader until its partition has a new one. */
+  readonly failover?: number | undefined
 }
 
 /** Both functions reject if a simulation fails. */
@@ -130,6 +135,8 @@ export type LabDoctor = {
   smokeTests(config: Configuration): readonly SmokeTest[]
   /** The fault that hurts this component most. Undefined if the lab is not about the component. */
   baseline(config: Configuration): Setup | undefined
+  /** Measures `Configuration.failover` for the other labs. Undefined if the lab cannot simulate the file's brokers. */
+  failover?(config: Configuration, run: CheckRunner): Promise<number | undefined>
 }
 
 declare module '../../base/scenario/labs.ts' {

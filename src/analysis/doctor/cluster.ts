@@ -1,12 +1,10 @@
 // What a file tells about the cluster.
 
 import type { GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
+import { numberIn } from '../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Configuration } from './check.ts'
 import { isSetByFile } from './frameworkDefaults.ts'
-
-/** The assumed time until a partition has a new leader, in ms. */
-export const FAILOVER = 15_000
 
 /** The broker in the same file, or else one of the same release with default settings. */
 export const brokerFor = ({ kafka, others }: Configuration): GivenConfig =>
@@ -28,6 +26,13 @@ export const showsKRaft = ({ kafka, given }: GivenConfig): boolean =>
 export function usesZooKeeper(config: GivenConfig): boolean {
   if (config.given['process.roles']) return false
   return 'zookeeper.connect' in config.given || (compareVersions(config.kafka, '3.3') < 0 && !showsKRaft(config))
+}
+
+/** The time until a partition has a new leader, in ms. Without a run, it is the session of the failed broker. */
+export function failoverTime(config: Configuration): number {
+  const broker = brokerFor(config)
+  const key = usesZooKeeper(broker) ? 'zookeeper.session.timeout.ms' : 'broker.session.timeout.ms'
+  return config.failover ?? (numberIn(broker, key) || numberIn({ ...broker, given: {} }, key))
 }
 
 /** Whether the quorum has 1 voter. Without a list of voters, a single broker is taken to be its own controller. */

@@ -12,6 +12,7 @@ import { describeChanges, editsOf } from './input/diff.ts'
 import type { Rewritten } from './input/rewrite.ts'
 import type { ConfigInput, Section } from './input/types.ts'
 import { rejectionTexts } from './rejectionTexts.ts'
+import { withoutRepeats } from './repeats.ts'
 import type { Report, ReportedFinding } from './report.ts'
 
 export type Recheck = {
@@ -117,7 +118,7 @@ function withObjection(finding: ReportedFinding, objection: Objection | undefine
 }
 
 function describeResult(after: Report, leftOut: number): string {
-  const remaining = countFindings(problemsOf(after))
+  const remaining = countFindings(problemsOf(withoutRepeats(after)))
   const clean = after.librdkafka ? 'It has no findings, but it was not simulated' : 'The checks find no problem'
   return [
     `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : clean}.`,

@@ -10,8 +10,20 @@ type ContextLine = { readonly label: string; readonly value: string; readonly ev
 
 export const LIBRDKAFKA_SCOPE = 'The check covers the values, but not what happens when something fails.'
 
-/** A framework and the number of brokers are listed only if there is one. */
-export function contextLinesOf({ context, kafka, librdkafka }: Report, section: Section): ContextLine[] {
+const ONE_COPY = ' Each record has 1 copy, which is offline while the broker is down.'
+const UNKNOWN_BROKERS: ContextLine = {
+  label: 'Brokers',
+  value: 'unknown',
+  evidence: 'Their number allows more checks of replication.',
+}
+export const QUARKUS_POLLS: ContextLine = {
+  label: 'Processing time',
+  value: 'not checked',
+  evidence: 'By default, SmallRye keeps polling, and its limit is throttled.unprocessed-record-max-age.ms (60 s).',
+}
+
+/** A framework is listed only if there is one. */
+export function contextLinesOf({ context, kafka, librdkafka, approximated }: Report, section: Section): ContextLine[] {
   const { component, framework, brokers } = section.context
   const line = (label: string, value: string, { basis, evidence }: Fact<unknown>): ContextLine => ({
     label,
@@ -25,7 +37,7 @@ export function contextLinesOf({ context, kafka, librdkafka }: Report, section: 
       ? [
           line(
             'Library',
-            librdkafka ? `librdkafka ${librdkafka}` : libraryNames.java,
+            librdkafka ? `librdkafka ${approximated ?? librdkafka}` : libraryNames.java,
             librdkafka
               ? { ...context.library, evidence: `${context.library.evidence} ${LIBRDKAFKA_SCOPE}` }
               : context.library,
@@ -33,8 +45,17 @@ export function contextLinesOf({ context, kafka, librdkafka }: Report, section: 
         ]
       : []),
     ...(framework.value === 'none' ? [] : [line('Framework', frameworkNames[framework.value], framework)]),
+    ...(framework.value === 'quarkus' && section.component === 'consumer' ? [QUARKUS_POLLS] : []),
     line('Component', componentNames[component.value], component),
     ...(librdkafka ? [] : [line('Release', `Kafka ${kafka}`, context.kafka)]),
-    ...(brokers ? [line('Brokers', String(brokers.value), brokers)] : []),
+    ...(brokers
+      ? [
+          line('Brokers', String(brokers.value), {
+            ...brokers,
+            evidence: brokers.evidence + (brokers.value === 1 ? ONE_COPY : ''),
+          }),
+        ]
+      : []),
+    ...(!brokers && section.component === 'broker' ? [UNKNOWN_BROKERS] : []),
   ]
 }

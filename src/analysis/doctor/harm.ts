@@ -5,6 +5,7 @@ import type { Configuration, SettingChange } from './check.ts'
 import { certainBrokers, factorKeys, givenFactor, MIN_ISR, minIsrOf, OFFSETS_FACTOR, shownBrokers } from './cluster.ts'
 import { sourceOf } from './frameworkDefaults.ts'
 import { frameworkNames } from './input/context.ts'
+import { ownKeyHarm } from './ownKeys.ts'
 import { isAboutOneValue } from './rejectionTexts.ts'
 
 const SECURITY = /(^|[._])(security|ssl|sasl|auth)[._]|jaas|passw|credential|secret|authoriz|principal|super\.users/i
@@ -89,6 +90,7 @@ export function harmOf(
   return (
     changes.map((change) => frameworkHarm(config, change)).find(Boolean) ??
     durabilityHarm(config, changes, fixed) ??
-    clusterHarm(config, fixed)
+    clusterHarm(config, fixed) ??
+    ownKeyHarm(config, changes)
   )
 }

@@ -3,7 +3,10 @@
 import { formatList, withArticle } from '../../base/core/text/grammar.ts'
 import type { ConfigComponent, GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { Severity } from './check.ts'
+import type { FrameworkId } from './input/context.ts'
+import { frameworkNames } from './input/context.ts'
 import type { Report, SectionReport } from './report.ts'
+import { isOfStreams } from './streamsRules.ts'
 
 /** For use in a sentence. */
 export const componentNames: { readonly [component in ConfigComponent]: string } = {
@@ -29,9 +32,12 @@ export function countFindings(findings: readonly { readonly severity: Severity }
   return `${list} ${counts.at(-1)?.count === 1 ? 'finding' : 'findings'}`
 }
 
+/** These have their own validation, poll loop or releases. */
+const APPROXIMATED: readonly FrameworkId[] = ['streams', 'quarkus', 'strimzi', 'connect', 'mirror-maker']
+
 const isBroken = ({ severity }: { readonly severity: Severity }): boolean => severity === 'broken'
 
-type Judged = Pick<SectionReport, 'verdict' | 'findings' | 'upgrade'>
+type Judged = Pick<SectionReport, 'section' | 'verdict' | 'findings' | 'upgrade'>
 
 /**
  * Without a period. It counts the findings only if the report is complete. `allFindings` includes those that the user
@@ -43,15 +49,29 @@ export function headlineOf(
   allFindings: Judged['findings'],
   frame: Omit<Report, 'sections'>,
 ): string {
-  const reader = frame.librdkafka ? `librdkafka ${frame.librdkafka}` : `Kafka ${config.kafka}`
+  const framework = judged.section.context.framework.value
+  const verdict = describeVerdict(config, judged, allFindings, frame)
+  if (frame.approximated) return `${verdict}. That version is approximated with the rules of ${frame.librdkafka}`
+  const isOpen = APPROXIMATED.includes(framework) && !allFindings.some(isBroken)
+  return isOpen ? `${verdict}. ${frameworkNames[framework]} is only approximated` : verdict
+}
+
+function describeVerdict(
+  config: GivenConfig,
+  judged: Judged,
+  allFindings: Judged['findings'],
+  frame: Omit<Report, 'sections'>,
+): string {
+  const reader = frame.librdkafka ? `librdkafka ${frame.approximated ?? frame.librdkafka}` : `Kafka ${config.kafka}`
   const name = config.given['process.roles']?.trim() === 'controller' ? 'controller' : componentNames[config.component]
   const { verdict, findings, upgrade } = judged
   const counts = countFindings(findings)
   if (frame.notes.some(({ unread }) => unread))
     return `Only a part of the file was read${counts && frame.complete ? `. Its ${name} settings have ${counts}` : `, so this ${name} configuration cannot be judged`}`
-  if (verdict.verdict === 'rejected')
-    return `${reader} ${allFindings.some(isBroken) ? 'rejects' : 'may reject'} this ${name} configuration`
-  const accepts = `${reader} accepts this ${name} configuration`
+  const rejects = allFindings.some(isBroken) ? 'rejects' : 'may reject'
+  if (verdict.verdict === 'rejected') return `${reader} ${rejects} this ${name} configuration`
+  if (allFindings.some(isOfStreams)) return `Kafka Streams ${config.kafka} ${rejects} this configuration`
+  const accepts = `${reader} accepts ${judged.section.hasComputed ? 'the known values of ' : ''}this ${name} configuration`
   if (verdict.later) return `${accepts}, but fails later`
   if (findings.some(isBroken)) return `${accepts}, but it does not work`
   if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`

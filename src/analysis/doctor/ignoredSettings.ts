@@ -1,6 +1,7 @@
 // The finding about settings that an image or a framework does not pass on to Kafka.
 
 import { groupBy } from '../../base/core/groupBy.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { code } from '../../base/core/text/richText.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
@@ -23,6 +24,11 @@ export function ignoredFindings({ ignored, entries }: Section, config: GivenConf
   return [...groupBy(ignored, ({ says }) => says)].map(([says, group]): ReportedFinding => {
     const names = group.slice(0, MAX_NAMED).flatMap(({ written }, n) => [n > 0 ? ', ' : '', code(written)])
     const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : ''
+    const right = [...new Set(group.flatMap(({ instead }) => instead ?? []))]
+    const advice =
+      right.length > 0
+        ? ` Unless your own code passes ${group.length > 1 ? 'them' : 'it'} on, write ${formatList(right)}.`
+        : ''
     const isUnset = ({ key }: Ignored): boolean => entries.every((entry) => entry.key !== key)
     const differing = group.filter(
       (each) => isChecked(each.key) && isUnset(each) && each.value !== valueIn(config, each.key),
@@ -33,7 +39,7 @@ export function ignoredFindings({ ignored, entries }: Section, config: GivenConf
       severity: differing.length > 0 ? 'risky' : 'notable',
       keys: group.map(({ key }) => key),
       line: group[0].line,
-      sentence: [...names, `${more} ${group.length > 1 ? 'have' : 'has'} no effect. ${says}`],
+      sentence: [...names, `${more} ${group.length > 1 ? 'have' : 'has'} no effect. ${says}${advice}`],
       noRun: 'The runs use the values that reach Kafka.',
       ...(changes.length > 0 && changes.length === differing.length && { fix: { changes, verifiedBy: 'verdict' } }),
     }

@@ -10,6 +10,7 @@ import type { Configuration, Finding, SettingChange } from './check.ts'
 import { brokerFor } from './cluster.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
 import { isProtected } from './harm.ts'
+import { keepingOwnKeys } from './ownKeys.ts'
 import { isAboutOneValue, rejectionTexts } from './rejectionTexts.ts'
 import { repairCandidates } from './repairCandidates.ts'
 import { settingIn } from './sentences.ts'
@@ -54,9 +55,9 @@ function changesFor(
     (known.has(identityOf(other)) || !(isAboutOneValue(other) || rejection.shape === 'ordering'))
   const helps = (changes: readonly SettingChange[]): boolean =>
     rejectionsOf(withChanges(config, changes)).every(isHarmless)
-  const candidates = repairCandidates(config, rejection).filter(
-    (changes) => !excluded.some((each) => JSON.stringify(each) === JSON.stringify(changes)) && helps(changes),
-  )
+  const candidates = repairCandidates(config, rejection)
+    .flatMap((changes) => (isAboutOneValue(rejection) ? [changes] : [keepingOwnKeys(config, changes), changes]))
+    .filter((changes) => !excluded.some((each) => JSON.stringify(each) === JSON.stringify(changes)) && helps(changes))
   // If the author's own value does harm, removing it is no better.
   const [first = []] = candidates
   if (isAboutOneValue(rejection) || rejection.shape === 'name-unknown') return first

@@ -83,6 +83,8 @@ export type Report = {
   readonly fix?: CombinedFix
   /** The version whose rules apply, if the library is librdkafka. */
   readonly librdkafka?: string
+  /** The chosen version of librdkafka, if that is another. */
+  readonly approximated?: string | undefined
   readonly kafka: string
   readonly to?: string
   /** False before the runs. */

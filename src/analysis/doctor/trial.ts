@@ -29,6 +29,7 @@ import type {
 import { type AllReadings, CORRECTED } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { harmOf } from './harm.ts'
+import { keepingOwnKeys } from './ownKeys.ts'
 
 export type CheckPlan<Measure = AllReadings> = Setup & {
   /** What the check's sentences need, if not the lab's readings. `scenario` has one variant. */
@@ -144,9 +145,10 @@ const withOnly = (scenario: Scenario, n: number): Scenario => ({ ...variantAlone
 function optionOf(
   setup: Setup,
   given: Configuration,
-  changes: readonly SettingChange[],
+  candidate: readonly SettingChange[],
   kafka?: string,
 ): Option | undefined {
+  const changes = keepingOwnKeys(given, candidate)
   const config = { ...withChanges(given, changes), ...(kafka && { kafka }) }
   if (objectionTo(given, changes) || verdictOf(config).verdict === 'rejected') return undefined
   const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
@@ -186,7 +188,7 @@ export async function runTrial<Measure = AllReadings>(
   }
   const baseline = await performWith(Baseline.of(given.model, withOnly(scenario, 0), CASES), run.trials)
   const resets = Object.keys(config.given).filter(
-    (key) => mayReset && simulates(trial, key) && !objectionTo(config, [{ key }]),
+    (key) => mayReset && simulates(trial, key) && !objectionTo(config, keepingOwnKeys(config, [{ key }])),
   )
   for (const kafka of [undefined, ...upgrades.filter((each) => compareVersions(each, config.kafka) > 0)]) {
     const firstOf = (all: CheckPlan['candidates']) =>
@@ -208,7 +210,7 @@ export async function runTrial<Measure = AllReadings>(
     const fix = { ...found.fix, ...(found.costs.length > 0 && { tradeOffs: found.costs.map(({ text }) => text) }) }
     return { scenario: found.comparison, before, after: measureOf(await run(found.scenario)), fix }
   }
-  const noFix = objectionTo(config, candidates.at(0) ?? [])
+  const noFix = objectionTo(config, keepingOwnKeys(config, candidates.at(0) ?? []))
   return { scenario, before, ...(noFix && { noFix }) }
 }
 

@@ -4,7 +4,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
-import { brokerFor, FAILOVER } from '../cluster.ts'
+import { brokerFor, failoverTime } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -48,7 +48,7 @@ function retriesBar(config: Configuration, limit: number): readonly Bar[] {
   const retries = usedNumber(config, 'retries')
   if (retries === UNLIMITED) return []
   const ms = totalBackoff(config, retries)
-  const conflict = hasSetting(config, DELIVERY) && ms < FAILOVER && 'Retries can run out during a failover'
+  const conflict = hasSetting(config, DELIVERY) && ms < failoverTime(config) && 'Retries can run out during a failover'
   return ms > 0 && ms < limit
     ? derivedBar(`Backoff of ${formatCount(retries, 'retry', 'retries')}`, ms, { conflict })
     : []

@@ -78,10 +78,18 @@ function settingsTable(settings: readonly SettingLine[]): Block[] {
 
 /** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
 function shortFix({ fix, withFix }: ReportedFinding): RichTextParts {
-  const changes = (fix?.changes ?? []).map(({ key, value }) =>
-    value === undefined ? ['remove ', code(key)] : [code(`${key}=${value}`)],
-  )
-  return changes.length > 0 ? [' Fix: ', ...joinWithAnd(changes), '.', ...(withFix ? [' ', ...withFix] : [])] : []
+  if (!fix || fix.changes.length === 0) return []
+  const removed = fix.changes.flatMap(({ key, value }) => (value === undefined ? [[code(key)]] : []))
+  const set = fix.changes.flatMap(({ key, value }) => (value === undefined ? [] : [[code(`${key}=${value}`)]]))
+  const removal = removed.length > 0 ? ['remove ', ...joinWithAnd(removed), set.length > 0 ? ', and set ' : ''] : []
+  return [
+    ' Fix: ',
+    ...removal,
+    ...joinWithAnd(set),
+    '.',
+    fix.action ? ` ${fix.action}` : '',
+    ...(withFix ? [' ', ...withFix] : []),
+  ]
 }
 
 /** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
@@ -117,7 +125,7 @@ function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose
     sections.every((other) => other === report || other.section.entries.every((entry) => entry.line !== line)),
   )?.line
   const where = isOneOfSeveral && ownLine ? `, line ${ownLine}` : ''
-  const copies = section.copies.length > 0 ? ` (${section.copies.length + 1} with the same settings)` : ''
+  const copies = section.copies.length > 0 ? ` (${section.copies.length + 1} with the same result)` : ''
   return [
     { kind: 'title', text: `${sections.length > 1 ? `${section.title}${where}: ` : ''}${headline}${copies}` },
     ...(assumesFix ? [paragraph('The runs and the other checks assume that the rejected settings are fixed.')] : []),

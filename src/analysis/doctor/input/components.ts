@@ -6,6 +6,7 @@ import { componentWithArticle } from '../headline.ts'
 import { type Fact, type FrameworkId, guessed, shown } from './context.ts'
 import { componentIn, hasKey, intendedKey } from './keys.ts'
 import type { Pair, Source } from './pair.ts'
+import type { StreamsSettings } from './types.ts'
 
 type Evidence = Omit<Fact<unknown>, 'value'>
 
@@ -22,6 +23,7 @@ export type Group = {
   readonly exists?: 'certainly' | 'alone'
   /** The framework uses transactions. */
   readonly exactlyOnce?: boolean
+  readonly ofStreams?: StreamsSettings
 }
 
 /** In the order of preference. */
@@ -52,7 +54,11 @@ export function guessComponent(
   const keys = keysIn(pairs).flatMap((key) => intendedKey(key) ?? [])
   const scala = scalaClientOf(keys)
   if (scala) return { value: scala, ...BY_KEYS }
-  const scores = among.map((each) => keys.filter((key) => hasKey(each, key)).length)
+  // The keys of a chart say little about a map next to them that goes to Kafka.
+  const own = new Set(pairs.flatMap(({ key, isOwn }) => (isOwn ? key : [])))
+  const passed = keys.filter((key) => !own.has(key))
+  const isNextToMap = passed.length > 0 && pairs.some(({ hint }) => hint === 'broker')
+  const scores = among.map((each) => (isNextToMap ? passed : keys).filter((key) => hasKey(each, key)).length)
   const best = among.filter((_, index) => scores[index] === Math.max(...scores))
   if (best.length === 1) return { value: best[0], ...BY_KEYS }
   const hinted = pairs.findLast(({ hint }) => hint && best.includes(hint))

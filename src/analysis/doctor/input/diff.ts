@@ -2,6 +2,7 @@
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { SettingChange } from '../check.ts'
+import { fallbackIn } from './syntax/code/values.ts'
 import type { Entry, Section } from './types.ts'
 
 type Spelling = Pick<Entry, 'written' | 'template'>
@@ -33,10 +34,23 @@ function spellLike(model: Entry, key: string): string | undefined {
   return model.written.endsWith(variable) ? model.written.slice(0, -variable.length) + asVariable(key) : undefined
 }
 
+/**
+ * The replicas of a topic and the arguments of a resource are outside the map of settings. A profile that only changes an
+ * address must not get a fix that all profiles need.
+ */
+const takesNeighbors = ({ key, written, isOwn, hidden }: Entry): boolean =>
+  !isOwn &&
+  !/^[a-z]+(_[a-z]+)+$/.test(written) &&
+  (key !== 'replication.factor' || written === key) &&
+  !(hidden && written.startsWith('%'))
+
 /** The longest prefix is that of the most specific layer. Of equal ones, the last with a visible value is the model. */
 function modelsIn(entries: readonly Entry[]): Entry[] {
   const prefixOf = ({ written, key }: Entry): number => written.length - key.length
-  return entries.toReversed().sort((a, b) => prefixOf(b) - prefixOf(a) || Number(a.hidden ?? 0) - Number(b.hidden ?? 0))
+  return entries
+    .filter(takesNeighbors)
+    .toReversed()
+    .sort((a, b) => prefixOf(b) - prefixOf(a) || Number(a.hidden ?? 0) - Number(b.hidden ?? 0))
 }
 
 /** Undefined if the section has no line to write it next to. */
@@ -89,9 +103,16 @@ function spellValue({ format }: Section, spelling: Spelling, value: string): str
   return /^-?\d+$/.test(value) || (isPlain && format !== 'code') ? value : `"${value}"`
 }
 
-/** A placeholder stays, and its default changes. */
-const inPlaceholder = ({ writtenValue = '' }: Entry, value: string): string =>
-  /^\$\{[\w.-]+:[-=]?/.exec(writtenValue)?.[0].concat(value, '}') ?? value
+/** A placeholder or the lookup of a variable stays, and its default changes. */
+function spellChanged(section: Section, entry: Entry, value: string): string {
+  const { writtenValue = '' } = entry
+  const start = /^\$\{[\w.-]+:[-=]?/.exec(writtenValue)?.[0]
+  const fallback = section.format === 'code' ? fallbackIn(writtenValue) : undefined
+  if (!fallback) return spellValue(section, entry, start ? `${start}${value}}` : value)
+  const at = writtenValue.lastIndexOf(fallback)
+  const quote = /^["']/.exec(fallback)?.[0] ?? (/^-?\d+$/.test(value) ? '' : '"')
+  return writtenValue.slice(0, at) + quote + value + quote + writtenValue.slice(at + fallback.length)
+}
 
 function editOf(section: Section, entries: readonly Entry[], { key, value }: SettingChange): Edit | undefined {
   const entry = entries.find((each) => each.key === key)
@@ -104,7 +125,7 @@ function editOf(section: Section, entries: readonly Entry[], { key, value }: Set
     : spellNew(section, entries, key)
   if (!spelling) return undefined
   const { written, template } = spelling
-  const text = spellValue(section, spelling, known ? inPlaceholder(known, value) : value)
+  const text = known ? spellChanged(section, known, value) : spellValue(section, spelling, value)
   return { kind: known ? 'set' : 'add', entry: spelling.entry, written, ...(template && { template }), value: text }
 }
 

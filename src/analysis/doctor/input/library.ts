@@ -1,9 +1,10 @@
 // Recognizes the client library that reads a file. The first sign decides.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import { configComponents } from '../../../base/kafka/verdicts/types.ts'
 import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown } from './context.ts'
 import { libraryUsedIn } from './imports.ts'
-import { isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
+import { hasKey, isChecked, isJavaClientKey, isLibrdkafkaOnly, keyOfProperty } from './keys.ts'
 import { splitName } from './librdkafka/names.ts'
 import type { Pair, Source } from './pair.ts'
 import { lineNumberAt } from './pair.ts'
@@ -79,6 +80,14 @@ function byNames(pairs: readonly Pair[]): Fact<Library> | undefined {
     : undefined
 }
 
+/** Names that librdkafka has together, and none of Kafka's current components. */
+function byCombination(pairs: readonly Pair[]): Fact<Library> | undefined {
+  const current = configComponents.filter((each) => !each.startsWith('old-'))
+  const foreign = pairs.find(({ key, isOwn }) => isOwn && isChecked(key) && !current.some((each) => hasKey(each, key)))
+  if (!foreign || !pairs.every(({ key }) => definitionOf(key))) return undefined
+  return guessed('librdkafka', `Line ${foreign.line} sets ${foreign.key}, which the Java clients do not have.`)
+}
+
 function byLanguage({ options }: Source, pairs: readonly Pair[]): Fact<Library> | undefined {
   const property = pairs.find(({ written }) => keyOfProperty(written) === 'bootstrap.servers')
   if (property) return guessed('librdkafka', `Line ${property.line} has a name of the .NET client.`)
@@ -112,6 +121,7 @@ export function libraryOf(source: Source, allPairs: readonly Pair[], syntax: Syn
     javaSignIn(source, pairs) ??
     byNames(pairs) ??
     byLanguage(source, pairs) ??
+    byCombination(pairs) ??
     assumed('java', 'Nothing shows another library.')
   )
 }

@@ -27,6 +27,8 @@ export type Pair = {
   readonly line: number
   readonly format: Format
   readonly template?: string
+  /** See `Entry`. */
+  readonly isOwn?: boolean
   /** The same for pairs that belong together, such as those of one map. */
   readonly scope: string
   /** The scope whose settings this one overrides. */
@@ -41,7 +43,7 @@ export type Pair = {
   readonly mayBeDefault?: true
   readonly deployment?: Deployment | undefined
   /** Why the setting never reaches Kafka. */
-  readonly ignored?: Pick<Ignored, 'says' | 'rename'> | undefined
+  readonly ignored?: Pick<Ignored, 'says' | 'rename' | 'instead'> | undefined
 }
 
 /** Reports a line. `says` never quotes the file. The kinds are those of `InputNote`. */

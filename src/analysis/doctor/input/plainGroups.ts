@@ -7,7 +7,6 @@ import { type Fact, type FrameworkId, guessed } from './context.ts'
 import { imageIn } from './deployment/image.ts'
 import { LAYER, shownBy } from './frameworks/layers.ts'
 import { streams } from './frameworks/streams.ts'
-import { throughStrimzi } from './frameworks/strimzi.ts'
 import { throughImage } from './frameworks/variables.ts'
 import { componentIn, hasKey, isChecked, isKafkaKey, MAX_KEY_LENGTH } from './keys.ts'
 import type { Pair } from './pair.ts'
@@ -17,6 +16,7 @@ import { type FileReading, isCommonName, MAX_GROUPS, TOO_MANY } from './settings
 const CLIENT_PREFIX = /^((?:[\w>-]+\.)*?)(producer|consumer|admin)(?:\.override|[.-]?properties|\.configuration)?\./i
 /** As in Micronaut. */
 const NAMED_CLIENT = /^kafka\.(producer|consumer)s\.[\w-]{1,99}\./
+const NAMED_STREAMS = /^kafka\.streams\.(?!producer|consumer|admin|properties|topic)[\w-]{1,99}\.(?=(.*))/
 const KAFKA_PREFIX = /^((?:[\w-]+\.)*?kafka\.)(?:streams\.)?(?:properties\.)?/
 const CLIENTS: readonly unknown[] = ['producer', 'consumer', 'admin', 'clients']
 const SPRING_CONSUMER = /^import org\.springframework\.kafka\.(config|listener)\./m
@@ -25,6 +25,9 @@ const OWN_CODE: Fact<FrameworkId> = guessed('none', 'The application’s own cod
 /** Removes a prefix such as `kafka.` or `kafka.producer.`. Pairs with the same `stem` belong together. */
 function withoutPrefix(pair: Pair): { readonly stem: string; readonly pair: Pair } {
   const [own, owner] = NAMED_CLIENT.exec(pair.key) ?? []
+  const [application, setting = ''] = NAMED_STREAMS.exec(pair.key) ?? []
+  if (application && isChecked(setting) && !isChecked(pair.key.replace(KAFKA_PREFIX, '')))
+    return { stem: application, pair: { ...pair, key: setting } }
   if (own) return { stem: own, pair: { ...pair, key: pair.key.slice(own.length), component: componentIn(owner) } }
   const match = pair.key.length <= MAX_KEY_LENGTH && (CLIENT_PREFIX.exec(pair.key) ?? KAFKA_PREFIX.exec(pair.key))
   if (!match || isChecked(pair.key)) return { stem: '', pair }
@@ -47,7 +50,7 @@ function settingsAmong(pairs: readonly Pair[], { isSetting, note }: FileReading,
   })
 }
 
-/** What reaches a broker through its image or its operator. */
+/** What reaches a broker through its image. */
 function passedOn(group: Group, reading: FileReading): Group {
   if (group.component !== 'broker') return group
   const named = group.origin.format === 'environment' && !group.origin.deployment ? imageIn(reading.text) : undefined
@@ -56,7 +59,7 @@ function passedOn(group: Group, reading: FileReading): Group {
   return {
     ...group,
     framework,
-    pairs: id === 'strimzi' ? group.pairs.map(throughStrimzi) : throughImage(group.pairs, id),
+    pairs: throughImage(group.pairs, id),
   }
 }
 
@@ -98,6 +101,17 @@ function streamsBelow(family: readonly Pair[], reading: FileReading): readonly G
   )?.groups
 }
 
+/** An application usually passes on all of a map that it calls `properties`. */
+function withOwnKeys(group: Group): Group {
+  const pairs = group.pairs.map((pair) => ({ ...pair, isOwn: pair.isOwn ?? !/properties\./i.test(pair.written) }))
+  return { ...group, pairs }
+}
+
+/** Only a program of its own gives a client the settings of variables, or those with a prefix. */
+const isReadByOwnCode = ({ component, origin: { format, key, written } }: Group): boolean =>
+  CLIENTS.includes(component) &&
+  (format === 'environment' || (format === 'properties' && written.includes(`kafka.`) && key !== written))
+
 /** An application has variables and properties of its own, which may only look like Kafka's. */
 function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
   const showsKafka = ({ key, written, scope }: Pair): boolean =>
@@ -108,6 +122,7 @@ function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
     (component === 'topic' || hasKey('producer', key) || hasKey('consumer', key) || hasKey('admin', key))
   return (streamsBelow(family, reading) ?? groupFamily(family.filter(isForClient), reading))
     .filter(({ component }) => component !== 'broker')
+    .map(withOwnKeys)
     .map((group) => ({ ...group, framework: { ...OWN_CODE, value: group.framework?.value ?? 'none' } }))
 }
 
@@ -139,7 +154,7 @@ export function plainGroups(pairs: readonly Pair[], reading: FileReading): Group
     return (
       (stem !== '' && streamsBelow(family, reading)) ||
       groupFamily(settingsAmong(family, reading, isForKafka ? 'noted' : 'skipped'), reading).map((group) =>
-        withImports(passedOn(group, reading), reading),
+        withImports(passedOn(isReadByOwnCode(group) ? withOwnKeys(group) : group, reading), reading),
       )
     )
   })

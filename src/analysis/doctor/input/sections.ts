@@ -1,16 +1,18 @@
 // Turns groups of settings into sections.
 
-import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { componentNames } from '../headline.ts'
 import { hasComponent } from '../upgrade/releases.ts'
 import type { Group } from './components.ts'
+import { noteComputed } from './computedValues.ts'
 import { chosen, type Fact, noFramework } from './context.ts'
 import { SAMPLE_KEYS } from './deployment/image.ts'
 import { frameworkDefaults } from './frameworks/defaults.ts'
-import { isChecked } from './keys.ts'
+import { throughStrimzi } from './frameworks/strimzi.ts'
+import { hasKey, isChecked } from './keys.ts'
 import type { AddNote, Pair, Source } from './pair.ts'
 import { entryOf } from './redact.ts'
 import type { Default, Entry, Ignored, Section } from './types.ts'
@@ -18,7 +20,6 @@ import type { Default, Entry, Ignored, Section } from './types.ts'
 /** Settings that tell one server or client from another. Their values change no finding. */
 const IDENTITY =
   /^((broker|client)\.rack|client\.id|(advertised\.)?(listeners|host\.name|port)|(metadata\.)?log\.dirs?|(key|value)\.(de)?serializer)$/
-const MAX_NAMED = 5
 
 function withoutOverridden(pairs: readonly Pair[], note: AddNote): Pair[] {
   const winners = new Map<string, Pair>()
@@ -69,17 +70,17 @@ function withoutUndecided(entries: Entry[], open: readonly Pair[], config: Given
 }
 
 /** The same for configurations that differ only in their identity, unless only one of them is a voter. */
-function signatureOf({ component, entries, defaults, ignored, unresolved, context }: Section): string {
+function signatureOf({ component, entries, defaults, ignored, unresolved, context, ofStreams }: Section): string {
   const voters = `,${entries.find(({ key }) => key === 'controller.quorum.voters')?.value}`
   const isId = ({ key, value }: Entry | Default) => /^(node|broker)\.id$/.test(key) && /^\d+$/.test(value)
   const linesOf = (settings: readonly (Entry | Default)[]): string[] =>
     settings
-      .filter(({ key }) => !IDENTITY.test(key))
+      .filter(({ key, value }) => !IDENTITY.test(key) && !(key === 'bootstrap.servers' && value === 'host:9092'))
       .map((each) => `${each.key}=${isId(each) ? voters.includes(`,${each.value}@`) : each.value}`)
       .sort()
   const { framework, brokers } = context
   const who = [component, context.component.basis, framework.value, framework.basis, brokers?.value]
-  return JSON.stringify([who, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])
+  return JSON.stringify([who, ofStreams, unresolved?.toSorted(), ...[entries, defaults, ignored].map(linesOf)])
 }
 
 function ignoredIn(pairs: readonly Pair[]): Ignored[] {
@@ -104,8 +105,14 @@ function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { 
     ...frameworkDefaults(framework.value, group, kafka),
     ...((isDeployed && origin.deployment?.defaults) || []),
   ]
+  // An application may give any name to a key of its own.
+  const meant = group.pairs.filter(
+    ({ key, written, isOwn }) => !isOwn || written.includes(key) || hasKey(component, key),
+  )
+  const isOfStrimzi = component === 'broker' && framework.value === 'strimzi'
+  const pairs = isOfStrimzi ? meant.map((pair) => throughStrimzi(pair, kafka, note)) : meant
   const winners = withoutOverridden(
-    withoutDefaults(group, kafka).filter(({ ignored }) => !ignored),
+    withoutDefaults({ ...group, pairs }, kafka).filter(({ ignored }) => !ignored),
     note,
   )
   const known = winners.flatMap((pair) => entryOf(pair) ?? [])
@@ -127,30 +134,21 @@ function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { 
     entries,
     context: { component: { ...identified, value: component }, framework, ...(brokers && { brokers }) },
     defaults,
-    ignored: ignoredIn(group.pairs),
+    ignored: ignoredIn(pairs),
     unresolved: [...new Set([...unresolved, ...elsewhere])],
+    ...(open.length > 0 && { hasComputed: true }),
+    ...(group.ofStreams && { ofStreams: group.ofStreams }),
     copies: [],
   }
   return { section, open }
 }
 
-function noteUnresolved(open: readonly Pair[], note: AddNote): void {
-  const keys = [...new Set(open.map(({ key }) => key))]
-  if (keys.length === 0) return
-  const more = keys.length > MAX_NAMED ? [formatCount(keys.length - MAX_NAMED, 'more setting')] : []
-  const names = formatList([...keys.slice(0, MAX_NAMED), ...more])
-  const subject = keys.length > 1 ? `The values of ${names} are` : `The value of ${names} is`
-  note(
-    open.reduce((first, { line }) => Math.min(first, line), open[0].line),
-    `${subject} computed or not in this file. The check uses the default.`,
-  )
-}
-
 /** Groups that differ only in their identity give one section. */
 export function sectionsOf(groups: readonly Group[], file: FileFacts, source: Source): Section[] {
   const read = groups.map((group) => sectionOf(group, file, source))
-  noteUnresolved(
+  noteComputed(
     read.flatMap(({ open }) => open),
+    read.map(({ section }) => section),
     source.note,
   )
   const sections = new Map<string, Section>()

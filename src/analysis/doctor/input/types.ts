@@ -26,6 +26,8 @@ export type Entry = {
   readonly writtenValue?: string
   /** The form of the line, with `%k` for the key and `%v` for the value. Default: `%k=%v`. */
   readonly template?: string
+  /** The key belongs to an application or a chart, and only looks like Kafka's. */
+  readonly isOwn?: true
 }
 
 /** A value that a framework or an image gives Kafka, unless the file sets the key. */
@@ -44,6 +46,8 @@ export type Ignored = Entry & {
   readonly says: string
   /** The name under which it would reach Kafka, in place of `written`. */
   readonly rename?: string
+  /** The same, if only the author may rename it. */
+  readonly instead?: string
 }
 
 export type SectionContext = {
@@ -51,6 +55,12 @@ export type SectionContext = {
   readonly framework: Fact<FrameworkId>
   /** Absent if the file does not tell. */
   readonly brokers?: Fact<number>
+}
+
+/** Times are in ms, and NaN if they are not in the file. */
+export type StreamsSettings = {
+  readonly commit?: { readonly line: number; readonly interval: number; readonly transactionTimeout: number }
+  readonly invalidProtocolLine?: number
 }
 
 /** The settings of one component, each key once. */
@@ -66,6 +76,10 @@ export type Section = {
   readonly ignored: readonly Ignored[]
   /** The keys that the file sets to a value that it does not contain, such as a placeholder. No finding may rest on them. */
   readonly unresolved?: readonly string[]
+  /** Some of those keys are written in the file. */
+  readonly hasComputed?: boolean
+  /** The settings that Kafka Streams validates itself. */
+  readonly ofStreams?: StreamsSettings
   /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */
   readonly copies: readonly (readonly Entry[])[]
 }

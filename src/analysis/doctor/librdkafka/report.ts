@@ -20,6 +20,12 @@ import { entryFor, findingsOf } from './findings.ts'
 export const librdkafkaVersionOf = ({ librdkafka = '' }: Options): LibrdkafkaVersion =>
   recordedLibrdkafka(librdkafka) ?? newestLibrdkafka
 
+/** The chosen version, unless it stands for the recorded one. */
+export function unrecordedVersionOf(options: Options): string | undefined {
+  const chosen = options.librdkafka?.trim().replace(/^v/, '')
+  return chosen && !`${librdkafkaVersionOf(options)}.`.startsWith(`${chosen}.`) ? chosen : undefined
+}
+
 function lineOf(entry: Entry, section: Section, config: Config, verdict: NativeVerdict): SettingLine {
   const { key, line, value, hidden } = entry
   const name = mainNameOf(key)
@@ -72,6 +78,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionRep
   const config: Config = {
     client: section.component === 'consumer' ? 'consumer' : 'producer',
     version,
+    actual: unrecordedVersionOf(options),
     given: section.entries.map(({ key, value, hidden }) => [key, hidden && value === '' ? undefined : value]),
   }
   const verdict = verdictOf(config)

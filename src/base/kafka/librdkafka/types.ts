@@ -9,6 +9,8 @@ export type Given = readonly [name: string, text: string | undefined]
 export type Config = {
   readonly client: Client
   readonly version: LibrdkafkaVersion
+  /** The version in use, if that was not recorded. */
+  readonly actual?: string | undefined
   /** In the order in which they are set. */
   readonly given: readonly Given[]
 }

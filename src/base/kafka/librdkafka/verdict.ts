@@ -7,6 +7,7 @@ import { checkRules } from './rules.ts'
 import { ClientState } from './state.ts'
 import type { Config, Given, NativeVerdict, Rejection, Warning } from './types.ts'
 import { describeAllowed, parseValue } from './values.ts'
+import { isAddedAfter } from './versions.ts'
 
 /** The library knows these names only to reject them. */
 const JAVA_ONLY = new Map([
@@ -14,11 +15,12 @@ const JAVA_ONLY = new Map([
   ['ssl.truststore.location', 'ssl.ca.location'],
 ])
 
-function rejectionOf([name, text]: Given, { version }: Config): Rejection | undefined {
+function rejectionOf([name, text]: Given, { version, actual = version }: Config): Rejection | undefined {
   const definition = definitionOf(name, version)
   const instead = JAVA_ONLY.get(name)
   if (instead) return { reason: 'value', keys: [name], says: `${name} is for Java. librdkafka has ${instead}.` }
-  if (!definition) return { reason: 'unknown', keys: [name], says: `There is no setting ${name}.` }
+  if (!definition || isAddedAfter(name, actual))
+    return { reason: 'unknown', keys: [name], says: `There is no setting ${name}.` }
   if (text === undefined || parseValue(definition, text) !== undefined) return undefined
   return { reason: 'value', keys: [definition.name], says: `${name} takes ${describeAllowed(definition)}.` }
 }

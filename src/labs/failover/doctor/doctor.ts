@@ -1,27 +1,34 @@
 // The checks of the failover lab: when a broker is fenced, and how long a failed broker stops writes.
 
-import type { Check, LabDoctor } from '../../../analysis/doctor/check.ts'
+import type { Check, Configuration, LabDoctor } from '../../../analysis/doctor/check.ts'
+import { brokerFor } from '../../../analysis/doctor/cluster.ts'
 import { withNearestRelease } from '../../../analysis/doctor/nearestRelease.ts'
+import { repair } from '../../../analysis/doctor/repair.ts'
 import { clusterReleases } from '../../../base/kafka/releases.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
 import { modesOf } from '../behavior/releases.ts'
 import { heartbeatCheck } from './heartbeat.ts'
 import { replicaLagCheck } from './replicaLag.ts'
-import { sessionCheck } from './session.ts'
+import { measureFailover, sessionCheck } from './session.ts'
 import { modeIn } from './timers.ts'
 
 const kraftReleases = clusterReleases.filter(({ id }) => modesOf(id).includes('KRaft'))
 
 /** The lab has ZooKeeper from Kafka 2.5, and KRaft from 3.3. */
+const releasesFor = (config: Configuration) => (modeIn(config) === 'KRaft' ? kraftReleases : clusterReleases)
+
 const inNearestRelease = (check: Check): Check => ({
   ...check,
-  examine(config, run) {
-    const releases = modeIn(config) === 'KRaft' ? kraftReleases : clusterReleases
-    return withNearestRelease(check, releases).examine(config, run)
-  },
+  examine: (config, run) => withNearestRelease(check, releasesFor(config)).examine(config, run),
 })
 
 export const doctor: LabDoctor = {
   checks: [heartbeatCheck, sessionCheck, replicaLagCheck].map(inNearestRelease),
   smokeTests: () => [],
   baseline: () => undefined,
+  failover(client, run) {
+    const broker = repair({ ...client, defaults: [], ...brokerFor(client), brokers: undefined }).config
+    const [{ id: first }] = releasesFor(broker)
+    return measureFailover(broker, compareVersions(broker.kafka, first) < 0 ? first : broker.kafka, run)
+  },
 }

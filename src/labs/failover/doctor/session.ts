@@ -1,7 +1,15 @@
 // Checks how long writes stop when the leader of a partition is killed. Times are in ms.
 
-import type { AllReadings, Check, Configuration, SettingChange, Severity } from '../../../analysis/doctor/check.ts'
-import { certainBrokers } from '../../../analysis/doctor/cluster.ts'
+import type {
+  AllReadings,
+  Check,
+  CheckRunner,
+  Configuration,
+  SettingChange,
+  Setup,
+  Severity,
+} from '../../../analysis/doctor/check.ts'
+import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -9,6 +17,7 @@ import type { RichTextParts } from '../../../base/core/text/richText.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { defaultFailover } from '../scenario/types.ts'
+import type { ClusterConfig, Phases } from '../scenario/world.ts'
 import { nextTick } from '../simulation/context.ts'
 import {
   type Cluster,
@@ -27,6 +36,32 @@ import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, time
 const NOTABLE_ABOVE = 30_000
 /** Time for the election and the producer's backoffs. */
 const RECOVERY = 15_000
+
+/** ClusterControlManager.activate. */
+const IF_CONTROLLER =
+  ' If it is also the active controller, an election comes first, and the session starts again after it.'
+const isCombined = (config: Configuration): boolean =>
+  modeIn(config) === 'KRaft' && mayHaveRole(config, 'broker') && mayHaveRole(config, 'controller')
+
+/** The worst moment is right after a heartbeat. The run also has time for a session of `usual` ms. */
+function leaderKilled(cluster: Cluster, timers: ClusterConfig & Phases, usual = 0): Setup {
+  const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
+  const lasts = at + Math.max(timers.sessionTimeout + timers.sessionCheckInterval, usual) + RECOVERY
+  return clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }])
+}
+
+/** The time without a leader, with the timers of `broker`, in the release `kafka`. Undefined if there is no such run. */
+export async function measureFailover(
+  broker: Configuration,
+  kafka: string,
+  run: CheckRunner,
+): Promise<number | undefined> {
+  const settings = Object.fromEntries(timerKeys(broker).map((key) => [key, String(numberIn(inForce(broker), key))]))
+  const cluster: Cluster = { config: { ...broker, kafka }, settings: () => settings }
+  const timers = whyNoRun(broker) ? undefined : timersIn(cluster)
+  const result = timers && (await runTrial(cluster.config, run, { ...leaderKilled(cluster, timers), candidates: [] }))
+  return result?.before.leaderless.value
+}
 
 export const sessionCheck: Check = {
   id: 'broker-session',
@@ -53,7 +88,7 @@ export const sessionCheck: Check = {
         ? { severity: 'notable', keys: about, sentence: noEffect, noRun: noRun ?? NOT_SIMULATED, noFix }
         : undefined
 
-    const { sessionTimeout, heartbeat, heartbeatInterval, sessionCheckInterval } = timers
+    const { sessionTimeout } = timers
     const usual = numberIn({ ...config, given: {} }, key)
     const isLimited = sessionTimeout !== numberIn(inForce(config), key)
     const severityOf = ({ outage, failed }: AllReadings, each: Configuration): Severity => {
@@ -61,10 +96,8 @@ export const sessionCheck: Check = {
       if (failed.value > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
       return outage.value > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'
     }
-    const at = nextTick(WARM_UP, heartbeat, heartbeatInterval) + 1
-    const lasts = at + Math.max(sessionTimeout + sessionCheckInterval, usual) + RECOVERY
     const result = await runTrial(config, run, {
-      ...clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }]),
+      ...leaderKilled(cluster, timers, usual),
       isGood: (writes, each) => severityOf(writes, each) === 'fine',
       candidates: isLimited || sessionTimeout > usual ? usualTimers(config, key, usual) : [],
     })
@@ -79,6 +112,7 @@ export const sessionCheck: Check = {
         settingIn(inForce(config), key),
         `, a killed leader stops writes for ${formatOutage(result.before)}.`,
         describeFailed(result.before, config),
+        isCombined(config) ? IF_CONTROLLER : '',
         describeNoSpareReplica(config),
         isLimited
           ? ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionTimeout)}.`

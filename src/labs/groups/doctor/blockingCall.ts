@@ -22,7 +22,8 @@ export const blockingCallCheck: Check = {
   components: ['consumer'],
   async examine(config, run) {
     const definition = definitionOf('consumer', config.kafka, API_TIMEOUT)
-    if (!definition) return undefined
+    // SmallRye polls on a thread of its own, and commits without blocking.
+    if (!definition || config.framework === 'quarkus') return undefined
     const pair = [API_TIMEOUT, keys.maxPollInterval]
     const [call, limit] = pair.map((key) => numberIn(config, key))
     const start = [

@@ -2,6 +2,7 @@
 
 import type { Check, CheckResult, Setup } from '../../../analysis/doctor/check.ts'
 import { brokerFor } from '../../../analysis/doctor/cluster.ts'
+import { QUARKUS_POLLS } from '../../../analysis/doctor/contextLines.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -33,6 +34,9 @@ export const processingCheck: Check = {
   async examine(given, run) {
     // StreamThread polls again after half of max.poll.interval.ms, even if it has records left.
     if (given.framework === 'streams') return undefined
+    // SmallRye pauses the partitions and keeps polling (KafkaRecordStreamSubscription.pauseResume).
+    if (given.framework === 'quarkus')
+      return { severity: 'fine', keys: [], sentence: [`Slow records do not delay a poll. ${QUARKUS_POLLS.evidence}`] }
     const limit = exceededLimit(given)
     const config = limit ? withChanges(given, withSessionTimeout(given, numberIn(brokerFor(given), limit))) : given
     const world = worldFor(config)

@@ -39,6 +39,8 @@ function tooManyReplicas(
   const isCertain = certainBrokers(config) !== undefined
   // A file that counts its brokers deploys them. An unknown image, chart or service can have other defaults.
   const mayDiffer = config.framework === 'none' && config.brokers?.basis === 'file' && !(key in config.given)
+  // With a guessed number too, nothing in the file supports a finding.
+  if (!isCertain && !(key in config.given) && config.hasUnknownImage) return undefined
   return {
     severity: mayDiffer ? 'notable' : isCertain && isSetByFile(config, key) ? 'broken' : 'risky',
     keys: [key],

@@ -9,6 +9,7 @@ import {
   givenFactor,
   MIN_ISR,
   minIsrOf,
+  shownBrokers,
 } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, objectionTo, runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
@@ -42,6 +43,10 @@ export const minIsrCheck: Check = {
     const isLimited = brokers <= 2 && (certainBrokers(config) !== undefined || (givenFactor(config) ?? 1) <= brokers)
     const isAssumed = givenFactor(config) === undefined
     if (isAssumed && spareReplicas(config) < 0 && minIsrOf(config) <= brokers) return undefined
+    // Nothing in the file shows a second broker, so 1 copy is all that it can have.
+    const isSingle =
+      config.component === 'broker' && !config.brokers ? shownBrokers(config) === 1 : isLimited && brokers === 1
+    if (isSingle && minIsrOf(config) === 1) return undefined
     const outcome = await (isLimited ? smallCluster(config, run, brokers) : tolerance(config, run))
     if (!outcome) return undefined
     const namesBrokers = isLimited

@@ -1,10 +1,11 @@
 // The values of a Helm chart for Kafka, at the top of the file or below the name of a subchart.
 
 import type { Fact } from '../context.ts'
+import { shown } from '../context.ts'
 import { resolved } from '../placeholders.ts'
 import type { Default } from '../types.ts'
 import { brokersFact, countIn, type Document, type Part } from './document.ts'
-import { releaseOfImage } from './image.ts'
+import { releaseNamed, releaseOfImage } from './image.ts'
 
 /** The default of controller.replicaCount in Bitnami's chart. These nodes are brokers too, unless controllerOnly is set. */
 const CONTROLLERS = 3
@@ -30,6 +31,10 @@ function releaseOf(document: Document, path: readonly string[]): Fact<string> | 
   const at = (name: string) => document.at(name, path)
   const [image, tag] = [at('image.repository') ?? at('image.name') ?? at('image'), at('image.tag') ?? at('imageTag')]
   const leaf = tag ?? image
+  // Without replicas, this can be the version of a client or of a chart.
+  const version = path.length > 0 && brokersOf(document, path) ? at('version') : undefined
+  const named = releaseNamed(version?.value ?? '')
+  if (named && !leaf) return shown(named, `Line ${version?.line} names it.`)
   // Values that only change the tag leave the image to the chart.
   const name =
     image?.value ??
@@ -43,8 +48,14 @@ function releaseOf(document: Document, path: readonly string[]): Fact<string> | 
 
 /** The number counts only if the part turns out to hold a broker's settings. */
 export function helmParts(document: Document): Part[] {
-  const charts = document.leaves.flatMap(({ path }) => (/^(cp-)?kafka$/.test(path[0] ?? '') ? path[0] : []))
-  return [...[...new Set(charts)].map((name) => [name]), []].map((path) => {
+  const charts = new Map(
+    document.leaves.map(({ path }) => {
+      const chart = path.slice(0, path.slice(0, 2).findIndex((name) => /^(cp-)?kafka$/.test(name)) + 1)
+      return [chart.join(), chart]
+    }),
+  )
+  charts.delete('')
+  return [...charts.values(), []].map((path) => {
     const hasZooKeeper =
       (document.at('zookeeper.enabled', path)?.value === 'true' ||
         document.at('kraft.enabled', path)?.value === 'false') &&

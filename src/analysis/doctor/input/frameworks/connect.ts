@@ -15,8 +15,10 @@ const layer = (prefix: string): RegExp => new RegExp(`^${prefix}\\.(?<key>.+)`)
 const LAYERS = [layer(CLIENT), layer(`(?:source|target)\\.${CLIENT}`), layer(`${CLIENT}\\.override`)]
 const MIRROR_LAYERS = [
   layer(CLIENT),
+  // MirrorConnectorConfig.sourceConsumerConfig applies the cluster's settings after those of the flow.
+  layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?<client>consumer)'),
   layer(`(?<unit>[\\w-]+)\\.${CLIENT}`),
-  layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?:source\\.)?(?<client>consumer)'),
+  layer('(?<unit>[\\w-]+->[\\w-]+)\\.source\\.(?<client>consumer)'),
   layer('(?<unit>[\\w-]+->[\\w-]+)\\.(?<client>producer)\\.override'),
 ]
 /** The timeouts of WorkerConfig and DistributedConfig. */

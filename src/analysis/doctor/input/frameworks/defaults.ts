@@ -2,6 +2,7 @@
 
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
+import { compareVersions } from '../../../../base/kafka/versions.ts'
 import type { Group } from '../components.ts'
 import { type FrameworkId, frameworkNames } from '../context.ts'
 import { SAMPLE_KEYS } from '../deployment/image.ts'
@@ -16,7 +17,7 @@ const MAX_DELIVERY = 'delivery.timeout.ms=2147483647'
 
 /** Worker.baseProducerConfigs, baseConsumerConfigs and exactlyOnceSourceTaskProducerConfigs. */
 const connect: Row = {
-  producer: `enable.idempotence=false acks=all max.in.flight.requests.per.connection=1 ${MAX_DELIVERY} max.block.ms=9223372036854775807`,
+  producer: `enable.idempotence=false acks=all max.in.flight.requests.per.connection=1 ${MAX_DELIVERY} max.block.ms=9223372036854775807 request.timeout.ms=2147483647`,
   consumer: `${NO_AUTO_COMMIT} auto.offset.reset=earliest group.id`,
   exactlyOnce: { producer: 'enable.idempotence=true transactional.id' },
 }
@@ -38,7 +39,7 @@ const TABLE: { readonly [id in FrameworkId]?: Row } = {
   // The overrides in StreamsConfig.
   streams: {
     producer: 'linger.ms=100',
-    consumer: `${NO_AUTO_COMMIT} max.poll.records=1000 auto.offset.reset=earliest group.id`,
+    consumer: `${NO_AUTO_COMMIT} max.poll.records=1000 max.poll.interval.ms=2147483647 auto.offset.reset=earliest group.id`,
     exactlyOnce: {
       producer: `${MAX_DELIVERY} enable.idempotence=true transaction.timeout.ms=10000 transactional.id`,
       consumer: 'isolation.level=read_committed',
@@ -51,12 +52,24 @@ const TABLE: { readonly [id in FrameworkId]?: Row } = {
   'mirror-maker': { ...connect, consumer: `${NO_AUTO_COMMIT} auto.offset.reset=earliest` },
 }
 
+/** The releases in which a framework sets a key, if not all. */
+const RELEASES: { readonly [key: string]: { readonly from?: string; readonly before?: string } | undefined } = {
+  'request.timeout.ms': { before: '3.0' },
+  'max.poll.interval.ms': { before: '2.3' },
+  'transaction.timeout.ms': { from: '2.6' },
+}
+
+function isSetIn(key: string, kafka: string): boolean {
+  const { from = kafka, before } = RELEASES[key] ?? {}
+  return compareVersions(kafka, from) >= 0 && (!before || compareVersions(kafka, before) < 0)
+}
+
 /** Leaves out the settings that the release lacks. */
 export function frameworkDefaults(id: FrameworkId, { component, exactlyOnce }: Group, kafka: string): Default[] {
   const row = TABLE[id]
   const settings = `${row?.[component] ?? ''} ${(exactlyOnce && row?.exactlyOnce?.[component]) || ''}`
   const values = new Map(settings.split(' ').map((setting) => [setting.split('=')[0], setting.split('=').at(1)]))
   return [...values]
-    .filter(([key]) => definitionOf(component, kafka, key))
+    .filter(([key]) => definitionOf(component, kafka, key) && isSetIn(key, kafka))
     .map(([key, value]) => ({ key, value: value ?? 'id', source: frameworkNames[id], ...(!value && { hidden: true }) }))
 }

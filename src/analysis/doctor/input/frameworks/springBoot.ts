@@ -47,8 +47,8 @@ function settingOf(pair: Pair, note: AddNote): Pair[] {
   if (!isChecked(key) || pair.value === '') return []
   if (!squash(SHORT_NAMES[component]).split(/\s+/).includes(short)) {
     // It is not renamed, because the application may read it under this name.
-    const says = `Spring Boot does not pass this property to Kafka. Unless your own code does, write spring.kafka.${client && `${client}.`}properties.${key}.`
-    return [{ ...placed, key, ignored: { says } }]
+    const says = 'Spring Boot passes only its own properties to Kafka.'
+    return [{ ...placed, key, ignored: { says, instead: `spring.kafka.${client && `${client}.`}properties.${key}` } }]
   }
   if (key === 'max.poll.interval.ms') note(pair.line, NEW_PROPERTY)
   return [

@@ -5,6 +5,7 @@ import type { Fact, FrameworkId } from '../context.ts'
 import { hasKey, isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import type { FileReading } from '../settings.ts'
+import type { StreamsSettings } from '../types.ts'
 import { clientGroups, type Framework, place, shownBy, withFixed } from './layers.ts'
 
 const SIGN =
@@ -19,6 +20,7 @@ const CLIENTS = ['producer', 'consumer'] as const
 const FIXED = new Map([
   ['enable.auto.commit', 'false'],
   ['group.id', undefined],
+  ['group.protocol', 'classic'],
   ['partition.assignment.strategy', undefined],
 ])
 const FIXED_EXACTLY_ONCE = new Map([
@@ -27,6 +29,27 @@ const FIXED_EXACTLY_ONCE = new Map([
   ['enable.idempotence', 'true'],
   ['transactional.id', undefined],
 ])
+
+const OWN_PROTOCOL =
+  'With group.protocol=streams, from Kafka 4.1, the broker sets the session and the heartbeats. The runs use the classic protocol.'
+
+/** StreamsConfig compares the commit interval only with the timeout that has the prefix. */
+function commitOf(pairs: readonly Pair[], exactlyOnce: boolean): StreamsSettings {
+  const [commit, timeout] = ['commit.interval.ms', 'producer.transaction.timeout.ms'].map((name) =>
+    pairs.findLast(({ key }) => key === name),
+  )
+  if (!exactlyOnce || !commit) return {}
+  return {
+    commit: {
+      line: commit.line,
+      interval: Number(commit.value),
+      transactionTimeout: timeout ? Number(timeout.value) : 10_000,
+    },
+  }
+}
+
+const protocolOf = (pair: Pair | undefined): StreamsSettings =>
+  pair?.value && !/^(classic|streams)$/i.test(pair.value.trim()) ? { invalidProtocolLine: pair.line } : {}
 
 /** The clients of an application with these settings, and its internal topics if it configures them. */
 export function streamsGroups(pairs: readonly Pair[], reading: FileReading, shown: Fact<FrameworkId>): Group[] {
@@ -37,7 +60,9 @@ export function streamsGroups(pairs: readonly Pair[], reading: FileReading, show
   const framework: Fact<FrameworkId> = isOpen
     ? { ...shown, basis: 'guess', evidence: `The processing guarantee in line ${guarantee.line} is not in the file.` }
     : shown
-  const placed = pairs.flatMap((pair) => place(pair, LAYERS))
+  const protocol = pairs.findLast(({ key }) => key === 'group.protocol')
+  if (protocol && /^streams$/i.test(protocol.value?.trim() ?? '')) reading.note(protocol.line, OWN_PROTOCOL)
+  const placed = pairs.filter(({ key }) => key !== 'group.protocol').flatMap((pair) => place(pair, LAYERS))
   const forClients = placed
     .filter(
       ({ component, key }) =>
@@ -45,20 +70,27 @@ export function streamsGroups(pairs: readonly Pair[], reading: FileReading, show
     )
     .map((pair) => withFixed(pair, exactlyOnce ? FIXED_EXACTLY_ONCE : FIXED, 'Kafka Streams'))
   const groups = clientGroups(forClients, reading, { framework, always: CLIENTS }).map(
-    (group): Group => ({ ...group, origin: pairs[0], exactlyOnce, exists: 'certainly' }),
+    (group): Group => ({
+      ...group,
+      origin: pairs[0],
+      exactlyOnce,
+      exists: 'certainly',
+      ofStreams: group.component === 'producer' ? commitOf(pairs, exactlyOnce) : protocolOf(protocol),
+    }),
   )
   const topic = placed.filter(({ component, key }) => component === 'topic' && hasKey('topic', key))
   if (topic.length === 0) return groups
   // With -1, the default of the broker applies.
   const replicas = placed.filter(({ key, value }) => key === 'replication.factor' && value?.trim() !== '-1')
-  return [...groups, { ...groups[0], component: 'topic', pairs: [...replicas, ...topic] }]
+  return [...groups, { ...groups[0], ofStreams: {}, component: 'topic', pairs: [...replicas, ...topic] }]
 }
 
 export const streams: Framework = (pairs, reading) => {
   const usesPrefixes = pairs[0].format === 'code' && /StreamsConfig\.\w+(Prefix|_PREFIX)/.test(reading.text)
   // Code also uses this class only for the name of the address.
-  const isSign = ({ key, written }: Pair): boolean =>
+  const isSign = ({ key, written, scope }: Pair): boolean =>
     SIGN.test(key) ||
+    (isChecked(key) && (/ kafka,streams\b/.test(scope) || written.startsWith('kafka.streams.'))) ||
     (written.startsWith('StreamsConfig.') && key !== 'bootstrap.servers') ||
     (usesPrefixes && LAYERS[1].test(key))
   const sign = pairs.find(isSign)

@@ -1,14 +1,22 @@
 // The broker settings that Strimzi does not pass on (KafkaClusterSpec.FORBIDDEN_PREFIXES).
 
-import type { Pair } from '../pair.ts'
+import { compareVersions } from '../../../../base/kafka/versions.ts'
+import type { AddNote, Pair } from '../pair.ts'
 
 const FORBIDDEN =
   /^(listeners|advertised\.|broker\.|listener\.|host\.name|port|inter\.broker\.listener\.name|sasl\.|ssl\.|security\.|password\.|log\.dir|zookeeper\.(connect|set\.acl|ssl|metadata\.migration)|authorizer\.|super\.user|node\.id|process\.roles|controller\.|metadata\.log\.dir)/
 /** Those of any version of Strimzi. */
 const EXCEPTIONS =
-  /^(zookeeper\.connection\.timeout\.ms|sasl\.server\.max\.receive\.size|ssl\.(cipher\.suites|protocol|enabled\.protocols|secure\.random\.implementation)|controller\.(quorum\.(election\.backoff\.max|election\.timeout|fetch\.timeout)|socket\.timeout)\.ms|broker\.(session\.timeout|heartbeat\.interval)\.ms)$/
+  /^(zookeeper\.connection\.timeout\.ms|sasl\.server\.max\.receive\.size|ssl\.(cipher\.suites|protocol|enabled\.protocols|secure\.random\.implementation)|controller\.(quorum\.(election\.backoff\.max|election\.timeout|fetch\.timeout)|socket\.timeout)\.ms)$/
+/** From Strimzi 0.48, which supports only Kafka 4. */
+const SESSION = /^broker\.(session\.timeout|heartbeat\.interval)\.ms$/
 
-export const throughStrimzi = (pair: Pair): Pair =>
-  FORBIDDEN.test(pair.key) && !EXCEPTIONS.test(pair.key)
-    ? { ...pair, ignored: { says: 'Strimzi does not pass this setting on to the brokers.' } }
-    : pair
+export function throughStrimzi(pair: Pair, kafka: string, note: AddNote): Pair {
+  if (!FORBIDDEN.test(pair.key) || EXCEPTIONS.test(pair.key)) return pair
+  if (!SESSION.test(pair.key))
+    return { ...pair, ignored: { says: 'Strimzi does not pass this setting on to the brokers.' } }
+  const says = 'Strimzi passes this setting on only from its version 0.48, which needs Kafka 4.'
+  if (compareVersions(kafka, '4.0') < 0) return { ...pair, ignored: { says } }
+  if (compareVersions(kafka, '4.1') < 0) note(pair.line, says)
+  return pair
+}

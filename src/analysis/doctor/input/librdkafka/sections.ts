@@ -4,6 +4,7 @@ import { groupBy } from '../../../../base/core/groupBy.ts'
 import { capitalize } from '../../../../base/core/text/grammar.ts'
 import { definitionOf, mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { componentNames, componentWithArticle } from '../../headline.ts'
+import { noteComputed } from '../computedValues.ts'
 import { noFramework } from '../context.ts'
 import {
   intendedLibrdkafkaKey,
@@ -16,6 +17,7 @@ import {
 } from '../keys.ts'
 import type { AddNote, Pair, Source } from '../pair.ts'
 import { librdkafkaEntryOf } from '../redact.ts'
+import { isVariable } from '../settings.ts'
 import type { Section } from '../types.ts'
 import { type ClientPairs, clientsOf, isAddress } from './clients.ts'
 import { isTakenByBinding, splitName, textOf } from './names.ts'
@@ -40,7 +42,14 @@ function settingsIn(pairs: readonly Pair[], { text, note }: Source): Named[] {
     const prefix = split[i]?.prefix ?? prefixes.findLast((each) => pair.key.startsWith(each)) ?? ''
     const key = split[i]?.key ?? pair.key.slice(prefix.length)
     const value = removed.has(key) ? undefined : textOf(pair, key)
-    const named = { ...pair, prefix, key, value, writtenValue: pair.writtenValue ?? pair.value }
+    const named = {
+      ...pair,
+      prefix,
+      key,
+      value,
+      writtenValue: pair.writtenValue ?? pair.value,
+      isOwn: pair.isOwn || isVariable(pair.key),
+    }
     if (isTakenByBinding(named) || pair.component === 'topic') return []
     if (definitionOf(key)) return key.includes('.') || /^(acks|retries)$/.test(key) ? [named] : []
     if (removed.has(key)) return []
@@ -78,10 +87,9 @@ function scopesOf(settings: readonly Named[], note: AddNote): Named[][] {
 function isClient(pairs: readonly Named[]): boolean {
   const showsKafka = ({ key, format, scope, prefix }: Named): boolean =>
     format === 'code' || isLibrdkafkaOnly(key) || /kafka|producer|consumer|^[^a-z]*$/i.test(scope + prefix)
-  const own = pairs.filter(
-    ({ key }) => (definitionOf(key) || isJavaClientKey(key)) && !/^(ssl\.|retries$|compression\.type$)/.test(key),
-  )
-  return pairs.some(isAddress) || (own.length * 2 >= pairs.length && own.some(showsKafka))
+  const telling = pairs.filter(({ key }) => !/^(ssl\.|retries$|compression\.type$)/.test(key))
+  const own = telling.filter(({ key }) => definitionOf(key) || isJavaClientKey(key))
+  return pairs.some(isAddress) || (own.length * 2 >= telling.length && own.some(showsKafka))
 }
 
 function sectionOf({ component, pairs }: ClientPairs, title: string, note: AddNote): Section {
@@ -100,6 +108,7 @@ function sectionOf({ component, pairs }: ClientPairs, title: string, note: AddNo
     component: component.value,
     entries: winners.map(librdkafkaEntryOf).sort((a, b) => a.line - b.line),
     unresolved: unresolved.map(({ key }) => key),
+    ...(unresolved.some(({ key }) => definitionOf(key)?.type !== 'string') && { hasComputed: true }),
     context: { component, framework: noFramework },
     defaults: [],
     ignored: [],
@@ -123,6 +132,10 @@ export function librdkafkaSections(source: Source, pairs: readonly Pair[]): Sect
   const sections = (telling.length > 0 ? telling : clients).map((client) =>
     sectionOf(client, capitalize(componentNames[client.component.value]), note),
   )
+  const open = sections.flatMap(({ entries, unresolved, hasComputed }) =>
+    entries.filter(({ key }) => hasComputed && unresolved?.includes(key)),
+  )
+  noteComputed(open, sections, note)
   const same = groupBy(sections, ({ component, entries }) =>
     [component, ...entries.map(({ key, value, hidden }) => `${key}=${value} ${hidden}`).sort()].join(),
   )

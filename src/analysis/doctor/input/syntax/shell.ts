@@ -2,9 +2,11 @@
 
 import { componentIn, isChecked } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
+import { lineNumberAt } from '../pair.ts'
 import { readLinesAfter } from './lines.ts'
 import { isContinued } from './properties.ts'
 import { variablesIn } from './variables.ts'
+import { readYaml } from './yaml.ts'
 
 const SCRIPT = /^(#!|FROM )/
 const SCRIPT_NAME = /\.(sh|bash)\b|(docker|container)file/i
@@ -35,11 +37,31 @@ function readHeredoc(command: string, body: readonly string[], line: number, not
   return []
 }
 
+/** JSON in single quotes or in a heredoc. */
+const BODY =
+  /(?<=')\s{0,99}\{\s*"[\s\S]{0,20000}?\}\s*(?=')(?!'")|(?<=<<.{1,300}\n)\s{0,99}\{[\s\S]{0,20000}?\}(?=\n\s*\w+$)/gm
+const MAX_SCRIPT = 256_000
+
+/** The connectors that a script sends to Kafka Connect, and the script without them. */
+function readConnectors(text: string, note: AddNote): { pairs: Pair[]; rest: string } {
+  const pairs: Pair[] = []
+  if (text.length > MAX_SCRIPT || !text.includes('"connector.class"')) return { pairs, rest: text }
+  const rest = text.replace(BODY, (body: string, at: number) => {
+    if (!body.includes('"connector.class"')) return body
+    // The shell inserts a variable between 2 quoted parts.
+    const json = '\n'.repeat(lineNumberAt(text, at) - 1) + body.replace(/'"?\$\{?(\w+)\}?"?'/g, '$$$1')
+    pairs.push(...readYaml(json, 'json', note).map((pair) => ({ ...pair, scope: `body ${at} ${pair.scope}` })))
+    return body.replace(/.+/g, '')
+  })
+  return { pairs, rest }
+}
+
 /** Never throws. Each container and each file that a script writes is a scope. `name` is that of the file. */
 export function readShell(text: string, note: AddNote, name = ''): Pair[] {
-  const lines = text.split('\n')
+  const { pairs: connectors, rest } = readConnectors(text, note)
+  const lines = rest.split('\n')
   const isScript = SCRIPT_NAME.test(name) || SCRIPT.test(text)
-  const pairs: Pair[][] = []
+  const pairs: Pair[][] = [connectors]
   let scope = ''
   let isInCommand = false
   for (let index = 0; index < lines.length; index++) {

@@ -4,7 +4,7 @@ import { type Document, documentOf, fullName, isBelow, type Part } from '../depl
 import { partsOf } from '../deployment/parts.ts'
 import { isStrimzi } from '../deployment/strimzi.ts'
 import { isConnectKey } from '../frameworks/connect.ts'
-import { componentIn, isChecked, isKafkaKey, keyNamed, MAX_KEY_LENGTH, squash } from '../keys.ts'
+import { componentIn, isChecked, isKafkaKey, keyNamed, keyOfProperty, MAX_KEY_LENGTH, squash } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { isCommonName, isVariable } from '../settings.ts'
 import { isProfileKey, isSpringKey } from '../spring.ts'
@@ -44,6 +44,10 @@ function showsKafkaMap(key: string, { name, path }: Leaf): boolean {
   return isChecked(key) && (!isCommonName(key) || /(kafka|producer|consumer|topics,\d+)$/i.test(path.join()))
 }
 
+/** A map that goes to Kafka as it is has Kafka's own spelling. A single word, such as `acks`, does not show that. */
+const isPassedOn = (key: string, { name, path }: Leaf, dottedMaps: ReadonlySet<string>): boolean =>
+  key === name && (path.length === 0 || dottedMaps.has(path.join()) || CONTAINER.test(path[path.length - 1]))
+
 /** What the tool passes on for a value without quotes. Spring Boot reads YAML 1.1, in which `no` is false. */
 function plainValue({ name, path, value, template }: Leaf, isSpring: boolean): Partial<Pair> {
   if (value === undefined || !/: %v,?$/.test(template) || (path.length === 0 && !isSpring)) return {}
@@ -82,7 +86,7 @@ function placeOf(path: readonly string[], id: number, kind: string, part: Part |
   if (NAMED.test(name)) return { scope: parent, component: componentIn(name), deployment }
   const hint =
     componentIn([kind, ...path].join()) ??
-    (kind === 'Kafka' || deployment?.kafka || /extra|override/i.test(path.join()) ? 'broker' : undefined)
+    (kind === 'Kafka' || deployment?.kafka || /kafka,config$|extra|override/i.test(path.join()) ? 'broker' : undefined)
   // In a Helm chart, the settings of a role override the common ones.
   return {
     scope: `${id} ${owner}`,
@@ -109,6 +113,7 @@ function readDocument(document: Document, id: number, parts: readonly Part[], fo
   const isFlat = leaves.every(({ path, blockIndent }) => path.length === 0 && blockIndent === undefined)
   const found = leaves.map((leaf) => ({ leaf, ...located(leaf, kind) }))
   const kafkaMaps = new Set(found.filter(({ key, leaf }) => showsKafkaMap(key, leaf)).map(({ path }) => path.join()))
+  const dottedMaps = new Set(leaves.flatMap(({ name, path }) => (name.includes('.') ? path.join() : [])))
   const topics = new Set(
     leaves
       .flatMap(({ path, name }) => [[...path, name], path])
@@ -141,11 +146,13 @@ function readDocument(document: Document, id: number, parts: readonly Part[], fo
     if (key !== name && value === '') return []
     const priority = leaf.isMerged ? 0 : 1
     if (key === 'replication.factor' && topics.has(path.join()))
-      return [{ ...pair, key, ...place, component: 'topic', priority }]
+      return [{ ...pair, key, ...place, component: 'topic', priority, isOwn: key !== name }]
     const isKafkaMap =
       kafkaMaps.has(path.join()) || /(kafka|producer|consumer)(,config|,properties)?$/i.test(path.join())
     const isSetting = isFlat || isVariable(key) || (isKafkaMap && (key.includes('.') || isChecked(key)))
-    return isSetting ? [{ ...pair, key, ...place, priority }] : []
+    // .NET binds such properties to the client's own class.
+    const isOwn = !isStrimzi(document) && !isVariable(key) && !keyOfProperty(name) && !isPassedOn(key, leaf, dottedMaps)
+    return isSetting ? [{ ...pair, key, ...place, priority, isOwn }] : []
   })
   // A server or a resource exists even without a setting.
   const declared = parts

@@ -1,7 +1,7 @@
 // Checks whether a record has the time and the retries to outlast a change of leader.
 
 import type { Check, Configuration, SettingChange, Setup } from '../../../../analysis/doctor/check.ts'
-import { FAILOVER } from '../../../../analysis/doctor/cluster.ts'
+import { failoverTime } from '../../../../analysis/doctor/cluster.ts'
 import { deliveryTimeoutTexts } from '../../../../analysis/doctor/rejectionTexts.ts'
 import { settingIn } from '../../../../analysis/doctor/sentences.ts'
 import {
@@ -37,7 +37,7 @@ const RETRIES = 'retries'
 const STREAM_INTERVAL = 1000
 
 /** The leader drops all packets, and another broker takes over `lasts` ms later. */
-export const failoverSetup = (config: Configuration, lasts = FAILOVER, every?: number): Setup =>
+export const failoverSetup = (config: Configuration, lasts = failoverTime(config), every?: number): Setup =>
   recordSetup(config, {
     title: 'The leader becomes unreachable, and another broker takes over',
     lasts,
@@ -51,7 +51,8 @@ export const failoverSetup = (config: Configuration, lasts = FAILOVER, every?: n
 const attemptTime = (config: Configuration): number => numberIn(config, LINGER) + numberIn(config, REQUEST)
 
 /** Whether the delivery timeout leaves less than a failover after the first attempt. */
-const isTight = (config: Configuration): boolean => numberIn(config, DELIVERY) - attemptTime(config) < FAILOVER
+const isTight = (config: Configuration): boolean =>
+  numberIn(config, DELIVERY) - attemptTime(config) < failoverTime(config)
 
 const hasDeliveryTimeout = (config: Configuration): boolean => settingOf(config.kafka, DELIVERY) !== undefined
 
@@ -159,7 +160,9 @@ export const retriesCheck: Check = {
     if (numberIn(config, RETRIES) === INT_MAX)
       return { severity: 'fine', keys, sentence: ['The number of retries is practically unlimited.'] }
     const isBounded = hasDeliveryTimeout(config)
-    const lasts = isBounded ? Math.min(FAILOVER, Math.ceil(numberIn(config, DELIVERY) / 2)) : FAILOVER
+    const lasts = isBounded
+      ? Math.min(failoverTime(config), Math.ceil(numberIn(config, DELIVERY) / 2))
+      : failoverTime(config)
     const trial = await runTrial(config, run, {
       ...recordSetup(config, {
         title: 'The broker returns errors during a change of leader',
@@ -195,7 +198,10 @@ function failoverCandidates(config: Configuration): SettingChange[][] {
   const acks = valueIn(config, 'acks') === '0' ? [changeTo('acks', 'all')] : []
   const retries = numberIn(config, RETRIES) === 0 ? [moreRetries(config)] : []
   const needed = [...acks, ...retries]
-  const longer = longerDeliveries(config, Math.max(FAILOVER, attemptTime(config))).map((change) => [...needed, change])
+  const longer = longerDeliveries(config, Math.max(failoverTime(config), attemptTime(config))).map((change) => [
+    ...needed,
+    change,
+  ])
   return needed.length > 0 ? [needed, ...longer] : longer
 }
 
@@ -208,7 +214,7 @@ export const failoverCheck: Check = {
   async examine(config, run) {
     const attempt = (every?: number) =>
       runTrial(config, run, {
-        ...failoverSetup(config, FAILOVER, every),
+        ...failoverSetup(config, failoverTime(config), every),
         measure: every ? worstRecordOf : lastRecordOf,
         avoids: ['failed', 'pending', 'unwritten'],
         candidates: failoverCandidates(config),
@@ -228,7 +234,7 @@ export const failoverCheck: Check = {
       severity: isFine ? 'fine' : 'notable',
       keys: [...new Set([...blamed, DELIVERY, REQUEST])],
       sentence: [
-        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeRecord(before)}`,
+        `If the leader is unreachable and is replaced after ${formatDuration(failoverTime(config))}, ${trial === single ? 'a record' : 'and a record is sent every second, one'} ${describeRecord(before)}`,
         ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
         '.',
       ],

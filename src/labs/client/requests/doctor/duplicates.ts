@@ -1,6 +1,13 @@
 // Checks whether a record can be written more than once.
 
-import type { Check, Configuration, SettingChange, Setup } from '../../../../analysis/doctor/check.ts'
+import type {
+  Check,
+  CheckResult,
+  CheckRunner,
+  Configuration,
+  SettingChange,
+  Setup,
+} from '../../../../analysis/doctor/check.ts'
 import { sourceOf } from '../../../../analysis/doctor/frameworkDefaults.ts'
 import { evidenceOf, settingIn } from '../../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../analysis/doctor/trial.ts'
@@ -108,6 +115,25 @@ function retryIncident(config: Configuration): readonly [setup: Setup, condition
   return [setup, `the leader pauses for ${formatDuration(lasts)}`]
 }
 
+/** The author may have a reason, such as old brokers, so there is no fix. Other checks report weak acks and few retries. */
+async function explicitlyOff(config: Configuration, run: CheckRunner): Promise<CheckResult> {
+  const source = sourceOf(config, IDEMPOTENCE)
+  const keys = [IDEMPOTENCE]
+  const off = `Idempotence is ${source ? `off by default in ${source}` : 'explicitly off'}`
+  const [setup, condition] = retryIncident(config)
+  const isNews = !source && valueIn(config, 'acks') === 'all'
+  const trial = isNews && (await runTrial(config, run, { ...setup, measure: lastRecordOf, candidates: [] }))
+  if (!trial || trial.before.copies < 2)
+    return { severity: 'fine', keys, sentence: [`${off}, so a retry can write a record twice.`] }
+  return {
+    severity: 'notable',
+    keys,
+    sentence: [`${off}. If ${condition}, a record ${describeRecord(trial.before)}.`],
+    scenario: trial.scenario,
+    noFix: `Set ${IDEMPOTENCE}=true, unless your brokers do not allow it.`,
+  }
+}
+
 export const idempotenceCheck: Check = {
   id: 'M5',
   title: 'Idempotence',
@@ -125,15 +151,7 @@ export const idempotenceCheck: Check = {
         keys,
         sentence: ['Idempotence is on, so a retry does not write a record twice, unless an earlier batch has expired.'],
       }
-    const source = sourceOf(config, IDEMPOTENCE)
-    if (IDEMPOTENCE in config.given)
-      return {
-        severity: 'fine',
-        keys,
-        sentence: [
-          `Idempotence is ${source ? `off by default in ${source}` : 'explicitly off'}, so a retry can write a record twice.`,
-        ],
-      }
+    if (IDEMPOTENCE in config.given) return explicitlyOff(config, run)
     const isDefault = isTrue(row.default)
     const [setup, condition] = retryIncident(config)
     const enabling = [conflicts, [...conflicts, changeTo(IDEMPOTENCE, 'true')]]

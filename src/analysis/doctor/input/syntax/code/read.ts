@@ -2,7 +2,7 @@
 
 import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'
-import { componentIn, isKafkaKey } from '../../keys.ts'
+import { componentIn, isChecked, isKafkaKey } from '../../keys.ts'
 import type { AddNote, Pair } from '../../pair.ts'
 import { around, functionName } from './blocks.ts'
 import { type CodeMap, type MapEntry, mapsOf } from './maps.ts'
@@ -63,7 +63,12 @@ export function readCode(text: string, note: AddNote, name = ''): Pair[] {
   }
   const configurations = configurationsOf(new Map(settings))
   return configurations.flatMap(({ map, variants }, id) => {
-    if (!variants.some((entries) => isKafkas(map, entries))) return []
+    if (!variants.some((entries) => isKafkas(map, entries))) {
+      const setting = map.entries.find((entry) => showsKafka(entry) && isChecked(entry.key))
+      if (setting)
+        note(setting.line, `The map with ${setting.key} does not look like a client’s, so it is not checked.`)
+      return []
+    }
     const hint = hintOf(map, map.entries)
     return variants.flatMap((entries, variant) =>
       entries.map(({ key, written, value, writtenValue, line, template, start }): Pair => {

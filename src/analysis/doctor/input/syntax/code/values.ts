@@ -32,8 +32,25 @@ export function stringIn(expression: string): { readonly quote: string; readonly
   return quote === undefined || /\$[{a-z]|#\{/i.test(content) ? undefined : { quote, content }
 }
 
-/** The value of a string, a constant, a product or a duration in ms. Undefined for any other expression. */
+const PARSED =
+  /^(?:int|str|Number|(?:Number\.|Integer\.)?parseInt|Long\.parseLong|(?:int|Int32)\.Parse)\((.*?)(?:, ?10)?\)$|^(.*)\.(?:to_i|toInt(?:\(\))?)$/
+const LITERAL = `("[\\w.-]*"|'[\\w.-]*'|-?\\d[\\d_]*)`
+const LOOKUPS = [
+  `^[\\w.]*env[\\w.]*(?:\\(\\)\\.\\w+)?\\(["']\\w+["'], ?(?:default ?= ?)?${LITERAL}\\)$`,
+  `^[\\w.]*env[\\w.]*(?:[([]["']\\w+["'][)\\]])? (?:\\|\\||\\?\\?|\\?:|or) ${LITERAL}$`,
+].map((source) => new RegExp(source, 'i'))
+
+/** The literal that an expression takes if an environment variable is not set, with its quotes. */
+export function fallbackIn(expression: string): string | undefined {
+  if (expression.length > 200) return undefined
+  const lookup = expression.replace(PARSED, '$1$2')
+  return LOOKUPS.map((pattern) => pattern.exec(lookup)?.[1]).find(Boolean)
+}
+
+/** The value of a string, a constant, a product, a duration in ms or a variable's default. Otherwise undefined. */
 export function evaluate(expression: string): string | undefined {
+  const fallback = fallbackIn(expression)
+  if (fallback) return evaluate(fallback) || undefined
   const assignors = expression.match(/\b\w+Assignor(?=\.class|::class|\])/g)
   if (assignors)
     return assignors.every((name) => KAFKA_ASSIGNOR.test(name)) && !/\?|\bif\b/.test(expression)

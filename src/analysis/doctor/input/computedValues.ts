@@ -1,0 +1,30 @@
+// The notes on values that are known only when the application runs.
+
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import type { AddNote } from './pair.ts'
+import { fallbackIn } from './syntax/code/values.ts'
+import type { Entry, Section } from './types.ts'
+
+const MAX_NAMED = 5
+
+function noteValues(settings: readonly Pick<Entry, 'key' | 'line'>[], note: AddNote, rest: string): void {
+  const keys = [...new Set(settings.map(({ key }) => key))]
+  if (keys.length === 0) return
+  const more = keys.length > MAX_NAMED ? [formatCount(keys.length - MAX_NAMED, 'more setting')] : []
+  const names = formatList([...keys.slice(0, MAX_NAMED), ...more])
+  const first = settings.reduce((least, { line }) => Math.min(least, line), settings[0].line)
+  note(first, `${keys.length > 1 ? `The values of ${names} are` : `The value of ${names} is`} ${rest}`)
+}
+
+/** `open` are the settings without a value. */
+export function noteComputed(
+  open: readonly Pick<Entry, 'key' | 'line'>[],
+  sections: readonly Section[],
+  note: AddNote,
+): void {
+  noteValues(open, note, 'computed or not in this file. Nothing that depends on such a value is checked.')
+  const fallbacks = sections
+    .flatMap(({ entries }) => entries)
+    .filter(({ writtenValue = '' }) => writtenValue.includes('${') || fallbackIn(writtenValue))
+  noteValues(fallbacks, note, 'read from the environment. The check uses the default that the file gives.')
+}

@@ -1,0 +1,40 @@
+// States a finding once, if several topics, profiles or clients of a file have it.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import type { Report, ReportedFinding, SectionReport } from './report.ts'
+
+/** What Kafka rejects is stated for each of its lines. */
+const identityOf = ({ id, severity, sentence, fix, line }: ReportedFinding): string =>
+  JSON.stringify([id, severity, sentence, fix, severity === 'broken' && line])
+
+const problemsOf = ({ findings }: SectionReport): string[] =>
+  findings.filter(({ severity }) => severity !== 'fine').map(identityOf)
+
+/** A topic has no timeouts to show, so those with equal findings need only 1 section. */
+function withTopicsJoined(sections: readonly SectionReport[]): SectionReport[] {
+  const equal = groupBy(sections, (each) =>
+    each.section.component === 'topic' && each.severity !== 'fine'
+      ? JSON.stringify([problemsOf(each), each.upgrade.map(({ sentence }) => sentence)])
+      : each,
+  )
+  return [...equal.values()].map(([first, ...others]) => {
+    const copies = [...first.section.copies, ...others.flatMap(({ section }) => [section.entries, ...section.copies])]
+    return { ...first, section: { ...first.section, copies } }
+  })
+}
+
+/** A section keeps its severity, and its headline says where its other findings are. */
+export function withoutRepeats(report: Report): Report {
+  const statedIn = new Map<string, string>()
+  const sections = withTopicsJoined(report.sections).map((each) => {
+    const keyOf = (finding: ReportedFinding): string => each.section.component + identityOf(finding)
+    const earlier = new Set(each.findings.flatMap((finding) => statedIn.get(keyOf(finding)) ?? []))
+    const findings = each.findings.filter((finding) => !statedIn.has(keyOf(finding)))
+    for (const finding of findings) if (finding.severity !== 'fine') statedIn.set(keyOf(finding), each.section.title)
+    if (earlier.size === 0) return each
+    const repeated = formatCount(each.findings.length - findings.length, 'finding is', 'findings are')
+    return { ...each, findings, headline: `${each.headline}. ${repeated} listed under ${formatList([...earlier])}` }
+  })
+  return { ...report, sections }
+}
