@@ -8,8 +8,8 @@ const netRows = (dial: readonly string[], read: readonly string[]): Row[] => [
   ['unresolved', 'no such host|server misbehaving', [], generic],
   ['connect-timeout', 'i/o timeout', dial, { ...generic, pattern: /dial tcp/ }],
   ['request-timeout', 'i/o timeout', read, generic],
-  ['handshake-closed', ' tls: |x509: ', [], generic],
-  ['closed', ': connection reset by peer|: broken pipe| EOF', [], { ...generic, unless: /ApiVersions|TLS|talk to|broker -1/ }],
+  ['handshake-closed', ' tls: |x509: ', [], { ...generic, pattern: /(?:tls|x509): (?!true|false)[a-z']+ [A-Za-z]/ }],
+  ['closed', ': connection reset by peer|: broken pipe| EOF', [], { ...generic, pattern: /by peer|broken pipe|(?:[:,]|unexpected|because|err(?:or)?) EOF/, unless: /ApiVersions|TLS|talk to|broker -1/ }],
 ]
 
 const sharedMarks = /\b(?:dial|read|write) tcp\b/

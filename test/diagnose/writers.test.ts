@@ -12,3 +12,10 @@ INFO [Producer clientId=${id}] Disconnecting from node 0 due to request timeout.
   )
   expect(matches.find(({ line }) => line === 2).values['request.timeout.ms']?.likely).toBe(expected)
 })
+
+test.each(['kafka:\n  tls: false\n  port: 9092', 'cat > kafka.properties << EOF\nacks=all\nEOF'])(
+  'no client has written %j',
+  (text) => {
+    expect(readLog(text).occurrences).toEqual([])
+  },
+)
