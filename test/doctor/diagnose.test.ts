@@ -115,9 +115,10 @@ test('an upgrade takes no credit for a repair, and a few milliseconds are not no
   expect(upgrade.filter(({ kind, severity }) => kind === 'behavior' && severity !== 'fine')).toEqual([])
 })
 
-test('duplicates and lost records are both reported, although they have the same fix', async () => {
+test('duplicates and lost records are 1 finding, because they have the same fix', async () => {
   const { findings } = await check('acks=1')
-  expect(findings.flatMap(({ id, fix }) => (fix ? id : []))).toEqual(['M5', 'M14'])
+  expect(findings.flatMap(({ id, fix }) => (fix ? id : []))).toEqual(['M5'])
+  expect(toPlainText(findings[0].sentence)).toMatch(/written twice.*loses 1 acknowledged record/)
 })
 
 test('an older release is not an upgrade', () => {
@@ -163,7 +164,8 @@ test.each([
 
 test('retries=0 is also reported as the reason that idempotence is off', async () => {
   const { findings } = await check('retries=0')
-  expect(findings.filter(({ severity }) => severity !== 'fine').map(({ id }) => id)).toEqual(['M3', 'M5'])
+  expect(findings.filter(({ severity }) => severity !== 'fine').map(({ id }) => id)).toEqual(['M3'])
+  expect(toPlainText(findings[0].sentence)).toContain('Idempotence is off because of retries=0')
 })
 
 test('a run that stops at the limit of steps counts as failed', async () => {

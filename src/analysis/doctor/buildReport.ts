@@ -21,7 +21,7 @@ import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './li
 import { namesCheck } from './names.ts'
 import { ownKeysOf } from './ownKeys.ts'
 import { repair } from './repair.ts'
-import { withoutRepeats } from './repeats.ts'
+import { joinedByFix, withoutRepeats } from './repeats.ts'
 import type { Options, Report, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
 import { streamsFindings } from './streamsRules.ts'
@@ -132,7 +132,7 @@ function sectionReport(draft: Draft, config: Configuration, frame: Frame, { igno
   const weighed = withCertainty(all, frame, section, config)
   const judged = {
     ...draft,
-    findings: bySeverity(weighed.filter(({ id }) => isWanted(id))),
+    findings: joinedByFix(bySeverity(weighed.filter(({ id }) => isWanted(id)))),
     upgrade: isWanted('upgrade') ? draft.upgrade : [],
   }
   return {

@@ -2,7 +2,7 @@
 
 import { definitionOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { Configuration, SettingChange } from './check.ts'
-import { frameworkDefaultOf } from './frameworkDefaults.ts'
+import { frameworkDefaultOf, isSetByFile } from './frameworkDefaults.ts'
 import type { Entry } from './input/types.ts'
 
 export function ownKeysOf(entries: readonly Entry[]): NonNullable<Configuration['own']> {
@@ -10,11 +10,13 @@ export function ownKeysOf(entries: readonly Entry[]): NonNullable<Configuration[
   return { keys, isAll: keys.length > 0 && keys.length === entries.length }
 }
 
-/** Sets such a key to its default, instead of removing it. */
+/** Sets such a key to its default, instead of removing it. Applications often read Spring's properties themselves too. */
 export const keepingOwnKeys = (config: Configuration, changes: readonly SettingChange[]): SettingChange[] =>
   changes.map((change) => {
     const { key } = change
-    if (change.value !== undefined || !config.own?.keys.includes(key)) return change
+    const mayBeNeeded =
+      config.own?.keys.includes(key) || (config.framework?.startsWith('spring') && isSetByFile(config, key))
+    if (change.value !== undefined || !mayBeNeeded) return change
     const value = frameworkDefaultOf(config, key)?.value ?? definitionOf(config.component, config.kafka, key)?.default
     return value ? { key, value } : change
   })

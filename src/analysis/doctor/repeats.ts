@@ -1,7 +1,10 @@
 // States a finding once, if several topics, profiles or clients of a file have it.
 
 import { groupBy } from '../../base/core/groupBy.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import type { RichTextParts } from '../../base/core/text/richText.ts'
+import { joinRichText } from '../../base/core/text/richText.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
 
 /** What Kafka rejects is stated for each of its lines. */
@@ -37,4 +40,34 @@ export function withoutRepeats(report: Report): Report {
     return { ...each, findings, headline: `${each.headline}. ${repeated} listed under ${formatList([...earlier])}` }
   })
   return { ...report, sections }
+}
+
+/** Findings that 1 change resolves are 1 finding, under the ID of the first. */
+export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFinding[] {
+  const same = groupBy(findings, (each) =>
+    each.fix && each.scenario && each.severity !== 'broken' ? JSON.stringify(each.fix) : each,
+  )
+  return [...same.values()].map((group) => ({
+    ...group[0],
+    keys: [...new Set(group.flatMap(({ keys }) => keys))],
+    sentence: joinRichText(
+      group.map(({ sentence }, n) => withoutEndOf(sentence, group[n + 1]?.sentence)),
+      ' ',
+    ),
+    ...(group.length > 1 && {
+      withFix: joinRichText(
+        group.flatMap(({ withFix }) => (withFix ? [withFix] : [])),
+        ' ',
+      ),
+    }),
+  }))
+}
+
+/** Findings end with the same sentences about a framework's default or a guess. */
+function withoutEndOf(sentence: RichTextParts, next: RichTextParts = []): RichTextParts {
+  const from = sentence.findIndex(
+    (part, n) =>
+      typeof part === 'string' && /^ [A-Z]/.test(part) && isEqual(sentence.slice(n), next.slice(n - sentence.length)),
+  )
+  return from < 0 ? sentence : sentence.slice(0, from)
 }

@@ -32,7 +32,9 @@ export function brokerCounts(
         ? undefined
         : loneServer(servers[0])
   return ({ component, origin }) => {
-    const count = (component === 'broker' && origin.deployment?.brokers) || common
+    // A chart that provisions topics deploys their brokers.
+    const isOfChart = component === 'topic' && /provisioning,topics/.test(origin.scope)
+    const count = ((component === 'broker' || isOfChart) && origin.deployment?.brokers) || common
     const isLoose =
       component === 'broker' &&
       !origin.deployment?.runs &&

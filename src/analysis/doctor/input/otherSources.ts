@@ -4,7 +4,7 @@ import type { Syntax } from './context.ts'
 import type { Source } from './pair.ts'
 
 const SIGNS: { readonly [syntax in Syntax]?: RegExp } = {
-  code: /^(?!\s*(\/\/|#|\*)).{0,200}?(\.load(Props|FromXML)?\(|\.build\w{0,10}Properties\(|\.putAll\(\w+\.\w+\(|\.Bind\()/,
+  code: /^(?!\s*(\/\/|#|\*)).{0,200}?(\.load(Props|FromXML)?\(|\.build\w{0,10}Properties\(|\.putAll\(\w+\.\w+\(|\.Bind\(|new \w*Map<[\w, ]*>\((?!Map\.)\w+\.\w+\()/,
   hocon: /^\s*include\s/,
 }
 

@@ -20,7 +20,8 @@ import {
   worldFor,
 } from './setup.ts'
 
-const NOTABLE_ABOVE = 60_000
+/** A session of 1 minute, with a heartbeat every third of it, is a common choice. */
+const NOTABLE_ABOVE = 81_000
 
 export function consumerCrashes(config: Configuration): Setup {
   const { sessionTimeout = 0, heartbeatInterval = 0 } = worldFor(config)?.config ?? {}

@@ -75,6 +75,7 @@ export const connect: Framework = (pairs, reading) => {
   // MirrorMaker's connectors read both prefixes. A pasted text may hold a worker and a connector.
   const reader = isMirror || isWorker === (connector !== undefined) ? undefined : isWorker ? 'worker' : 'connector'
   if (isWorker || !connector) noteOwnSettings(pairs, reading.note)
+  else reading.note(connector.line, 'Only the connector’s clients are checked, not its own settings.')
   const placed = pairs
     .filter(({ key }) => isMirror || !/^(source|target)\./.test(key))
     .flatMap((written) => place(written, LAYERS).map((pair) => (reader ? withPrefixOf(reader, written, pair) : pair)))

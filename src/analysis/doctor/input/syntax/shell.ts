@@ -49,7 +49,8 @@ function readConnectors(text: string, note: AddNote): { pairs: Pair[]; rest: str
   const rest = text.replace(BODY, (body: string, at: number) => {
     if (!body.includes('"connector.class"')) return body
     // The shell inserts a variable between 2 quoted parts.
-    const json = '\n'.repeat(lineNumberAt(text, at) - 1) + body.replace(/'"?\$\{?(\w+)\}?"?'/g, '$$$1')
+    const json =
+      '\n'.repeat(lineNumberAt(text, at) - 1) + body.replace(/'"?\$\{?(\w+)\}?"?'/g, '$$$1').replaceAll('\\$', '$')
     pairs.push(...readYaml(json, 'json', note).map((pair) => ({ ...pair, scope: `body ${at} ${pair.scope}` })))
     return body.replace(/.+/g, '')
   })

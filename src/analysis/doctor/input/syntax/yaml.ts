@@ -21,6 +21,8 @@ const NAMED = /^((producer|consumer)|(producer|consumer|admin|topic)[-_]?(config
 const SPRING = /(?:\.binders\.([^.]+)\.environment\.|^|\.)(spring\.(?:kafka|cloud\.stream\.kafka)\..*)/
 const QUARKUS = /^(%[\w,-]+\.)?(kafka|mp\.messaging|(quarkus\.)?kafka-streams)\./
 
+const OWN_TIMER = /timeout|retr(y|ies)|heartbeat|linger|insync/i
+
 const ownerOf = (path: readonly string[]) => (CONTAINER.test(path.at(-1) ?? '') ? path.slice(0, -1) : path)
 
 /** The Kafka name of a leaf, which may be nested (`linger: { ms: 5 }`) or a chart's own (`minInsyncReplicas`). */
@@ -150,6 +152,8 @@ function readDocument(document: Document, id: number, parts: readonly Part[], fo
     const isKafkaMap =
       kafkaMaps.has(path.join()) || /(kafka|producer|consumer)(,config|,properties)?$/i.test(path.join())
     const isSetting = isFlat || isVariable(key) || (isKafkaMap && (key.includes('.') || isChecked(key)))
+    if (!isSetting && isKafkaMap && !place.deployment?.framework && OWN_TIMER.test(name))
+      note(line, 'This is not one of Kafka’s names, so it is not checked.')
     // .NET binds such properties to the client's own class.
     const isOwn = !isStrimzi(document) && !isVariable(key) && !keyOfProperty(name) && !isPassedOn(key, leaf, dottedMaps)
     return isSetting ? [{ ...pair, key, ...place, priority, isOwn }] : []

@@ -4,6 +4,7 @@ import { definitionOf } from '../../../../../base/kafka/librdkafka/definitions.t
 import type { ConfigComponent } from '../../../../../base/kafka/verdicts/types.ts'
 import { componentIn, isChecked, isKafkaKey } from '../../keys.ts'
 import type { AddNote, Pair } from '../../pair.ts'
+import { isCommonName } from '../../settings.ts'
 import { around, functionName } from './blocks.ts'
 import { type CodeMap, type MapEntry, mapsOf } from './maps.ts'
 import { itemsOf } from './outline.ts'
@@ -64,8 +65,8 @@ export function readCode(text: string, note: AddNote, name = ''): Pair[] {
   const configurations = configurationsOf(new Map(settings))
   return configurations.flatMap(({ map, variants }, id) => {
     if (!variants.some((entries) => isKafkas(map, entries))) {
-      const setting = map.entries.find((entry) => showsKafka(entry) && isChecked(entry.key))
-      if (setting)
+      const setting = map.entries.find((entry) => showsKafka(entry) && isChecked(entry.key) && !isCommonName(entry.key))
+      if (setting && !OTHER_RECEIVER.test(map.head))
         note(setting.line, `The map with ${setting.key} does not look like a client’s, so it is not checked.`)
       return []
     }
