@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
+import { artifact, pom, tag } from './kafkaJars.mjs'
 
 const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url))
 const { releases, present, components } = JSON.parse(
@@ -16,18 +17,6 @@ const { releases, present, components } = JSON.parse(
 const isBefore = (a, b) => releases.indexOf(a) < releases.indexOf(b)
 const has = (release, component) =>
   component === 'topic' || !(isBefore(release, present[component][0]) || isBefore(present[component][1], release))
-
-const tag = (name, ...content) => `<${name}>${content.join('')}</${name}>`
-const artifact = (group, id) => tag('groupId', group) + tag('artifactId', id)
-const pom = (id, content) =>
-  tag(
-    'project',
-    tag('modelVersion', '4.0.0'),
-    artifact('names', id),
-    tag('version', 1),
-    tag('packaging', 'pom'),
-    content,
-  )
 
 /** Maven Central lacks the first 3 groups. No configuration class needs the others. */
 const excluded = `com.sun.jmx com.sun.jdmk javax.jms io.netty com.github.luben org.xerial.snappy

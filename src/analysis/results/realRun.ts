@@ -24,12 +24,18 @@ export type RealRun = {
   readonly spans: readonly (readonly [from: number, to: number, tone: Tone, label: string])[]
 }
 
+type Drawn = Omit<RealRun, 'variant' | 'recording'>
+
+/** A run of `timeout-lab confirm`. HTML files store it. */
+export type OwnRun = Drawn & { readonly setup: unknown }
+
 /** By the id of the preset. */
 export type RealRuns = { readonly [preset: string]: readonly RealRun[] }
 
 /** A part of `Run`, which cannot be imported because its model imports the types above. */
 type SimulatedRun = {
   readonly model: { readonly realRuns?: RealRuns }
+  readonly ownRuns?: readonly OwnRun[] | undefined
   readonly scenario: Scenario
   readonly until: number
   readonly readings: readonly Readings[]
@@ -37,7 +43,7 @@ type SimulatedRun = {
 }
 
 /** All that affects the run of a variant, except the seed and the length. */
-function setupOf(scenario: Scenario, variant: number): unknown {
+export function realSetupOf(scenario: Scenario, variant: number): unknown {
   const { kafka, knobs = {}, config } = scenario.variants[variant]
   const { nodes, faults, ...world } = worldOf(scenario, variant)
   const unnamed = nodes.map(({ name: _, ...node }) => node)
@@ -45,11 +51,12 @@ function setupOf(scenario: Scenario, variant: number): unknown {
 }
 
 /** The recording of what a variant simulates. It is found by the setup, because edits can change a variant's index. */
-function realRunOf({ model, scenario }: SimulatedRun, variant: number): RealRun | undefined {
-  const setup = setupOf(scenario, variant)
+function realRunOf({ model, scenario, ownRuns }: SimulatedRun, variant: number): Drawn | undefined {
+  const setup = realSetupOf(scenario, variant)
+  if (ownRuns) return ownRuns.find((own) => isEqual(own.setup, setup))
   return Object.entries(model.realRuns ?? {}).flatMap(([id, recorded]) => {
     const preset = presetOf(id)
-    return recorded.filter((real) => preset && isEqual(setupOf(preset.scenario, real.variant), setup))
+    return recorded.filter((real) => preset && isEqual(realSetupOf(preset.scenario, real.variant), setup))
   })[0]
 }
 
@@ -73,13 +80,13 @@ export const withRealRuns = (shown: readonly LaneGroup[], run: SimulatedRun): La
   })
 
 /** Undefined if the run ends before the value is known. */
-function simulatedValue(run: SimulatedRun, variant: number, { measure, spans }: RealRun): number | undefined {
+function simulatedValue(run: SimulatedRun, variant: number, { measure, spans }: Drawn): number | undefined {
   const reading = run.readings[variant][measure]
   const isLongEnough = 'settledAt' in run.progress[variant] || spans.every(([, to]) => to <= run.until)
   return isLongEnough && !reading?.atLeast ? reading?.value : undefined
 }
 
-function laneOf({ release, value, spans }: RealRun, simulated: number | undefined, until: number): Lane {
+function laneOf({ release, value, spans }: Drawn, simulated: number | undefined, until: number): Lane {
   const labels = new Labels()
   // With `refers`, a short span gets no label in the row of the note.
   const track = new TrackColumns('span', labels, undefined, { refers: true })

@@ -6,12 +6,15 @@ import type { Outcome } from '../../base/runs/outcome.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
 import type { LabModel } from './labModel.ts'
+import type { OwnRun } from './realRun.ts'
 import type { Wait } from './wait.ts'
 
 export type Run = Outcome & {
   readonly model: LabModel
   /** As it was given. If its length is `auto`, `until` has the length that was found. */
   readonly scenario: Scenario
+  /** What real Kafka did in this scenario. */
+  readonly ownRuns?: readonly OwnRun[]
   /** Absent if the cause was not tested. */
   readonly analysis?: Analysis | undefined
 }

@@ -20,7 +20,7 @@ export async function loadPage(lab: string): Promise<LabPage> {
     ...relatedLabNames(lab).map((name) => loadPart(name, 'lab')),
   ])
   await Promise.all([...usedParts].map((part) => loadPart(lab, part)))
-  return page.model.realRuns ? { ...page, evidence: await import('../../analysis/results/realRun.ts') } : page
+  return page.model.realRuns ? { ...page, evidence: (await import('./evidence.ts')).evidence } : page
 }
 
 /**

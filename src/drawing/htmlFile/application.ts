@@ -1,6 +1,7 @@
 // Packs the built page into a part of an HTML file. scripts/htmlFile/loader.js unpacks and starts it.
 
 import { APPLICATION_ID } from '../../analysis/export/htmlIds.ts'
+import type { OwnRun } from '../../analysis/results/realRun.ts'
 import { escapeXml } from '../svg/xml.ts'
 
 export const MANIFEST_FILE = 'html-file.json'
@@ -26,11 +27,16 @@ async function compressToBase64(text: string): Promise<string> {
 }
 
 /** `read` gives the text of a file of the built page, by its path. Rejects if `read` does. */
-export async function packApplication(read: (path: string) => Promise<string>): Promise<string> {
+export async function packApplication(
+  read: (path: string) => Promise<string>,
+  ownRuns?: readonly OwnRun[],
+): Promise<string> {
   const { loader, start, assets }: Manifest = JSON.parse(await read(MANIFEST_FILE))
   const texts = await Promise.all(assets.map(async (name) => [name, await read(`assets/${name}`)]))
   const packed = await compressToBase64(JSON.stringify(Object.fromEntries(texts)))
-  return `<div id="${APPLICATION_ID}" hidden>
+  // A file that is saved again from this one copies the element, and so keeps the runs.
+  const runs = ownRuns ? ` data-real-runs="${escapeXml(JSON.stringify(ownRuns))}"` : ''
+  return `<div id="${APPLICATION_ID}"${runs} hidden>
 <pre>${(await read('licenses.txt')).split('\n').map(escapeXml).join('\n')}</pre>
 <script type="text/plain" id="packed-assets" data-start="${start.join(' ')}">${packed}</script>
 <script>${loader}</script>

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Run } from '../../analysis/results/run.ts'
 import { MANIFEST_FILE, packApplication } from '../../drawing/htmlFile/application.ts'
 import { toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
@@ -19,8 +19,12 @@ export function pageFolder(): string {
   )
 }
 
-export async function htmlFileOf(scenario: Scenario, image: SvgImage, base: string | undefined): Promise<string> {
+export async function htmlFileOf(
+  { scenario, ownRuns }: Pick<Run, 'scenario' | 'ownRuns'>,
+  image: SvgImage,
+  base: string | undefined,
+): Promise<string> {
   const folder = pageFolder()
-  const application = await packApplication((path) => readFile(join(folder, path), 'utf8'))
+  const application = await packApplication((path) => readFile(join(folder, path), 'utf8'), ownRuns)
   return toHtmlFile({ scenario, image, address: teamAddress(base), application })
 }

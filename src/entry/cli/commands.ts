@@ -5,6 +5,7 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { formatColumns } from './arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
 import { command as check } from './commands/check.ts'
+import { confirm } from './commands/confirm.ts'
 import { diagnose } from './commands/diagnose.ts'
 import { doctor } from './commands/doctor.ts'
 import { inputs } from './commands/inputs.ts'
@@ -25,6 +26,7 @@ const commands: readonly Command[] = [
   run,
   sweep,
   verify,
+  confirm,
   doctor,
   diagnose,
   scenario,

@@ -65,9 +65,9 @@ function describeReferral(run: Run, base: string | undefined): string | undefine
   return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
 }
 
-async function toHtml(run: Run, { base }: OutputOptions): Promise<Iterable<string>> {
+export async function toHtml(run: Run, { base }: Pick<OutputOptions, 'base'>): Promise<Iterable<string>> {
   const snapshot = takeSnapshot(run, base)
-  return [await htmlFileOf(run.scenario, toSvg({ ...snapshot, url: teamAddress(base) && snapshot.url }), base)]
+  return [await htmlFileOf(run, toSvg({ ...snapshot, url: teamAddress(base) && snapshot.url }), base)]
 }
 
 export const runFormats: ReadonlyMap<string, Format> = new Map([

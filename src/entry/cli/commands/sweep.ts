@@ -26,7 +26,7 @@ type Format = {
 
 function toHtml(sweep: Sweep, { base }: OutputOptions): Promise<string> {
   const options = { ...cardOptionsOf(base), ...(!teamAddress(base) && { urlOf: () => undefined }) }
-  return htmlFileOf(scenarioOfSweep(sweep), sweepToSvg(sweep, options), base)
+  return htmlFileOf({ scenario: scenarioOfSweep(sweep) }, sweepToSvg(sweep, options), base)
 }
 
 const formats = new Map<string, Format>([

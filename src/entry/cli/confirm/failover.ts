@@ -1,0 +1,104 @@
+// Broker failover on real Kafka. The measures are those of labs/failover/results.
+
+import { compile } from '../../../labs/failover/scenario/compile.ts'
+import { keys } from '../../../labs/failover/scenario/settingKeys.ts'
+import type { ClusterFault } from '../../../labs/failover/scenario/world.ts'
+import type { RealEvent } from './events.ts'
+import { eventsOfKind, numbersIn } from './events.ts'
+import type { PlanStep, RealLab, RealPlan } from './plan.ts'
+import { brokerProcess, endsEffect, givenSettings } from './plan.ts'
+import type { RealGap } from './spans.ts'
+import { longestGap, spansOfGaps } from './spans.ts'
+
+const CLUSTER_KEYS: readonly string[] = Object.values(keys)
+const TOPIC_KEYS: readonly string[] = [keys.minIsr, keys.unclean]
+const SERVER_KEYS: readonly string[] = [keys.session, keys.heartbeat, keys.lagTime, keys.fetchBackoff]
+
+function stepsOf(given: readonly ClusterFault[]): PlanStep[] {
+  const faults = given.map((fault) => (fault.kind.endsWith('restart') ? { ...fault, until: fault.at } : fault))
+  return faults.flatMap((fault): PlanStep[] => {
+    const { kind, broker, at, until } = fault
+    const process = brokerProcess(broker)
+    if (kind === 'rolling restart') return [{ at, process, does: 'roll' }]
+    const isPause = kind === 'pause'
+    const same = faults.filter((other) => other.broker === broker && (other.kind === 'pause') === isPause)
+    const first: PlanStep = { at, process, does: isPause ? 'SIGSTOP' : kind === 'kill' ? 'SIGKILL' : 'SIGTERM' }
+    return endsEffect(fault, same) ? [first, { at: until, process, does: isPause ? 'SIGCONT' : 'start' }] : [first]
+  })
+}
+
+/** The times in which a partition has records without an acknowledgment, and gets none. */
+function waitsOf(events: readonly RealEvent[], { workload: { partitions }, until }: RealPlan): RealGap[] {
+  const states = Array.from({ length: partitions }, () => ({ open: 0, since: Infinity }))
+  const waits: RealGap[] = []
+  for (const event of events.filter(({ kind }) => ['sent', 'acknowledged', 'failed'].includes(kind))) {
+    const state = states[numbersIn(event)[0] % partitions]
+    state.open += event.kind === 'sent' ? 1 : -1
+    state.since = Math.min(state.since, event.at)
+    if (event.kind !== 'acknowledged') continue
+    waits.push({ from: state.since, to: event.at })
+    state.since = state.open > 0 ? event.at : Infinity
+  }
+  return [...waits, ...states.flatMap(({ since }) => (since < until ? { from: since, to: until } : []))]
+}
+
+/** Kafka 4 also logs the end of the session of a broker that a controlled shutdown has fenced already. */
+function followsShutdown(expiry: RealEvent, events: readonly RealEvent[]): boolean {
+  const name = brokerProcess(Number(/Fencing broker (\d+)/.exec(expiry.text)?.[1]))
+  const last = events.findLast(
+    ({ at, process, kind }) => at < expiry.at && process === name && /^(SIG|registered)/.test(kind),
+  )
+  return last?.kind === 'SIGTERM'
+}
+
+export const realFailover: RealLab = {
+  faults: ['kill', 'shut down', 'restart', 'pause', 'rolling restart'],
+  recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten'],
+
+  planOf(scenario, variant, until) {
+    const { workload, brokers, assignments, config, faults } = compile(scenario, variant)
+    const { partitions, recordEvery, recordSize, startupTime } = workload
+    return {
+      until,
+      hasController: true,
+      features: givenSettings(scenario, variant, (key) => key === keys.elr),
+      server: givenSettings(scenario, variant, (key) => SERVER_KEYS.includes(key)),
+      topic: givenSettings(scenario, variant, (key) => TOPIC_KEYS.includes(key)),
+      producer: givenSettings(scenario, variant, (key) => !CLUSTER_KEYS.includes(key)),
+      // The first record connects the producer. It has no id, so it does not count.
+      workload: {
+        brokers: brokers.length,
+        replicas: assignments[0].length,
+        partitions,
+        recordEvery,
+        recordSize,
+        backlog: 1,
+        reportsRecords: 1,
+      },
+      period: config.heartbeatInterval,
+      startupTime,
+      steps: stepsOf(faults)
+        .filter(({ at }) => at < until)
+        .sort((a, b) => a.at - b.at),
+    }
+  },
+
+  resultOf(events, plan) {
+    const [acknowledged, failed, stored] = ['acknowledged', 'failed', 'stored'].map((kind) =>
+      eventsOfKind(events, kind).flatMap(numbersIn),
+    )
+    const inLog = new Set(stored)
+    const waits = waitsOf(events, plan)
+    return {
+      measures: {
+        outage: longestGap(waits),
+        failed: failed.length,
+        lost: acknowledged.filter((id) => !inLog.has(id)).length,
+        duplicates: stored.length - inLog.size,
+        failedButWritten: failed.filter((id) => inLog.has(id)).length,
+        expired: eventsOfKind(events, 'expired').filter((event) => !followsShutdown(event, events)).length,
+      },
+      lane: { measure: 'outage', spans: spansOfGaps(waits, plan.until, 'acknowledged', 'blocked') },
+    }
+  },
+}

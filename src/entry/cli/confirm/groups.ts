@@ -1,0 +1,170 @@
+// Consumer groups on real Kafka. The measures are those of labs/groups/results.
+
+import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
+import { compareVersions } from '../../../base/kafka/versions.ts'
+import { endsProcess } from '../../../labs/groups/faults.ts'
+import { GapFinder } from '../../../labs/groups/results/gaps.ts'
+import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
+import { settingKeys as keys } from '../../../labs/groups/scenario/settingKeys.ts'
+import type { GroupFault, GroupWorld } from '../../../labs/groups/scenario/world.ts'
+import type { RealEvent } from './events.ts'
+import { eventsOfKind, numbersIn } from './events.ts'
+import type { PlanStep, RealLab, RealPlan } from './plan.ts'
+import { CLIENTS, endsEffect, givenSettings } from './plan.ts'
+import type { RealGap } from './spans.ts'
+import { longestGap, spansOfGaps } from './spans.ts'
+
+const isServerKey = (key: string): boolean =>
+  key.startsWith('group.') && key !== keys.protocol && key !== keys.instanceId
+
+/** The simulation applies only the limits that a scenario sets. */
+const NO_LIMITS = Object.fromEntries(
+  [
+    'group.%.session.timeout.ms',
+    'group.consumer.%.session.timeout.ms',
+    'group.consumer.%.heartbeat.interval.ms',
+  ].flatMap((key) => [
+    [key.replace('%', 'min'), 1],
+    [key.replace('%', 'max'), INT_MAX],
+  ]),
+)
+
+/** A consumer from a start to the fault that ends it. `faults` are those in between, and the last. */
+type Member = { readonly consumer: number; readonly from: number; readonly faults: readonly GroupFault[] }
+
+function membersOf({ faults }: GroupWorld, consumer: number): Member[] {
+  const own = faults.filter((fault) => fault.consumer === consumer)
+  const endings = own.filter(({ kind }) => endsProcess(kind))
+  const down = [{ at: -1, until: own.find(({ kind }) => kind === 'start')?.at ?? -1 }, ...endings]
+  return down
+    .filter((each) => endsEffect(each, down))
+    .map(({ until: from }) => {
+      const ending = endings.find(({ at }) => at > from)
+      const between = own.filter(
+        ({ kind, at }) => (kind === 'pause' || kind === 'slow batch') && at >= from && at < (ending?.at ?? Infinity),
+      )
+      return { consumer, from, faults: ending ? [...between, ending] : between }
+    })
+}
+
+function stepsOf({ consumer, from, faults }: Member, id: number, end: number): PlanStep[] {
+  const process = faults.every(({ kind }) => kind === 'slow batch' || kind === 'close') ? CLIENTS : `member-${id}`
+  const command = (at: number, line: string): PlanStep => ({ at, process, does: 'command', line })
+  const pauses = faults.filter(({ kind }) => kind === 'pause')
+  const steps = faults.flatMap((fault): PlanStep[] => {
+    const { kind, at, until } = fault
+    if (kind === 'crash') return [{ at, process, does: 'SIGKILL' }]
+    if (kind === 'slow batch') return [command(at, `slow ${id} ${Math.min(until - at, end)}`)]
+    if (kind !== 'pause') return [command(at, `${kind === 'close' ? 'close' : 'vanish'} ${id}`)]
+    return [
+      { at, process, does: 'SIGSTOP' },
+      { at: endsEffect(fault, pauses) ? until : Infinity, process, does: 'SIGCONT' },
+    ]
+  })
+  return [command(from, `join ${id} consumer-${String(consumer + 1).padStart(3, '0')}`), ...steps]
+}
+
+function gapsOf(events: readonly RealEvent[], { workload, until }: RealPlan): RealGap[] {
+  const finder = new GapFinder(workload.partitions, until)
+  // A process that gets signals has 1 member.
+  const latest = new Map<string, readonly number[]>()
+  for (const [row, event] of events.entries()) {
+    const { kind, process } = event
+    const at = Math.max(event.at, 0)
+    if (kind === 'command' && event.text.startsWith('join')) finder.begin(at, row)
+    if (kind === 'reads') latest.set(process, numbersIn(event))
+    const [member, ...partitions] = latest.get(process) ?? []
+    if (member === undefined) continue
+    if (kind === 'reads' || kind === 'SIGCONT') finder.read(at, row, member, partitions, true)
+    if (kind === 'SIGSTOP' || kind === 'SIGKILL') finder.read(at, row, member, [], true)
+    if (kind === 'SIGKILL') latest.delete(process)
+  }
+  return finder.finish()
+}
+
+function processedTwice(events: readonly RealEvent[], partitions: number): number {
+  const [once, twice] = [new Set<number>(), new Set<number>()]
+  for (const [partition, first, count] of eventsOfKind(events, 'batch').map(numbersIn))
+    for (let offset = first; offset < first + count; offset++) {
+      const record = offset * partitions + partition
+      if (once.has(record)) twice.add(record)
+      else once.add(record)
+    }
+  return twice.size
+}
+
+/** The coordinator names each member that it removes. After a poll timeout, a dynamic member leaves by itself. */
+function removalsOf(events: readonly RealEvent[], { consumer = {} }: RealPlan): number {
+  const removed = eventsOfKind(events, 'removed').flatMap(({ text }) =>
+    text.includes("who haven't") ? text.split(',') : text,
+  )
+  return removed.length + (keys.instanceId in consumer ? 0 : eventsOfKind(events, 'poll-timeout').length)
+}
+
+export const realGroups: RealLab = {
+  faults: ['crash', 'close', 'close without leaving', 'start', 'pause', 'slow batch', 'rolling restart'],
+  recordCounts: ['duplicates'],
+
+  planOf(scenario, variant, until) {
+    const world = groupWorldOf(scenario, variant)
+    const { partitions, recordEvery, backlog, timePerRecord, config, consumers } = world
+    const members = consumers.flatMap((_, consumer) => membersOf(world, consumer)).filter(({ from }) => from < until)
+    const needsOptIn = config.protocol === 'consumer' && compareVersions(scenario.variants[variant].kafka, '4.0') < 0
+    return {
+      until,
+      hasController: false,
+      features: {},
+      server: {
+        ...NO_LIMITS,
+        ...(needsOptIn && { 'group.coordinator.rebalance.protocols': 'classic,consumer' }),
+        ...givenSettings(scenario, variant, isServerKey),
+      },
+      topic: {},
+      producer: {},
+      consumer: {
+        ...givenSettings(
+          scenario,
+          variant,
+          (key) => !isServerKey(key) && key !== keys.assignor && key !== keys.instanceId,
+        ),
+        ...(config.protocol === 'cooperative' && {
+          [keys.assignor]: 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+        }),
+        ...(consumers[0].instance !== undefined && { [keys.instanceId]: 'per-consumer' }),
+        'group.id': 'group',
+        'auto.offset.reset': 'earliest',
+      },
+      workload: {
+        brokers: 1,
+        replicas: 1,
+        partitions,
+        recordEvery,
+        recordSize: 0,
+        backlog,
+        reportsRecords: 0,
+        timePerRecord,
+        maxPollInterval: config.maxPollInterval,
+        hasListener: Number(world.hasListener),
+      },
+      period: config.heartbeatInterval,
+      startupTime: 0,
+      steps: members
+        .flatMap((member, id) => stepsOf(member, id, until))
+        .filter(({ at }) => at < until)
+        .sort((a, b) => a.at - b.at),
+    }
+  },
+
+  resultOf(events, plan) {
+    const gaps = gapsOf(events, plan)
+    return {
+      measures: {
+        unread: longestGap(gaps),
+        removals: removalsOf(events, plan),
+        duplicates: processedTwice(events, plan.workload.partitions),
+        rebalances: eventsOfKind(events, 'rebalance').length,
+      },
+      lane: { measure: 'unread', spans: spansOfGaps(gaps, plan.until, 'all read', 'unread') },
+    }
+  },
+}

@@ -1,0 +1,99 @@
+// Creates the topics, and sends the records of the workload.
+
+import java.util.*;
+import java.util.stream.IntStream;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+class Writer {
+  static final int WARM_UP_ROUNDS = 30;
+
+  static Properties workload;
+  static Producer<String, String> producer;
+
+  static int number(String key) {
+    return Integer.parseInt(workload.getProperty(key));
+  }
+
+  static Producer<String, String> producerOf(String file) throws Exception {
+    return new KafkaProducer<>(Main.load(file), new StringSerializer(), new StringSerializer());
+  }
+
+  /** As in the simulation, broker n leads partition n, and the next brokers follow. */
+  static NewTopic topic(String name, int partitions, int replicas) {
+    var assignments = new HashMap<Integer, List<Integer>>();
+    for (int first = 0; first < partitions; first++)
+      assignments.put(first, IntStream.range(first, first + replicas).mapToObj(n -> n % number("brokers")).toList());
+    return new NewTopic(name, assignments);
+  }
+
+  static void prepare() throws Exception {
+    workload = Main.load("workload");
+    int brokers = number("brokers");
+    var settings = new HashMap<String, String>();
+    Main.load("topic").forEach((key, value) -> settings.put(key.toString(), value.toString()));
+    try (var admin = Admin.create(Main.load("address"))) {
+      var topic = topic(Main.TOPIC, number("partitions"), number("replicas")).configs(settings);
+      admin.createTopics(List.of(topic, topic(Main.WARM_UP_TOPIC, brokers, brokers))).all().get();
+    }
+    try (var warmUp = producerOf("address")) {
+      for (int n = 0; n < WARM_UP_ROUNDS * brokers; n++)
+        warmUp.send(new ProducerRecord<>(Main.WARM_UP_TOPIC, n % brokers, null, "")).get();
+    }
+    producer = producerOf("producer");
+    for (int n = 0; n < number("backlog") * number("partitions"); n++)
+      producer.send(new ProducerRecord<>(Main.TOPIC, n % number("partitions"), null, ""));
+    producer.partitionsFor(Main.TOPIC);
+    producer.flush();
+    Main.print("prepared");
+  }
+
+  /** Waits until a broker is in the ISR of each of its partitions. */
+  static void awaitIsr(int broker) throws Exception {
+    try (var admin = Admin.create(Main.load("address"))) {
+      while (!isInSync(admin, broker)) Thread.sleep(100);
+    }
+    Main.print("in-sync " + broker);
+  }
+
+  static boolean isInSync(Admin admin, int broker) throws Exception {
+    try {
+      var topic = admin.describeTopics(List.of(Main.TOPIC)).allTopicNames().get().get(Main.TOPIC);
+      return topic.partitions().stream()
+          .filter(partition -> partition.replicas().stream().anyMatch(node -> node.id() == broker))
+          .allMatch(partition -> partition.isr().stream().anyMatch(node -> node.id() == broker));
+    } catch (ExecutionException error) {
+      if (error.getCause() instanceof RetriableException) return false;
+      throw error;
+    }
+  }
+
+  /** Both times are of the system clock, in ms. */
+  static void write(long from, long until) throws InterruptedException {
+    int id = 0;
+    for (long due = from; due < until; due += number("recordEvery")) {
+      Thread.sleep(Math.max(0, due - System.currentTimeMillis()));
+      for (int partition = 0; partition < number("partitions"); partition++) send(id++, partition);
+    }
+  }
+
+  static void send(int id, int partition) {
+    boolean isReported = number("reportsRecords") == 1;
+    var name = "record " + id + ";";
+    var value = name + " ".repeat(Math.max(0, number("recordSize") - name.length()));
+    Callback callback = (metadata, error) -> {
+      if (isReported) Main.print((error == null ? "acknowledged " : "failed ") + id);
+    };
+    if (isReported) Main.print("sent " + id + " " + partition);
+    try {
+      producer.send(new ProducerRecord<>(Main.TOPIC, partition, null, value), callback);
+    } catch (KafkaException error) {
+      callback.onCompletion(null, error);
+    }
+  }
+}

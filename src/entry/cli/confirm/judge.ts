@@ -1,0 +1,95 @@
+// Compares a real run with the range of the simulated ones. Times are in ms.
+
+import type { Run } from '../../../analysis/results/run.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { RealEvent } from './events.ts'
+import { eventsOfKind } from './events.ts'
+import type { RealLab, RealPlan, RealResult } from './plan.ts'
+
+/** Real processes are often 0.1 to 1 s later than Kafka's rules say. */
+const TOLERANCE = 1000
+/** Of a count. */
+const SHARE = 0.1
+const LEAST_IDLE_CORES = 0.1
+
+export type SimulatedRange = { readonly value: number; readonly min: number; readonly max: number }
+
+export type RealMeasure = { readonly value: number; readonly tolerance: number; readonly agrees: boolean }
+
+export type JudgedRun = {
+  /** `disturbed`: it differs, but a busy machine can be the reason. */
+  readonly verdict: 'agrees' | 'differs' | 'disturbed'
+  readonly measures: { readonly [id: string]: RealMeasure }
+  /** Sentences about the machine. */
+  readonly notes: readonly string[]
+  readonly lane: RealResult['lane']
+  readonly events: readonly RealEvent[]
+}
+
+/** Over the seeds and fault times of the answer's table. */
+export function simulatedRange({ readings, analysis }: Run, variant: number, id: string): SimulatedRange {
+  const value = readings[variant][id]?.value ?? 0
+  const { min = value, max = value } = analysis?.answers[variant].spreads[id] ?? {}
+  return { value, min, max }
+}
+
+function describeDisturbance(events: readonly RealEvent[]): string | undefined {
+  // A process is late on purpose after a pause, and while it starts.
+  const struck = new Set(
+    ['SIGSTOP', 'start'].flatMap((kind) => eventsOfKind(events, kind)).map(({ process }) => process),
+  )
+  const late = eventsOfKind(events, 'late').find(
+    ({ process, text }) => !struck.has(process) && Number(text) > TOLERANCE / 2,
+  )
+  if (late)
+    return `The machine was busy: at ${formatResultDuration(late.at)}, a process was ${formatDuration(Number(late.text))} late.`
+  const isFull = eventsOfKind(events, 'idle-cores').some(({ text }) => Number(text) < LEAST_IDLE_CORES)
+  return isFull ? 'The machine was busy: its cores were hardly ever idle.' : undefined
+}
+
+/** The longest start of a broker during the run, without the wait for its old session. */
+function startupTimeIn(events: readonly RealEvent[], until: number): number | undefined {
+  const times = eventsOfKind(events, 'start').map((start) => {
+    const [registering, registered, started] = ['registering', 'registered', 'started'].map(
+      (wanted) =>
+        eventsOfKind(events, wanted).find(({ process, at }) => process === start.process && at > start.at)?.at ?? until,
+    )
+    return registering - start.at + started - registered
+  })
+  return times.length > 0 ? Math.max(...times) : undefined
+}
+
+export function judgeRun(
+  run: Run,
+  variant: number,
+  lab: RealLab,
+  plan: RealPlan,
+  events: readonly RealEvent[],
+): JudgedRun {
+  const { measures: values, lane } = lab.resultOf(events, plan)
+  const startup = startupTimeIn(events, plan.until)
+  const time = TOLERANCE + Math.abs((startup ?? plan.startupTime) - plan.startupTime)
+  const toleranceOf = (id: string, most: number): number => {
+    if (labOf(run.scenario).measures[id].unit === 'ms') return time
+    // If no simulated run loses a record, 1 lost record is a difference.
+    const records = lab.recordCounts.includes(id) && most > 0 ? Math.ceil(time / plan.workload.recordEvery) : 0
+    return Math.max(records * plan.workload.partitions, Math.floor(SHARE * most))
+  }
+  const measures = Object.entries(values).map(([id, value]): [string, RealMeasure] => {
+    const { min, max } = simulatedRange(run, variant, id)
+    const tolerance = toleranceOf(id, max)
+    return [id, { value, tolerance, agrees: min - tolerance <= value && value <= max + tolerance }]
+  })
+  const disturbance = describeDisturbance(events)
+  const slowStart =
+    startup &&
+    `A broker started in ${formatResultDuration(startup)} instead of ${formatDuration(plan.startupTime)} (startupTime). The tolerance includes the difference.`
+  return {
+    verdict: measures.every(([, { agrees }]) => agrees) ? 'agrees' : disturbance ? 'disturbed' : 'differs',
+    measures: Object.fromEntries(measures),
+    notes: [disturbance, slowStart].flatMap((note) => note || []),
+    lane,
+    events,
+  }
+}

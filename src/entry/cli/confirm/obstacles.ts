@@ -1,0 +1,86 @@
+// What a run on 1 machine cannot reproduce.
+
+import { isEqual } from '../../../base/core/isEqual.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { minorOf } from '../../../base/kafka/versions.ts'
+import { namedNode } from '../../../base/scenario/declared/nodes.ts'
+import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import type { RealLab, RealPlan } from './plan.ts'
+import { clientProcessesOf } from './plan.ts'
+
+/** Up to this many ms, a latency changes the results by much less than the tolerance. */
+const MAX_LATENCY = 5
+const MAX_LENGTH = 1_800_000
+
+function sizeObstacles(plan: RealPlan): string[] {
+  const { partitions, recordEvery, recordSize, backlog } = plan.workload
+  const records = partitions * (backlog + plan.until / recordEvery)
+  const sizes: readonly [string, number, number][] = [
+    ['partitions', partitions, 100],
+    ['records per second', (1000 * partitions) / recordEvery, 2000],
+    ['records', records, 500_000],
+    ['MB of records', (records * recordSize) / 1e6, 100],
+    [
+      'starts of consumers',
+      plan.steps.filter((step) => step.does === 'command' && step.line.startsWith('join')).length,
+      40,
+    ],
+    ['consumers that crash or pause', clientProcessesOf(plan).length - 1, 8],
+  ]
+  return sizes.flatMap(([what, size, limit]) =>
+    size > limit
+      ? `The run is too large: it has ${formatNumber(Math.ceil(size))} ${what}, and the limit is ${formatNumber(limit)}.`
+      : [],
+  )
+}
+
+/** A sentence for each reason not to run a variant with the jars of `release`. */
+export function obstaclesOf(
+  scenario: Scenario,
+  variant: number,
+  lab: RealLab,
+  plan: RealPlan,
+  release: string,
+): string[] {
+  const { kafka, knobs = {} } = scenario.variants[variant]
+  const { faults, nodes, latency, service } = worldOf(scenario, variant)
+  const active = faults.filter(({ on, at, node }) => on && at < plan.until && node < nodes.length)
+  const switches = Object.entries(knobs).flatMap(([name, value]) => (value === 'KRaft' ? [] : name))
+  const startsInPause = active.some(
+    ({ kind, node, at, until = Infinity }) =>
+      kind === 'pause' &&
+      active.some((other) => {
+        const start = other.kind === 'start' ? other.at : other.until
+        return (
+          other.node === node &&
+          !['pause', 'slow batch'].includes(other.kind) &&
+          start !== undefined &&
+          at < start &&
+          start < until
+        )
+      }),
+  )
+  return [
+    minorOf(kafka) !== minorOf(release) &&
+      `It is for Kafka ${kafka}, but the jars are of ${release}. Use other jars, or --same-release.`,
+    switches.length > 0 &&
+      `It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`,
+    ...active
+      .filter(({ kind }) => !lab.faults.includes(kind))
+      .map(
+        (fault) =>
+          `The fault "${describeFault(fault, nodes, scenario.lab)}" needs root, a proxy or more brokers. A real run has ${formatList(lab.faults)}.`,
+      ),
+    startsInPause && 'A process would start during its pause.',
+    latency > MAX_LATENCY && `Loopback has no latency of ${formatDuration(latency)}. Use --set latency=1.`,
+    service > MAX_LATENCY && `A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`,
+    nodes.some((node) => !isEqual(node, namedNode(node.name))) &&
+      'A node has its own latency, addresses or role. On loopback, all are equal.',
+    plan.until > MAX_LENGTH && `The run is too long: the limit is ${formatDuration(MAX_LENGTH)}. Use --until.`,
+    ...sizeObstacles(plan),
+  ].flatMap((text) => text || [])
+}
