@@ -124,7 +124,7 @@ function sectionReport(draft: Draft, config: Configuration, frame: Frame, { igno
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
   const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))
   const all = [
-    ...streamsFindings(section, config.kafka),
+    ...streamsFindings(section, config.kafka, frame.context.kafka.basis === 'default'),
     ...dropped,
     ...unpinnedImageFindings(config, frame.context),
     ...draft.findings,

@@ -49,7 +49,11 @@ function doubtsOf(
         : `the framework is ${frameworkNames[context.framework.value]}`,
       always,
     ],
-    [context.component, `the settings are for ${componentWithArticle(component)}`, unlessAllReject(components)],
+    [
+      context.component,
+      `the settings are for ${componentWithArticle(component)}`,
+      (finding) => finding.id === unknownKeyTexts.id || unlessAllReject(components)(finding),
+    ],
     [kafka, `the release is ${config.kafka}`, unlessAllReject([config, newest])],
   ]
   return [

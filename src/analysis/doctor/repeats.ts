@@ -31,7 +31,8 @@ function withTopicsJoined(sections: readonly SectionReport[]): SectionReport[] {
 export function withoutRepeats(report: Report): Report {
   const statedIn = new Map<string, string>()
   const sections = withTopicsJoined(report.sections).map((each) => {
-    const keyOf = (finding: ReportedFinding): string => each.section.component + identityOf(finding)
+    const keyOf = (finding: ReportedFinding): string =>
+      identityOf(finding) + (finding.fix ? each.section.component : '')
     const earlier = new Set(each.findings.flatMap((finding) => statedIn.get(keyOf(finding)) ?? []))
     const findings = each.findings.filter((finding) => !statedIn.has(keyOf(finding)))
     for (const finding of findings) if (finding.severity !== 'fine') statedIn.set(keyOf(finding), each.section.title)
@@ -44,9 +45,16 @@ export function withoutRepeats(report: Report): Report {
 
 /** Findings that 1 change resolves are 1 finding, under the ID of the first. */
 export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFinding[] {
-  const same = groupBy(findings, (each) =>
-    each.fix && each.scenario && each.severity !== 'broken' ? JSON.stringify(each.fix) : each,
+  const joinable = findings.filter(
+    ({ fix, scenario, severity }) => fix && !fix.action && scenario && severity !== 'broken',
   )
+  const same = groupBy(findings, (finding) => {
+    if (!joinable.includes(finding)) return finding
+    // A fix can consist of the fixes of other findings.
+    const { changes = [] } = finding.fix ?? {}
+    const isSum = changes.every((change) => joinable.some(({ fix }) => isEqual(fix?.changes, [change])))
+    return JSON.stringify(isSum ? changes.slice(0, 1) : changes)
+  })
   return [...same.values()].map((group) => ({
     ...group[0],
     keys: [...new Set(group.flatMap(({ keys }) => keys))],
@@ -56,7 +64,7 @@ export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFindi
     ),
     ...(group.length > 1 && {
       withFix: joinRichText(
-        group.flatMap(({ withFix }) => (withFix ? [withFix] : [])),
+        group.flatMap(({ withFix, fix }) => (withFix && isEqual(fix, group[0].fix) ? [withFix] : [])),
         ' ',
       ),
     }),

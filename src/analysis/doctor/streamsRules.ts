@@ -9,8 +9,9 @@ const common = { severity: 'broken', source: 'StreamsConfig', noRun: 'No lab sim
 
 export const isOfStreams = ({ source }: ReportedFinding): boolean => source === common.source
 
-export function streamsFindings({ ofStreams = {} }: Section, kafka: string): ReportedFinding[] {
-  const { commit, invalidProtocolLine } = ofStreams
+/** `isAssumed`: nothing names the release. */
+export function streamsFindings({ ofStreams = {} }: Section, kafka: string, isAssumed: boolean): ReportedFinding[] {
+  const { commit, invalid } = ofStreams
   const findings: ReportedFinding[] = []
   // StreamsConfig.verifyEOSTransactionTimeoutCompatibility.
   if (commit && commit.transactionTimeout < commit.interval && compareVersions(kafka, '3.0') >= 0)
@@ -29,15 +30,16 @@ export function streamsFindings({ ofStreams = {} }: Section, kafka: string): Rep
       ],
       noFix: 'Lower the interval, or raise the timeout. The timeout counts here only with the prefix producer.',
     })
-  if (invalidProtocolLine && compareVersions(kafka, '4.1') >= 0)
+  if (invalid && compareVersions(kafka, invalid.from) >= 0)
     findings.push({
       ...common,
+      ...(isAssumed && { severity: 'risky' }),
       id: 'invalid-value',
-      title: 'Group protocol of Kafka Streams',
-      rule: 'From Kafka 4.1, group.protocol is a setting of Streams itself (KIP-1071).',
-      keys: ['group.protocol'],
-      line: invalidProtocolLine,
-      sentence: ['In Kafka Streams, ', code('group.protocol'), ' takes classic or streams.'],
+      title: 'Values of Kafka Streams',
+      rule: 'Streams validates its own settings before it creates its clients.',
+      keys: [invalid.key],
+      line: invalid.line,
+      sentence: [`From Kafka Streams ${invalid.from}, `, code(invalid.key), ` takes only ${invalid.allowed}.`],
       noFix: 'The right value depends on your cluster.',
     })
   return findings

@@ -9,7 +9,7 @@ type Writer = [name: string, header: string, line: (key: string, value: string) 
 const writers: Writer[] = [
   ['properties', '', (k, v) => `${k} = ${v}`],
   ['shell', '', (k, v) => `export SPRING_KAFKA_PRODUCER_PROPERTIES_${upper(k)}='${v}'`],
-  ['Compose', 'environment:\n', (k, v) => `  - KAFKA_CFG_${upper(k)}=${v}`],
+  ['Compose', 'environment:\n', (k, v) => `  - SPRING_KAFKA_PRODUCER_PROPERTIES_${upper(k)}=${v}`],
   ['Kubernetes', 'env:\n', (k, v) => `  - name: SPRING_KAFKA_PRODUCER_PROPERTIES_${upper(k)}\n    value: "${v}"`],
   ['Spring properties', '', (k, v) => `spring.kafka.producer.properties.${k}=${v}`],
   ['Spring YAML', 'spring.kafka.producer:\n  properties:\n', (k, v) => `    "[${k}]": '${v}'`],

@@ -107,10 +107,11 @@ function withOwnKeys(group: Group): Group {
   return { ...group, pairs }
 }
 
-/** Only a program of its own gives a client the settings of variables, or those with a prefix. */
-const isReadByOwnCode = ({ component, origin: { format, key, written } }: Group): boolean =>
-  CLIENTS.includes(component) &&
-  (format === 'environment' || (format === 'properties' && written.includes(`kafka.`) && key !== written))
+/** Kafka reads no prefix, and only the image of a broker reads variables. */
+function isReadByOwnCode({ component, origin: { format, key, written } }: Group): boolean {
+  if (format === 'environment') return component !== 'broker' || /._KAFKA_/.test(written)
+  return format === 'properties' && written.toLowerCase().endsWith(`.${key}`)
+}
 
 /** An application has variables and properties of its own, which may only look like Kafka's. */
 function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {

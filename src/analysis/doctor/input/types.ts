@@ -60,7 +60,8 @@ export type SectionContext = {
 /** Times are in ms, and NaN if they are not in the file. */
 export type StreamsSettings = {
   readonly commit?: { readonly line: number; readonly interval: number; readonly transactionTimeout: number }
-  readonly invalidProtocolLine?: number
+  /** A value that releases reject `from` one on. */
+  readonly invalid?: { readonly key: string; readonly line: number; readonly from: string; readonly allowed: string }
 }
 
 /** The settings of one component, each key once. */

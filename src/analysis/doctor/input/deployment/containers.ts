@@ -25,7 +25,7 @@ const TOOL =
   /kafka-(topics|configs|acls|console|consumer|producer|verifiable|mirror|storage|broker-api|reassign|run-class)|connect-(distributed|standalone|mirror)|zookeeper-|\b(cub|sleep|tail|cat|echo|true)\b|^(\/bin\/)?(ba)?sh$/
 /** No client has these. */
 const SERVER_VARIABLE = /^(ADVERTISED_(LISTENERS|HOST_NAME)|LISTENERS|PROCESS_ROLES|CONTROLLER_QUORUM_VOTERS)$/
-const BROKER_VARIABLE = /^((BROKER|NODE)_ID|ZOOKEEPER_CONNECT|OFFSETS_TOPIC_\w+|LOG_DIRS)$/
+const BROKER_VARIABLE = /^((BROKER|NODE)_ID|ZOOKEEPER_CONNECT|OFFSETS_TOPIC_\w+|LOG_DIRS|REPLICA_(FETCH|LAG)_\w+)$/
 const SCRIPT_VARIABLE = /^(\w*OPTS|VERSION|JMX_HOSTNAME|\w*LOG4J_\w+)$/
 
 /** A Compose file of version 1 has its services at the top, where Helm has its subcharts. */

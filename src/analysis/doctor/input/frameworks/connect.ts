@@ -49,10 +49,11 @@ function withPrefixOf(reader: 'worker' | 'connector', written: Pair, pair: Place
   return { ...pair, ignored: { says, ...(rename !== pair.written && { rename }) } }
 }
 
-function clientsOf(connector: string): ConfigComponent[] {
+function clientsOf(connector: string, hasTopics: boolean): ConfigComponent[] {
   if (/Mirror/.test(connector)) return ['producer', 'consumer']
   if (/Sink/.test(connector)) return ['consumer']
-  return /Source|debezium/.test(connector) ? ['producer'] : ['producer', 'consumer']
+  if (/Source|debezium/.test(connector)) return ['producer']
+  return hasTopics ? ['consumer'] : ['producer', 'consumer']
 }
 
 const withOrigin = (groups: readonly Group[], origin: Pair, exactlyOnce: boolean): Group[] =>
@@ -82,7 +83,10 @@ export const connect: Framework = (pairs, reading) => {
   const framework = isMirror
     ? shownBy('mirror-maker', origin, 'a connector of MirrorMaker')
     : shownBy('connect', origin, `a ${connector ? 'connector' : 'worker'} of Kafka Connect`)
-  const groups = clientGroups(placed, reading, { framework, always: clientsOf(connector?.value ?? '') })
+  const groups = clientGroups(placed, reading, {
+    framework,
+    always: clientsOf(connector?.value ?? '', !isWorker && pairs.some(({ key }) => /^topics(\.regex)?$/.test(key))),
+  })
   return { groups: withOrigin(groups, origin, pairs.some(isExactlyOnce)), rest: [] }
 }
 

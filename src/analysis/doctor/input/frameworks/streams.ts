@@ -49,7 +49,14 @@ function commitOf(pairs: readonly Pair[], exactlyOnce: boolean): StreamsSettings
 }
 
 const protocolOf = (pair: Pair | undefined): StreamsSettings =>
-  pair?.value && !/^(classic|streams)$/i.test(pair.value.trim()) ? { invalidProtocolLine: pair.line } : {}
+  pair?.value && !/^(classic|streams)$/i.test(pair.value.trim())
+    ? { invalid: { key: pair.key, line: pair.line, from: '4.1', allowed: 'classic or streams' } }
+    : {}
+
+const guaranteeOf = (pair: Pair | undefined): StreamsSettings =>
+  pair?.value && /^exactly_once(_beta)?$/.test(pair.value.trim())
+    ? { invalid: { key: pair.key, line: pair.line, from: '4.0', allowed: 'at_least_once or exactly_once_v2' } }
+    : {}
 
 /** The clients of an application with these settings, and its internal topics if it configures them. */
 export function streamsGroups(pairs: readonly Pair[], reading: FileReading, shown: Fact<FrameworkId>): Group[] {
@@ -75,7 +82,10 @@ export function streamsGroups(pairs: readonly Pair[], reading: FileReading, show
       origin: pairs[0],
       exactlyOnce,
       exists: 'certainly',
-      ofStreams: group.component === 'producer' ? commitOf(pairs, exactlyOnce) : protocolOf(protocol),
+      ofStreams:
+        group.component === 'producer'
+          ? { ...commitOf(pairs, exactlyOnce), ...guaranteeOf(guarantee) }
+          : protocolOf(protocol),
     }),
   )
   const topic = placed.filter(({ component, key }) => component === 'topic' && hasKey('topic', key))

@@ -155,8 +155,8 @@ function readDocument(document: Document, id: number, parts: readonly Part[], fo
     if (!isSetting && isKafkaMap && !place.deployment?.framework && OWN_TIMER.test(name))
       note(line, 'This is not one of Kafka’s names, so it is not checked.')
     // .NET binds such properties to the client's own class.
-    const isOwn = !isStrimzi(document) && !isVariable(key) && !keyOfProperty(name) && !isPassedOn(key, leaf, dottedMaps)
-    return isSetting ? [{ ...pair, key, ...place, priority, isOwn }] : []
+    const isOwn = !isStrimzi(document) && !keyOfProperty(name) && !isPassedOn(key, leaf, dottedMaps)
+    return isSetting ? [{ ...pair, key, ...place, priority, ...(!isVariable(key) && { isOwn }) }] : []
   })
   // A server or a resource exists even without a setting.
   const declared = parts

@@ -102,7 +102,8 @@ export const idleCheck: Check = {
   components: ['producer', 'consumer', 'admin'],
   async examine(config, run) {
     const { idleLimit } = config.assumed
-    const isOfInterest = IDLE in config.given || idleLimit !== defaultAssumptions.idleLimit
+    const isOfInterest =
+      numberIn(config, IDLE) !== numberIn({ ...config, given: {} }, IDLE) || idleLimit !== defaultAssumptions.idleLimit
     if (!isOfInterest || !settingOf(config.kafka, IDLE)) return undefined
     const value = numberIn(config, IDLE)
     const idle = value < 0 ? Number.POSITIVE_INFINITY : value
