@@ -52,7 +52,7 @@ test('each setting goes to its component, and all addresses are on loopback', as
   const read = (name) => readFileSync(join(folder, name), 'utf8')
   expect(read('topic.properties')).toBe('min.insync.replicas=2\n')
   expect(read('producer.properties')).toMatch(/^acks=1\nbootstrap.servers=\S+\n$/)
-  expect(read('controller.properties')).toContain('broker.session.timeout.ms=6000')
+  expect(read('controller-0.properties')).toContain('broker.session.timeout.ms=6000')
   const all = readdirSync(folder)
     .filter((name) => name.includes('.'))
     .map(read)

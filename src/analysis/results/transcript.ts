@@ -120,8 +120,9 @@ function faultLines({ scenario, model }: Run): string[] {
       fault.until === undefined
         ? `at ${formatMillis(fault.at)}`
         : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
+    const [name, details] = [faultName(scenario, index), faultDetails(fault, scenario.lab)]
     const parts = [
-      faultName(scenario, index) + faultDetails(fault, scenario.lab),
+      name.includes(details.replace(/[()]/g, '')) ? name : name + details,
       faultWordingOf(scenario, fault.kind) ? '' : time,
       fault.on ? '' : 'off by default',
     ]

@@ -7,7 +7,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -19,13 +19,16 @@ import { type Item, marked } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
+import { controllerStatesOf } from './results/controllerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { batchesOf, indexLogs, type Log } from './results/logs.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
-import { fromBits, HEARTBEAT, NO_LEADER, PARTITION } from './trace/events.ts'
+import { isZoneFault, zoneOf } from './scenario/zones.ts'
+import { fromBits, HEARTBEAT, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
 import { brokerName } from './trace/rows.ts'
+import { CONTROLLER_ELECTED } from './trace/rules.ts'
 
 const PRODUCER = 'producer'
 const CONTROLLER = 'controller'
@@ -91,6 +94,7 @@ function producerOf(run: FailoverRun): ClusterNode {
 function controllerOf(run: FailoverRun): ClusterNode {
   const { trace, input, partition } = run
   const rowAt = indexRows(run, PARTITION)
+  const controllers = controllerStatesOf(run)
   const stateAt = (at: number): NodeState => {
     const row = rowAt(at)
     const replicas = input.assignments[partition]
@@ -99,6 +103,8 @@ function controllerOf(run: FailoverRun): ClusterNode {
       (broker) => broker + 1,
     )
     const facts = [`ISR: ${isr.join(', ') || 'empty'}`, `partition ${partition}`]
+    const active = controllers.findLast((each) => each.at <= at)
+    if (active && active.tone !== 'leads') return { state: active.label, tone: active.tone, row: active.row, facts }
     if (leader === NO_LEADER) return { state: 'no leader', tone: 'failed', row, facts }
     return { state: `${brokerName(trace, leader)} leads`, tone: 'plain', row, facts }
   }
@@ -129,11 +135,22 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
 }
 
 function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt: LogViewer): ClusterNode {
-  const faults = new FaultTarget(source, (fault) => fault.node === broker && !isLinkFault(fault), offersOf(broker))
+  const faults = new FaultTarget(
+    source,
+    (fault) => fault.node === broker && !isLinkFault(fault) && !isZoneFault(fault),
+    offersOf(broker),
+  )
+  const { zones } = run.input.workload
   const states = brokerStatesOf(run, broker)
   const stateAt = (at: number): NodeState => {
     const { label, tone, row } = states[Math.max(countUpTo(states, at, (state) => state.at) - 1, 0)]
-    return { state: label.replace(' · fenced', ', fenced').split(' · ')[0], tone, row, ...logAt(broker, at) }
+    return {
+      state: label.replace(' · fenced', ', fenced').split(' · ')[0],
+      tone,
+      row,
+      ...(zones > 1 && { facts: [`zone ${zoneOf(broker, zones)}`] }),
+      ...logAt(broker, at),
+    }
   }
   return { name: brokerName(run.trace, broker), stateAt, actionsAt: faults.actionsAt }
 }
@@ -183,17 +200,34 @@ function sessionTimers(
   lastRow: LastRow,
   at: number,
 ): (ArmedTimer & { isRoutine: boolean })[] {
+  const elected =
+    rowsOfKind(trace, QUORUM).findLast(
+      (row) => timeOfRow(trace, row) <= at && hasRule(trace, row, CONTROLLER_ELECTED),
+    ) ?? -1
   return input.brokers.flatMap((broker) => {
     const subject = subjectWith(trace, 'broker', broker)
-    const row = lastRow(HEARTBEAT, subject, at)
-    if (row < 0 || fieldOf(trace, row, 'expiresAt') <= at) return []
+    const heartbeat = lastRow(HEARTBEAT, subject, at)
+    // A new controller starts the session again, unless the broker is fenced.
+    const isRenewed =
+      elected > heartbeat &&
+      !rowsOfKind(trace, SESSION).some(
+        (each) =>
+          heartbeat < each &&
+          each < elected &&
+          fieldOf(trace, each, 'broker') === broker &&
+          wordAt(trace, each, 'state') === 'fenced',
+      )
+    const row = isRenewed ? elected : heartbeat
+    if (row < 0) return []
     const armedAt = timeOfRow(trace, row)
+    const deadline = armedAt + input.config.sessionTimeout
+    if (deadline <= at) return []
     const name = `${brokerName(trace, broker)}: ${sessionKeyOf(input.behavior)}`
     return {
       name,
       row,
       armedAt,
-      deadline: fieldOf(trace, row, 'expiresAt'),
+      deadline,
       owner: 'setting',
       isRoutine: at - armedAt <= input.config.heartbeatInterval,
     }

@@ -2,7 +2,10 @@
 
 import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
 import { restartWording } from '../../base/scenario/faultKind.ts'
+import type { ValuesOf } from '../../base/scenario/fields/field.ts'
+import { choice } from '../../base/scenario/fields/scalars.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
+import { zoneNames } from './scenario/types.ts'
 
 const clusterFaults = {
   kill: {
@@ -45,6 +48,39 @@ const clusterFaults = {
   },
 } satisfies FaultKinds
 
+const zoneFields = { zone: choice(zoneNames, { label: 'Zone', help: 'The zone that fails.', usual: 'A' }) }
+
+declare module '../../base/scenario/faults.ts' {
+  interface FaultValues extends ValuesOf<typeof zoneFields> {}
+}
+
+const zoneFault = (does: string, help: string): FaultKindRecord => ({
+  label: `cluster ${does} a zone`,
+  help,
+  fields: zoneFields,
+  details: ({ zone = 'A' }) => `zone ${zone}`,
+  wording: {
+    target: 'cluster',
+    end: 'Back at',
+    phrase: ({ at, until, zone = 'A' }, format) =>
+      `${does} zone ${zone} ${until === undefined ? `at ${format(at)}` : `from ${format(at)} to ${format(until)}`}`,
+  },
+})
+
+const zoneFaults: FaultKinds = {
+  'stop zone': zoneFault(
+    'loses',
+    'All brokers and controllers of the zone are killed, and their hosts reset the connections. The producer is elsewhere.',
+  ),
+  'cut zone': {
+    ...zoneFault(
+      'cannot reach',
+      'All brokers and controllers of the zone drop all packets, as after a loss of power or of the network. The producer is elsewhere.',
+    ),
+    leavesOut: 'The messages within the zone.',
+  },
+}
+
 const connectionKinds = [
   'cut link',
   'slow link',
@@ -72,4 +108,5 @@ export const isClusterFault = (kind: string): kind is ClusterFaultKind => Object
 export const failoverFaults: FaultKinds = {
   ...clusterFaults,
   ...Object.fromEntries(connectionKinds.map((kind) => [kind, forProducerOnly(brokerFaults[kind])])),
+  ...zoneFaults,
 }

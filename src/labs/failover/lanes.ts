@@ -6,11 +6,14 @@ import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
+import type { BrokerState } from './results/brokerStates.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
+import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { expiredRequestsOf } from './results/failoverRun.ts'
 import { formatLength, joinPeriods, lengthOf } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
+import { zoneOf } from './scenario/zones.ts'
 import { NO_LEADER } from './trace/events.ts'
 import { brokerName } from './trace/rows.ts'
 
@@ -42,6 +45,9 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
     lanes: [
       writesLane(run, partition, { id: 'writes', name: 'Writes', about, role: 'summary', measures: ['outage'] }),
       leaderLane(run),
+      ...(input.controllers
+        ? [statesLane(run, { id: 'controller', name: 'Controller' }, controllerStatesOf(run))]
+        : []),
       recordsLane(run),
       ...input.brokers.map((broker) => brokerLane(run, broker)),
       ...others.map((other) =>
@@ -134,12 +140,18 @@ function recordsLane(run: FailoverRun): Lane {
 
 function brokerLane(run: FailoverRun, broker: number): Lane {
   const states = brokerStatesOf(run, broker)
+  const { zones } = run.input.workload
   const hasFault = states.some(({ tone }) => tone === 'fault' || tone === 'seeks')
   const about = {
     id: `broker ${broker + 1}`,
     name: capitalize(brokerName(run.trace, broker)),
+    about: zones > 1 ? `zone ${zoneOf(broker, zones)}` : '',
     role: hasFault ? 'minor' : 'detail',
   } as const
+  return statesLane(run, about, states)
+}
+
+function statesLane(run: FailoverRun, about: Parameters<typeof lane>[1], states: readonly BrokerState[]): Lane {
   return lane(run, about, ({ spans }) => {
     for (const [n, { at, row, label, tone }] of states.entries()) {
       const to = states[n + 1]?.at ?? run.trace.until

@@ -37,6 +37,13 @@ export const model: LabModel = {
       adjusted.push(
         'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.',
       )
+    if (
+      runs.some(
+        ({ input }) =>
+          input.behavior.mode === 'ZooKeeper' && (input.workload.combinedNodes || input.workload.zones > 1),
+      )
+    )
+      adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
     return [...new Set(adjusted)].map((text) => [text])
   },
   verification(scenario) {

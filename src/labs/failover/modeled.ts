@@ -6,8 +6,8 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Detection',
     models:
-      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first.',
-    leavesOut: 'Failures of the controller and of ZooKeeper, and the latency of requests to them.',
+      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first. A new KRaft controller starts all sessions again. The time of its election is an input.',
+    leavesOut: 'Failures of ZooKeeper and of its controller, and the latency of requests to a controller.',
     held: 'real failovers',
   },
   {

@@ -88,6 +88,18 @@ export const presetTexts: PresetTexts = {
     background:
       'While 1 of 2 replicas restarts, the ISR is below min.insync.replicas=2, and the leader rejects writes with acks=all. That lasts until the broker has started, registered and caught up. A third replica avoids it.',
   },
+  'combined-node-killed': {
+    problem: WRITES_STOP,
+    keywords: ['process.roles', 'combined mode'],
+    background:
+      'If the active controller fails with its broker, the others first elect a new one. That one does not know the last heartbeats, so it gives the failed broker a whole new session.',
+  },
+  'zone-killed-or-cut': {
+    problem: WRITES_STOP,
+    keywords: ['availability zone', 'AZ outage', 'broker.rack'],
+    background:
+      'The zone has the leader and the active controller. With 3 zones, 2 replicas and 2 controllers remain. If nothing resets the connections, the producer also waits for request.timeout.ms. This lab has no consumers.',
+  },
   'sweep-acks-min-isr': {
     problem: WHICH_VALUE,
     keywords: ['KAFKA-1555', 'sweep', 'durability', 'availability'],

@@ -23,7 +23,7 @@ export const worldWith = (faults: readonly Fault[], workload: Partial<Failover> 
 
 export const FAULT_AT = 5000
 
-const fault = (kind: ClusterFaultKind, node: number, lasts?: number, on = true): Fault => ({
+const fault = (kind: ClusterFaultKind | 'stop zone' | 'cut zone', node: number, lasts?: number, on = true): Fault => ({
   at: FAULT_AT,
   ...(lasts !== undefined && { until: FAULT_AT + lasts }),
   kind,
@@ -171,6 +171,30 @@ const firstRevisions: readonly Preset[] = [
     variants: [variant('Kafka 4.4')],
     vary: [`${keys.minIsr}=1..3`, 'acks=1,all'],
     requirements: ['lost = 0', 'outage <= 20 s'],
+  }),
+  failoverPreset({
+    id: 'combined-node-killed',
+    link: 'combined',
+    title: 'The killed broker is the active controller',
+    question: 'All 3 nodes are brokers and controllers. Does it matter which one fails?',
+    inputs: ['combinedNodes', 'electionTime', keys.session],
+    seed: 2,
+    until: 25_000,
+    world: worldWith([fault('kill', 0), fault('kill', 1, undefined, false)], { partitions: 2, combinedNodes: true }),
+    variants: oneFaultEach('the active controller killed', 'a standby killed'),
+  }),
+  failoverPreset({
+    id: 'zone-killed-or-cut',
+    link: 'zone-cut',
+    title: 'A zone is killed or cut off',
+    question: 'How long do writes stop when 1 of 3 zones fails?',
+    inputs: ['zones', 'nodes', keys.session, REQUEST],
+    until: 45_000,
+    world: {
+      ...worldWith([fault('stop zone', 0), fault('cut zone', 0, undefined, false)], { zones: 3 }),
+      nodes: [1, 2, 3, 4, 5, 6].map(defaultBrokerNode),
+    },
+    variants: oneFaultEach('a killed zone', 'an unreachable zone'),
   }),
 ]
 

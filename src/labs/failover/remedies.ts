@@ -19,13 +19,17 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const [avoids, reduces] = [['failed'], ['outage']]
   return [
     { options: [durable], avoids: ['lost'], mayFail: true, exposes: followerPause },
+    { options: now('zones') === 2 && world.nodes.length > 2 ? [{ zones: 3 }] : [], avoids, reduces },
     { options: replicas < 3 && world.nodes.length > 2 ? [{ replicas: 3 }] : [], avoids, reduces },
     {
       options: minIsr > 2 && minIsr >= replicas ? [{ [keys.minIsr]: Math.max(2, replicas - 1) }] : [],
       avoids,
       reduces,
     },
-    { options: has('kill') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]), avoids: ['expired'] },
+    {
+      options: has('kill') || has('stop zone') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]),
+      avoids: ['expired'],
+    },
     { options: shorter(now, session, [short], atMost(now, keys.heartbeat, 2000)), reduces, exposes: leaderPause },
     { options: shorter(now, keys.lagTime, has('cut replication') ? [10_000] : []), avoids, reduces },
     ...clientRemedies(scenario, now),

@@ -28,6 +28,22 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v2.outage > 60 s'],
     },
   ],
+  'combined-node-killed': [
+    {
+      action: 'Set broker.session.timeout.ms=6000',
+      apply: set(keys.session, 6000),
+      outcome: 'The election takes as long as before, and writes stop for {v1.outage}.',
+      expected: ['v1.outage > 7500 ms', 'v1.outage < 11 s'],
+    },
+  ],
+  'zone-killed-or-cut': [
+    {
+      action: 'Use 2 zones',
+      apply: set('zones', 2),
+      outcome: 'Zone A has 2 of the 3 controllers. Without a majority, no leader moves, and writes do not resume.',
+      expected: ['v1.outage > 39 s'],
+    },
+  ],
   'follower-fails': [
     {
       action: 'Set replica.lag.time.max.ms=10000',

@@ -82,8 +82,34 @@ const rowsIn = (trace, partition, ...of) =>
     .filter((row) => fieldOf(trace, row, 'partition') === partition)
     .sort((a, b) => a - b)
 
-describe.each(seeds(80))('random scenario %d', (seed) => {
-  const result = () => run(randomSetup(seed))
+/** More brokers in zones, and controllers that fail too. */
+function withZones(setup) {
+  const { below, pick } = dice(-setup.seed)
+  const at = below(30_000)
+  const ofZone = {
+    kind: pick(['stop zone', 'cut zone']),
+    zone: pick(['A', 'B', 'C']),
+    at,
+    until: at + 1 + below(25_000),
+  }
+  const placement = { zones: 1 + below(3), combinedNodes: pick([true, false]), activeController: 1 + below(3) }
+  return {
+    ...setup,
+    nodes: setup.nodes + below(5),
+    workload: { ...setup.workload, ...placement },
+    faults: [...setup.faults, ofZone],
+  }
+}
+
+test.each(seeds(40))('random cluster %d in zones has a leader again after all faults have ended', (seed) => {
+  const setup = withZones(randomSetup(seed))
+  const faults = setup.faults.filter(({ kind, until }) => until || kind === 'restart')
+  const { periods } = run({ ...setup, faults, until: 120_000, workload: { ...setup.workload, recordEvery: 2000 } })
+  expect(periods.map((each) => each.at(-1).leader)).not.toContain(NO_LEADER)
+})
+
+describe.each(seeds(110))('random scenario %d', (seed) => {
+  const result = () => run(seed > 80 ? withZones(randomSetup(seed)) : randomSetup(seed))
 
   test('no record is acknowledged before its rule allows it', () => {
     const { trace, input, records } = result()

@@ -231,6 +231,7 @@ const list = [
   'close idle',
   'new address',
   'EOF',
+  'no controller',
 ] as const
 
 /** A string that a trace can contain. */

@@ -18,7 +18,7 @@ import { realFailover } from '../confirm/failover.ts'
 import { realGroups } from '../confirm/groups.ts'
 import { findJars, findJava, Java } from '../confirm/installation.ts'
 import { judgeRun } from '../confirm/judge.ts'
-import { obstaclesOf } from '../confirm/obstacles.ts'
+import { isBeforeKRaft, obstaclesOf } from '../confirm/obstacles.ts'
 import type { RealLab, RealPlan } from '../confirm/plan.ts'
 import { recordRun } from '../confirm/record.ts'
 import type { ConfirmedVariant } from '../confirm/report.ts'
@@ -54,7 +54,10 @@ function wholeNumber(option: string, text: string, most: number): number {
 }
 
 function inRelease(scenario: Scenario, kafka: string): Scenario {
-  const parsed = parse({ ...scenario, variants: scenario.variants.map((variant) => ({ ...variant, kafka })) })
+  const parsed = parse({
+    ...scenario,
+    variants: scenario.variants.map((variant) => (isBeforeKRaft(variant.kafka) ? variant : { ...variant, kafka })),
+  })
   if ('scenario' in parsed) return withSourcePreset(scenario, renameOutdatedVariants(scenario, parsed.scenario))
   throw new InputError(
     [`The scenario cannot be simulated with Kafka ${kafka}.`, ...parsed.problems.map(describeProblem)].join('\n'),

@@ -5,6 +5,7 @@ export type RealEvent = { readonly at: number; readonly process: string; readonl
 
 /** The lines of Kafka's log that count as events, by their kind. */
 const LOGGED = Object.entries({
+  active: /Becoming the active controller/,
   registering: /Incarnation \S+ of broker \d+ .* is now STARTING/,
   registered: /Successfully registered broker/,
   started: /Kafka Server started/,

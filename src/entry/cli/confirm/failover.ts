@@ -6,7 +6,7 @@ import type { ClusterFault } from '../../../labs/failover/scenario/world.ts'
 import type { RealEvent } from './events.ts'
 import { eventsOfKind, numbersIn } from './events.ts'
 import type { PlanStep, RealLab, RealPlan } from './plan.ts'
-import { brokerProcess, endsEffect, givenSettings } from './plan.ts'
+import { brokerProcess, controllerProcess, endsEffect, givenSettings } from './plan.ts'
 import type { RealGap } from './spans.ts'
 import { longestGap, spansOfGaps } from './spans.ts'
 
@@ -14,11 +14,11 @@ const CLUSTER_KEYS: readonly string[] = Object.values(keys)
 const TOPIC_KEYS: readonly string[] = [keys.minIsr, keys.unclean]
 const SERVER_KEYS: readonly string[] = [keys.session, keys.heartbeat, keys.lagTime, keys.fetchBackoff]
 
-function stepsOf(given: readonly ClusterFault[]): PlanStep[] {
+function stepsOf(given: readonly ClusterFault[], processOf: (index: number) => string): PlanStep[] {
   const faults = given.map((fault) => (fault.kind.endsWith('restart') ? { ...fault, until: fault.at } : fault))
   return faults.flatMap((fault): PlanStep[] => {
     const { kind, broker, at, until } = fault
-    const process = brokerProcess(broker)
+    const process = processOf(broker)
     if (kind === 'rolling restart') return [{ at, process, does: 'roll' }]
     const isPause = kind === 'pause'
     const same = faults.filter((other) => other.broker === broker && (other.kind === 'pause') === isPause)
@@ -52,15 +52,17 @@ function followsShutdown(expiry: RealEvent, events: readonly RealEvent[]): boole
 }
 
 export const realFailover: RealLab = {
-  faults: ['kill', 'shut down', 'restart', 'pause', 'rolling restart'],
+  faults: ['kill', 'shut down', 'restart', 'pause', 'rolling restart', 'stop zone'],
   recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten'],
 
   planOf(scenario, variant, until) {
-    const { workload, brokers, assignments, config, faults } = compile(scenario, variant)
+    const { workload, brokers, assignments, config, faults, controllers } = compile(scenario, variant)
+    const { count = 1, active = 0, outages = [] } = controllers ?? {}
+    const kills = outages.map((outage): ClusterFault => ({ ...outage, kind: 'kill', broker: outage.controller }))
     const { partitions, recordEvery, recordSize, startupTime } = workload
     return {
       until,
-      hasController: true,
+      controllers: { count, active, areCombined: workload.combinedNodes },
       features: givenSettings(scenario, variant, (key) => key === keys.elr),
       server: givenSettings(scenario, variant, (key) => SERVER_KEYS.includes(key)),
       topic: givenSettings(scenario, variant, (key) => TOPIC_KEYS.includes(key)),
@@ -68,7 +70,7 @@ export const realFailover: RealLab = {
       // The first record connects the producer. It has no id, so it does not count.
       workload: {
         brokers: brokers.length,
-        replicas: assignments[0].length,
+        assignments: assignments.join(' '),
         partitions,
         recordEvery,
         recordSize,
@@ -77,7 +79,7 @@ export const realFailover: RealLab = {
       },
       period: config.heartbeatInterval,
       startupTime,
-      steps: stepsOf(faults)
+      steps: [...stepsOf(faults, brokerProcess), ...stepsOf(kills, controllerProcess)]
         .filter(({ at }) => at < until)
         .sort((a, b) => a.at - b.at),
     }

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import type { JavaProperties, RealPlan } from './plan.ts'
-import { brokerProcess } from './plan.ts'
+import { brokerProcess, controllerProcess } from './plan.ts'
 
 const CONTROLLER_ID = 100
 
@@ -34,11 +34,11 @@ async function freeAddresses(count: number): Promise<string[]> {
   return ports.map((port) => `127.0.0.1:${port}`)
 }
 
-/** Returns the names of the servers, with the controller first, and the arguments of StorageTool for that one. */
+/** Returns the names of the servers, with the active controller first, and the arguments of StorageTool for each controller. */
 export async function writeConfiguration(
   folder: string,
   plan: RealPlan,
-): Promise<{ servers: string[]; format: string[] }> {
+): Promise<{ servers: string[]; formats: string[][] }> {
   const write = (name: string, properties: JavaProperties): void =>
     writeFileSync(
       join(folder, `${name}.properties`),
@@ -46,33 +46,34 @@ export async function writeConfiguration(
         .map(([key, value]) => `${key}=${value}\n`)
         .join(''),
     )
-  const [controller, ...brokers] = await freeAddresses(plan.workload.brokers + 1)
+  const { count, active, areCombined } = plan.controllers
+  const brokers = await freeAddresses(plan.workload.brokers + count)
+  const controllers = brokers.splice(0, count).map((address, n) => ({
+    address,
+    id: areCombined ? n : CONTROLLER_ID + n,
+    name: areCombined ? brokerProcess(n) : controllerProcess(n),
+  }))
   // An ID that starts with a hyphen would be taken for an option.
   const cluster = randomBytes(16).fill(1, 0, 1).toString('base64url')
-  const voters = `${plan.hasController ? CONTROLLER_ID : 0}@${controller}`
-  const server = (name: string, id: number, roles: string, listeners: string, own?: JavaProperties): string => {
+  const nodes = [controllers[active], ...controllers, ...brokers.map((_, id) => ({ id, name: brokerProcess(id) }))]
+  const servers = new Map(nodes.map(({ name, id }) => [name, id]))
+  for (const [name, id] of servers) {
+    const [broker, controller] = [brokers.at(id), controllers.find((each) => each.id === id)]
     write(name, {
       ...SERVER,
       ...plan.server,
-      ...own,
-      listeners,
+      ...(broker && { 'advertised.listeners': `PLAINTEXT://${broker}` }),
+      listeners: [broker && `PLAINTEXT://${broker}`, controller && `CONTROLLER://${controller.address}`]
+        .filter(Boolean)
+        .join(),
+      'process.roles': [broker && 'broker', controller && 'controller'].filter(Boolean).join(),
+      'controller.quorum.voters': controllers.map((each) => `${each.id}@${each.address}`).join(),
       'node.id': id,
-      'process.roles': roles,
-      'controller.quorum.voters': voters,
       'log.dirs': name,
     })
-    return name
-  }
-  const servers = brokers.map((address, id) => {
-    const [name, listener] = [brokerProcess(id), `PLAINTEXT://${address}`]
-    const own = { 'advertised.listeners': listener }
-    if (!plan.hasController) return server(name, id, 'broker,controller', `${listener},CONTROLLER://${controller}`, own)
     mkdirSync(join(folder, name))
-    write(`${name}/meta`, { version: 1, 'cluster.id': cluster, 'node.id': id })
-    return server(name, id, 'broker', listener, own)
-  })
-  if (plan.hasController)
-    servers.unshift(server('controller', CONTROLLER_ID, 'controller', `CONTROLLER://${controller}`))
+    if (!controller) write(`${name}/meta`, { version: 1, 'cluster.id': cluster, 'node.id': id })
+  }
   const address = { 'bootstrap.servers': brokers.join() }
   write('address', address)
   write('producer', { ...plan.producer, ...address })
@@ -80,7 +81,10 @@ export async function writeConfiguration(
   write('topic', plan.topic)
   write('workload', plan.workload)
   const features = Object.entries(plan.features).flatMap(([key, value]) => ['--feature', `${key}=${value}`])
-  return { servers, format: ['format', '-t', cluster, '-c', `${servers[0]}.properties`, ...features] }
+  return {
+    servers: [...servers.keys()],
+    formats: controllers.map(({ name }) => ['format', '-t', cluster, '-c', `${name}.properties`, ...features]),
+  }
 }
 
 /**

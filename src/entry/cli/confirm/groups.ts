@@ -112,7 +112,7 @@ export const realGroups: RealLab = {
     const needsOptIn = config.protocol === 'consumer' && compareVersions(scenario.variants[variant].kafka, '4.0') < 0
     return {
       until,
-      hasController: false,
+      controllers: { count: 1, active: 0, areCombined: true },
       features: {},
       server: {
         ...NO_LIMITS,
@@ -136,7 +136,7 @@ export const realGroups: RealLab = {
       },
       workload: {
         brokers: 1,
-        replicas: 1,
+        assignments: Array(partitions).fill(0).join(' '),
         partitions,
         recordEvery,
         recordSize: 0,

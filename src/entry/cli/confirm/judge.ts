@@ -50,13 +50,16 @@ function describeDisturbance(events: readonly RealEvent[]): string | undefined {
 
 /** The longest start of a broker during the run, without the wait for its old session. */
 function startupTimeIn(events: readonly RealEvent[], until: number): number | undefined {
-  const times = eventsOfKind(events, 'start').map((start) => {
-    const [registering, registered, started] = ['registering', 'registered', 'started'].map(
-      (wanted) =>
-        eventsOfKind(events, wanted).find(({ process, at }) => process === start.process && at > start.at)?.at ?? until,
-    )
-    return registering - start.at + started - registered
-  })
+  const times = eventsOfKind(events, 'start')
+    .filter(({ process }) => process.startsWith('broker'))
+    .map((start) => {
+      const [registering, registered, started] = ['registering', 'registered', 'started'].map(
+        (wanted) =>
+          eventsOfKind(events, wanted).find(({ process, at }) => process === start.process && at > start.at)?.at ??
+          until,
+      )
+      return registering - start.at + started - registered
+    })
   return times.length > 0 ? Math.max(...times) : undefined
 }
 

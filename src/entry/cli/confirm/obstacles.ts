@@ -4,7 +4,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { minorOf } from '../../../base/kafka/versions.ts'
+import { compareVersions, minorOf } from '../../../base/kafka/versions.ts'
 import { namedNode } from '../../../base/scenario/declared/nodes.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -15,6 +15,9 @@ import { clientProcessesOf } from './plan.ts'
 /** Up to this many ms, a latency changes the results by much less than the tolerance. */
 const MAX_LATENCY = 5
 const MAX_LENGTH = 1_800_000
+
+/** Such a variant is about its old release, so a newer one cannot stand in for it. */
+export const isBeforeKRaft = (kafka: string): boolean => compareVersions(kafka, '3.3') < 0
 
 function sizeObstacles(plan: RealPlan): string[] {
   const { partitions, recordEvery, recordSize, backlog } = plan.workload
@@ -66,7 +69,7 @@ export function obstaclesOf(
   )
   return [
     minorOf(kafka) !== minorOf(release) &&
-      `It is for Kafka ${kafka}, but the jars are of ${release}. Use other jars, or --same-release.`,
+      `It is for Kafka ${kafka}, but the jars are of ${release}. ${isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'}.`,
     switches.length > 0 &&
       `It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`,
     ...active

@@ -13,6 +13,8 @@ export const CLIENTS = 'clients'
 
 export const brokerProcess = (broker: number): string => `broker-${broker}`
 
+export const controllerProcess = (controller: number): string => `controller-${controller}`
+
 export type PlanStep = { readonly at: number; readonly process: string } & (
   | { readonly does: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT' | 'start' | 'roll' }
   | { readonly does: 'command'; readonly line: string }
@@ -20,8 +22,8 @@ export type PlanStep = { readonly at: number; readonly process: string } & (
 
 export type RealPlan = {
   readonly until: number
-  /** Without a controller of its own, the only broker has both roles. */
-  readonly hasController: boolean
+  /** Combined controllers are the first brokers. */
+  readonly controllers: { readonly count: number; readonly active: number; readonly areCombined: boolean }
   readonly features: JavaProperties
   readonly server: JavaProperties
   readonly topic: JavaProperties

@@ -16,6 +16,7 @@ import { brokerProcess, CLIENTS, clientProcessesOf } from './plan.ts'
 import { Processes } from './processes.ts'
 
 const SETUP_LIMIT = 240_000
+const MAX_ELECTIONS = 20
 const QUIET_TIME = 1000
 const LONGEST_PHASE = 10_000
 /** With acks=0, the last records are complete before they are in the log. */
@@ -60,6 +61,17 @@ async function prepare(
     'starting the servers',
     servers.map((name) => processes.prints(name, 'started')),
   )
+  // Kafka cannot be told which controller to elect, so each other one is paused until it has been replaced.
+  const active = (): string => processes.events.findLast(({ kind }) => kind === 'active')?.process ?? ''
+  for (let attempt = 0; plan.controllers.count > 1 && active() !== servers[0]; attempt++) {
+    if (attempt === MAX_ELECTIONS) throw new InputError('The controller of the scenario did not become active.')
+    const other = active()
+    processes.signal(other, 'SIGSTOP')
+    await waitFor('electing the controller', [() => active() !== other])
+    processes.signal(other, 'SIGCONT')
+    const caughtUpAt = Date.now() + 2 * QUIET_TIME
+    await processes.until(() => Date.now() > caughtUpAt)
+  }
   processes.command(CLIENTS, 'prepare')
   await waitFor('creating the topic', [processes.prints(CLIENTS, 'prepared')])
   if (!plan.consumer) return
@@ -128,8 +140,9 @@ export async function recordRun(java: Java, plan: RealPlan, report: Report): Pro
   const folder = mkdtempSync(join(workspace.folder, 'run-'))
   const processes = new Processes(java, folder)
   try {
-    const { servers, format } = await writeConfiguration(folder, plan)
-    await java.run('Kafka rejects the settings of its servers', ['kafka.tools.StorageTool', ...format], folder)
+    const { servers, formats } = await writeConfiguration(folder, plan)
+    for (const format of formats)
+      await java.run('Kafka rejects the settings of its servers', ['kafka.tools.StorageTool', ...format], folder)
     await prepare(processes, plan, servers, report)
     const start = await play(processes, plan, report)
     await workspace.killAll()

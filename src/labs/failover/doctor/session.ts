@@ -9,11 +9,12 @@ import type {
   Setup,
   Severity,
 } from '../../../analysis/doctor/check.ts'
-import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
+import { certainBrokers, hasOneVoter, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { defaultFailover } from '../scenario/types.ts'
@@ -25,6 +26,7 @@ import {
   describeFailed,
   describeNoSpareReplica,
   formatOutage,
+  LONGEST_RUN,
   NOT_SIMULATED,
   producerOf,
   timersIn,
@@ -37,11 +39,20 @@ const NOTABLE_ABOVE = 30_000
 /** Time for the election and the producer's backoffs. */
 const RECOVERY = 15_000
 
-/** ClusterControlManager.activate. */
-const IF_CONTROLLER =
-  ' If it is also the active controller, an election comes first, and the session starts again after it.'
-const isCombined = (config: Configuration): boolean =>
-  modeIn(config) === 'KRaft' && mayHaveRole(config, 'broker') && mayHaveRole(config, 'controller')
+/** A sentence to append if the server may have both roles. The time of the election follows from the file's timeouts. */
+async function describeActiveController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
+  if (modeIn(config) !== 'KRaft' || !mayHaveRole(config, 'broker') || !mayHaveRole(config, 'controller')) return ''
+  if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
+  const election = {
+    combinedNodes: true,
+    electionTime: Math.max(numberIn(config, 'controller.quorum.fetch.timeout.ms') - FETCH_WAIT_MAX, 1),
+    electionSpread: 2 * numberIn(config, 'controller.quorum.election.timeout.ms'),
+  }
+  const world = { ...setup.world, workload: { ...setup.world.workload, ...election } }
+  const until = Math.min(Number(setup.until) + election.electionTime + election.electionSpread, LONGEST_RUN)
+  const result = await runTrial(config, run, { ...setup, world, until, candidates: [] })
+  return ` If it is also the active controller, the session starts again after an election${result ? `, and they stop for ${formatOutage(result.before)}` : ''}.`
+}
 
 /** The worst moment is right after a heartbeat. The run also has time for a session of `usual` ms. */
 function leaderKilled(cluster: Cluster, timers: ClusterConfig & Phases, usual = 0): Setup {
@@ -111,8 +122,8 @@ export const sessionCheck: Check = {
         ignored ? ' With ' : 'With ',
         settingIn(inForce(config), key),
         `, a killed leader stops writes for ${formatOutage(result.before)}.`,
+        await describeActiveController(config, leaderKilled(cluster, timers), run),
         describeFailed(result.before, config),
-        isCombined(config) ? IF_CONTROLLER : '',
         describeNoSpareReplica(config),
         isLimited
           ? ` ZooKeeper limits the session to between 2 and 20 ticks. With an assumed tickTime=${defaultFailover.tickTime}, it lasts ${formatDuration(sessionTimeout)}.`

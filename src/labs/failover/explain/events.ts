@@ -26,7 +26,7 @@ import { sequence } from './sequence.ts'
 addRuleTexts({ ...requestRuleTexts, ...ruleTexts })
 
 const kindsByTopic = {
-  sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT],
+  sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT, kind.QUORUM],
   'leaders and ISR': [kind.PARTITION, kind.ROLE, kind.WRITES, kind.TRUNCATED],
   replication: [kind.COPIED, kind.HIGH_WATERMARK],
 }

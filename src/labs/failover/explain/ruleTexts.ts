@@ -95,6 +95,16 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
     description:
       'With acks=all, the leader responds when every replica in the ISR has the batch, whatever min.insync.replicas says.',
   },
+  'controller-quorum': {
+    source: 'QuorumController; KIP-631',
+    description:
+      'A change needs the active controller and a majority of the controllers. Without them, no broker is fenced and no leader or ISR changes.',
+  },
+  'controller-elected': {
+    source: 'ClusterControlManager.activate',
+    description:
+      'A new active controller does not know the last heartbeats. It starts a whole session for each unfenced broker, also for one that has failed.',
+  },
   'log-truncation': {
     source: 'AbstractFetcherThread; KIP-101, KIP-279',
     description: 'A follower removes the part of its log that differs from the leader’s.',

@@ -16,7 +16,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
 import * as kind from '../trace/events.ts'
-import { brokerName, isElection } from '../trace/rows.ts'
+import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 
 /** A row with its readers. `who` is its subject, capitalized. */
@@ -72,6 +72,8 @@ function describeProcess({ trace, row, who, has }: Event): string {
 function describeSession({ trace, row, has, ...event }: Event): string {
   const broker = event.broker('broker')
   const contact = armedByOf(trace, row)
+  if (has(rule.SESSION_EXPIRED) && contact >= 0 && kindOf(trace, contact) === kind.QUORUM)
+    return `The new controller fences ${broker}, a whole session after its election.`
   const since =
     contact < 0 ? '' : `, ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, contact))} after its last`
   if (has(rule.SESSION_EXPIRED)) return `The controller fences ${broker}${since && `${since} heartbeat`}.`
@@ -115,11 +117,21 @@ function describeWrites({ trace, row, field, broker }: Event): string {
     'follower failed': `waits for ${broker('broker')}, which is still in the ISR`,
     election: 'waits until its replicas have applied the controller’s change',
     'no leader': 'has no leader',
+    'no controller': `waits for an active controller to fence ${broker('broker')}`,
     'too few replicas': 'has fewer in-sync replicas than min.insync.replicas',
     'follower backs off': `waits for ${broker('broker')}, which backs off after a failed fetch`,
     'high watermark stuck': 'acknowledges nothing until its next append',
   }
   return `Partition ${field('partition')} ${texts[wordAt(trace, row, 'state') as kind.WriteState]}.`
+}
+
+function describeQuorum({ trace, row, field, has }: Event): string {
+  const name = `Controller ${field('active') + 1}`
+  if (has(rule.CONTROLLER_ELECTED)) return `${name} becomes active, and starts all broker sessions again.`
+  if (field('active') !== kind.NO_LEADER) return `${name} continues before another one is elected.`
+  if (lacksMajority(trace, row))
+    return `With ${field('running')} of ${formatCount(field('voters'), 'controller')}, there is no majority.`
+  return 'No controller is active, so an election is needed.'
 }
 
 const describers = new Map<number, (event: Event) => string | undefined>([
@@ -128,6 +140,7 @@ const describers = new Map<number, (event: Event) => string | undefined>([
   [kind.PROCESS, describeProcess],
   [kind.SESSION, describeSession],
   [kind.PARTITION, describePartition],
+  [kind.QUORUM, describeQuorum],
   [kind.ROLE, describeRole],
   [kind.WRITES, describeWrites],
   [kind.HEARTBEAT, ({ who, field }) => `${who} renews its session until ${formatDuration(field('expiresAt'))}.`],

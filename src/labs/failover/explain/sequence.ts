@@ -16,7 +16,16 @@ import {
 import { CLOSE, DROPPED, RECEIVE, SEND } from '../../../models/client/trace/events.ts'
 import * as kind from '../trace/events.ts'
 
-const NOTED_KINDS = new Set([FAULT, HEALED, LIMIT, kind.PROCESS, kind.SESSION, kind.PARTITION, kind.TRUNCATED])
+const NOTED_KINDS = new Set([
+  FAULT,
+  HEALED,
+  LIMIT,
+  kind.PROCESS,
+  kind.SESSION,
+  kind.PARTITION,
+  kind.TRUNCATED,
+  kind.QUORUM,
+])
 
 export function sequence(trace: Trace): Sequence {
   const subject = (what: string, host?: number): number =>

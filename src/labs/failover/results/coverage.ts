@@ -9,6 +9,7 @@ import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
+import { isZoneFault } from '../scenario/zones.ts'
 
 const recordedModes: { readonly [minor: string]: Mode | undefined } = {
   '2.8': 'ZooKeeper',
@@ -36,7 +37,8 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
     Math.max(latency, service) > MAX_RECORDED_DELAY_MS && 'a slow network or broker',
     kinds.includes('black hole') && 'a host that drops all packets',
     kinds.includes('rolling restart') && 'a whole rolling restart',
-    !kinds.every(isClusterFault) && 'a fault that only the producer sees',
+    kinds.some((kind) => isZoneFault({ kind })) && 'the failure of a zone',
+    kinds.some((kind) => !isClusterFault(kind) && !isZoneFault({ kind })) && 'a fault that only the producer sees',
   ]
   return facts.filter((fact) => fact !== false)
 }

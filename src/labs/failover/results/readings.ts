@@ -3,7 +3,7 @@
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { hasRule, kindOf, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { failoverMeasures } from '../measures.ts'
-import { PARTITION, PROCESS, SESSION, TRUNCATED } from '../trace/events.ts'
+import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
 import { SESSION_EXPIRED, ZOOKEEPER_SESSION_EXPIRED } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { lengthOf } from './periods.ts'
@@ -93,7 +93,7 @@ function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
 
 /** A run shows this much of the recovered cluster. */
 const TAIL_MS = 2000
-const changes = [PROCESS, SESSION, PARTITION, TRUNCATED]
+const changes = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
 
 /** A run has settled when the cluster no longer changes, and each partition has acknowledged a record sent since. */
 export function progressOf({ trace, input, records, outages }: FailoverRun, faultsEndAt: number): Progress {
@@ -111,7 +111,8 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
   const isChanging = trace.totals?.isChanging === 1
   if (!isChanging && settledAt <= trace.until) return { settledAt }
 
-  const detection = Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
+  const election = input.controllers ? workload.electionTime + workload.electionSpread : 0
+  const detection = election + Math.max(2 * config.sessionTimeout, 1.5 * config.lagTime)
   const restarts = config.sessionTimeout * 2 + workload.startupTime + workload.catchUpTime
   const isRolling = input.faults.some(({ kind }) => kind === 'rolling restart')
   const recovery = (isRolling ? world.hosts.length : 1) * restarts

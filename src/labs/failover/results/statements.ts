@@ -6,10 +6,12 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichTextPart, RichTextParts } from '../../../base/core/text/richText.ts'
 import { code, linkedNumber } from '../../../base/core/text/richText.ts'
 import {
+  armedByOf,
   causeOf,
   fieldOf,
   hasKind,
   hasRule,
+  rowsOfKind,
   ruleOf,
   type Trace,
   timeOfRow,
@@ -21,8 +23,8 @@ import { settingCode } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
-import { PARTITION, TRUNCATED } from '../trace/events.ts'
-import { brokerName } from '../trace/rows.ts'
+import { PARTITION, QUORUM, TRUNCATED } from '../trace/events.ts'
+import { brokerName, lacksMajority } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun, failoverRun } from './failoverRun.ts'
 import { byInfluence, type Part } from './outages.ts'
@@ -53,7 +55,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   const run = { ...failoverRun(trace, compile(scenario, 0)), setting, about }
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
   const ofOutage = byInfluence(parts)
-    .filter(({ kind }) => measure !== 'leaderless' || kind === 'leader failed' || kind === 'no leader')
+    .filter(({ kind }) => measure !== 'leaderless' || ['leader failed', 'no leader', 'no controller'].includes(kind))
     .flatMap((part) => partStatement(run, part, parts) ?? [])
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
@@ -96,6 +98,10 @@ function partStatement(run: Described, part: Part, all: readonly Part[]): Statem
         keys.unclean,
         ...restart,
       )
+    case 'no controller':
+      return rowsOfKind(run.trace, QUORUM).some((row) => lacksMajority(run.trace, row))
+        ? statement(['the controllers have no majority ', ...lasts, ', so no broker is fenced'], 'zones', 'faults')
+        : statement(['the active controller fails too, and the election takes ', timeOf(part)], 'electionTime')
     case 'high watermark stuck':
       return statement(
         [
@@ -139,6 +145,9 @@ function detectionStatement({ trace, input, setting }: Described, part: Part, br
     )
   }
   const timeout = hasRule(trace, part.endRow, FOLLOWER_LAGS) ? setting(keys.lagTime) : session
+  const sessionStart = armedByOf(trace, causeOf(trace, part.endRow))
+  if (sessionStart >= 0 && hasKind(trace, sessionStart, QUORUM))
+    return statement([`a new active controller starts the session of ${broker} again, and waits for all of `, session])
   if (isLeader) {
     // A wait that is shorter than the timeout needs its reason.
     const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'

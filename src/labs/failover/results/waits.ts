@@ -17,6 +17,7 @@ const words: { readonly [kind in Part['kind']]: readonly [label: string, tone?: 
   'leader failed': ['detection'],
   'follower failed': ['# in the ISR'],
   election: ['the election', 'seeks'],
+  'no controller': ['an active controller', 'seeks'],
   'no leader': ['an eligible leader'],
   'too few replicas': ['in-sync replicas'],
   'high watermark stuck': ['the high watermark'],

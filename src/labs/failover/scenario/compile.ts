@@ -16,6 +16,7 @@ import { isClusterFault } from '../faults.ts'
 import { keys } from './settingKeys.ts'
 import { failoverOf } from './types.ts'
 import type { ClusterConfig, FailoverInput } from './world.ts'
+import { assignmentsOf, controllersOf, faultsByBroker } from './zones.ts'
 
 /** Of all variants together. With their records and logs, this many rows fit into 1 GB. */
 const MAX_ROWS = 6_000_000
@@ -23,7 +24,7 @@ const MAX_ROWS = 6_000_000
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): FailoverInput {
   const workload = failoverOf(scenario)
-  const { partitions, recordSize, replicas, tickTime } = workload
+  const { partitions, recordSize, zones, tickTime } = workload
   const spec = variantOf(scenario, variant)
   const setting = effectiveSettings(spec, 'cluster')
   const produce: ProduceWorkload = {
@@ -33,9 +34,16 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     calls: [],
     ...(recordSize && { recordSize }),
   }
-  const ofClient = withWorld(scenario, { workload: produce, service: Math.max(scenario.world.service, 1) })
+  const {
+    faults,
+    nodes: { length: brokers },
+  } = worldOf(scenario, variant)
+  const ofClient = withWorld(scenario, {
+    workload: produce,
+    faults: faultsByBroker(faults, brokers, zones),
+    service: Math.max(scenario.world.service, 1),
+  })
   const world = worldOf(ofClient, variant)
-  const { length: brokers } = world.nodes
   const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
   const client = { cluster: { lab: scenario.lab }, ...compileClient(ofClient, variant, setting, ownRows) }
   const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
@@ -45,9 +53,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     workload,
     firstRecordAt: 0,
     latency: world.latency,
-    assignments: Array.from({ length: partitions }, (_, partition) =>
-      Array.from({ length: Math.min(replicas, brokers) }, (_, n) => (partition + n) % brokers),
-    ),
+    assignments: assignmentsOf(workload, brokers),
+    controllers: behavior.mode === 'KRaft' ? controllersOf(workload, faults, brokers) : undefined,
     config,
     behavior,
     brokers: [...world.nodes.keys()],

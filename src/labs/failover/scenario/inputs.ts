@@ -5,7 +5,8 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
-import { failoverWorkload } from './types.ts'
+import { failoverOf, failoverWorkload } from './types.ts'
+import { isZoneFault } from './zones.ts'
 
 /** The release's own mode needs no switch. */
 function withMode({ knobs: { mode: _, ...others } = {}, ...variant }: Variant, mode: Mode): Variant {
@@ -29,5 +30,10 @@ const mode: Input = {
 
 export function failoverInputs(scenario: Scenario): Input[] {
   const hasZooKeeper = scenario.variants.some((variant) => modeOf(variant) === 'ZooKeeper')
-  return [mode, ...workloadInputs(failoverWorkload, scenario).filter(({ id }) => id !== 'tickTime' || hasZooKeeper)]
+  const canElect = failoverOf(scenario).combinedNodes || scenario.world.faults.some(isZoneFault)
+  const unused = [
+    ...(hasZooKeeper ? [] : ['tickTime']),
+    ...(canElect ? [] : ['activeController', 'electionTime', 'electionSpread']),
+  ]
+  return [mode, ...workloadInputs(failoverWorkload, scenario).filter(({ id }) => !unused.includes(id))]
 }

@@ -3,13 +3,15 @@
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
 import { compile } from './compile.ts'
 import { keys, unusedKeys } from './settingKeys.ts'
-import { failoverOf } from './types.ts'
+import { failoverOf, zoneNames } from './types.ts'
+import { assignmentsOf, controllersOf, isZoneFault, zoneOf } from './zones.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world
@@ -24,9 +26,29 @@ export function describe(scenario: Scenario): readonly string[] {
   ].map(formatPreciseDuration)
   return [
     `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
+    ...describePlacement(scenario),
     `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each gets a record every ${every}.`,
     `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${metadataSpread > 0 ? `${delay} to ${longestDelay}` : delay}.`,
   ]
+}
+
+function describePlacement(scenario: Scenario): string[] {
+  const { faults, nodes } = scenario.world
+  const workload = failoverOf(scenario)
+  const { zones, combinedNodes, electionTime, electionSpread } = workload
+  const controllers = controllersOf(
+    workload,
+    faults.map((fault) => ({ ...fault, on: true })),
+    nodes.length,
+  )
+  const inZone = (zone: string): string =>
+    `Zone ${zone} has ${formatList(nodes.flatMap(({ name }, n) => (zoneOf(n, zones) === zone ? name : []))) || 'no broker'}.`
+  const [least, most] = [electionTime, electionTime + electionSpread].map(formatPreciseDuration)
+  return [
+    zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),
+    controllers &&
+      `The active KRaft controller is ${combinedNodes ? `on ${nodes[controllers.active].name}` : `in zone ${zoneOf(controllers.active, zones)}`}. An election takes ${least} to ${most}.`,
+  ].flatMap((sentence) => sentence || [])
 }
 
 export function settingMarks(scenario: Scenario, variant: number): SettingMark[] {
@@ -53,11 +75,17 @@ export function settingMarks(scenario: Scenario, variant: number): SettingMark[]
 }
 
 export function faultRemarks(scenario: Scenario): FaultRemark[] {
-  const { partitions, replicas } = failoverOf(scenario)
-  return scenario.world.faults.flatMap(({ at, node }, fault) => {
-    const hasReplica = node < partitions + replicas - 1
-    const text =
-      lateFaultRemark(at, endOf(scenario)) ?? (hasReplica ? undefined : 'This broker has no replica of the topic.')
+  const workload = failoverOf(scenario)
+  const { nodes, faults } = scenario.world
+  const withReplica = assignmentsOf(workload, nodes.length).flat()
+  const remarkOn = ({ kind, node, zone = 'A' }: Fault): string | undefined => {
+    if (!isZoneFault({ kind }))
+      return node >= nodes.length || withReplica.includes(node) ? undefined : 'This broker has no replica of the topic.'
+    if (zoneNames.indexOf(zone) >= workload.zones) return `The cluster has no zone ${zone}.`
+    return workload.zones === 1 ? 'The cluster has 1 zone, so all brokers fail.' : undefined
+  }
+  return faults.flatMap((each, fault) => {
+    const text = lateFaultRemark(each.at, endOf(scenario)) ?? remarkOn(each)
     return text ? { fault, text } : []
   })
 }

@@ -5,7 +5,7 @@ import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { storedValues, withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import type { RecordField } from '../../../base/scenario/fields/records.ts'
 import { workloads } from '../../../base/scenario/fields/records.ts'
-import { bytes, count, duration, interval } from '../../../base/scenario/fields/scalars.ts'
+import { bytes, count, duration, flag, interval } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
@@ -17,7 +17,10 @@ declare module '../../../base/scenario/scenario.ts' {
   interface Switches extends Partial<ClusterBehavior> {}
 }
 
-export const MAX_BROKERS = 5
+export const MAX_BROKERS = 9
+const MAX_REPLICAS = 5
+export const CONTROLLERS = 3
+export const zoneNames = ['A', 'B', 'C'] as const
 const HOUR = 3_600_000
 
 const orElse = (value: number) => ({ default: value, mayBeMissing: true }) as const
@@ -36,9 +39,9 @@ export const failoverFields = {
     name: 'The number of replicas',
     label: 'Replicas',
     help: 'The replication factor of the topic.',
-    range: [1, MAX_BROKERS],
+    range: [1, MAX_REPLICAS],
     min: 1,
-    max: MAX_BROKERS,
+    max: MAX_REPLICAS,
     ...orElse(3),
   }),
   recordEvery: interval({
@@ -107,6 +110,47 @@ export const failoverFields = {
     max: 60_000,
     usual: 300,
     before: 'tickTime',
+  }),
+  zones: count({
+    name: 'The number of zones',
+    label: 'Zones',
+    help: 'The brokers take turns in the zones A, B and C, and so do the 3 controllers. The replicas of a partition are spread across the zones.',
+    range: [1, zoneNames.length],
+    min: 1,
+    max: zoneNames.length,
+    omit: 1,
+  }),
+  combinedNodes: flag({
+    label: 'Combined nodes',
+    help: 'The first 3 brokers are also the KRaft controllers. With fewer brokers, the first one is. Separate controllers fail only with their zone.',
+    omit: false,
+  }),
+  activeController: count({
+    name: 'The active controller',
+    label: 'Active controller',
+    help: 'The controller that is active at the start. The first is 1.',
+    range: [1, CONTROLLERS],
+    min: 1,
+    max: CONTROLLERS,
+    omit: 1,
+  }),
+  electionTime: duration({
+    name: 'The election time',
+    label: 'Election time',
+    help: 'The least time to replace a failed controller: controller.quorum.fetch.timeout.ms, less the 500 ms that a Fetch can have waited. The KRaft quorum lab simulates it.',
+    range: [500, 30_000],
+    isFactor: true,
+    min: 1,
+    max: HOUR,
+    omit: 1500,
+  }),
+  electionSpread: duration({
+    name: 'The election spread',
+    label: 'Election spread',
+    help: 'An election takes up to this much longer, depending on the seed. A split vote costs up to twice controller.quorum.election.timeout.ms.',
+    range: [0, 10_000],
+    max: HOUR,
+    omit: 2000,
   }),
 }
 

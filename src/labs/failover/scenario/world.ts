@@ -32,6 +32,16 @@ export type ClusterFault = KindValues & {
   readonly until: number
 }
 
+export type Controllers = {
+  readonly count: number
+  readonly active: number
+  /** Of separate controllers. `index` is that of the fault. */
+  readonly outages: readonly (Pick<ClusterFault, 'index' | 'at' | 'until'> & {
+    readonly controller: number
+    readonly endsProcess: boolean
+  })[]
+}
+
 /** For each of a broker's periodic timers, an instant at which it fires. */
 export type Phases = { readonly heartbeat: number; readonly sessionCheck: number; readonly lagCheck: number }
 
@@ -66,6 +76,8 @@ export type FailoverInput = ClientInput & {
   readonly config: ClusterConfig
   readonly behavior: ClusterBehavior
   readonly brokers: readonly number[]
+  /** Undefined if the controller never fails. */
+  readonly controllers: Controllers | undefined
   /** The enabled faults that affect the cluster, sorted by `at`. */
   readonly faults: readonly ClusterFault[]
   /** Only a replay has these. Otherwise the seed and the workload decide. `phases` is by broker. */

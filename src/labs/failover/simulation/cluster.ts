@@ -16,6 +16,7 @@ import { Faults } from './faults.ts'
 import { Fetchers } from './fetchers.ts'
 import { KRaftLifecycle } from './kraftLifecycle.ts'
 import { BrokerProcess } from './process.ts'
+import { ControllerQuorum } from './quorum.ts'
 import { Replica } from './replica.ts'
 import { type Writes, writesOf } from './writeState.ts'
 import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
@@ -28,6 +29,7 @@ export class Cluster implements Brokers {
   private readonly replicas: readonly (readonly Replica[])[]
   private readonly fetchers: Fetchers
   private readonly faults: Faults
+  private readonly quorum: ControllerQuorum | undefined
   private readonly writes: (Writes | undefined)[] = []
   /** The latest change that `writes` reflects. */
   private reviewedRow = 0
@@ -36,7 +38,7 @@ export class Cluster implements Brokers {
     private readonly context: Context,
     network: Selector,
   ) {
-    const { brokers, assignments, behavior } = context.input
+    const { brokers, assignments, behavior, controllers } = context.input
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
     this.controller = new Controller(context, {
       published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
@@ -50,6 +52,11 @@ export class Cluster implements Brokers {
     )
     this.fetchers = new Fetchers(context, this.replicas)
     this.faults = new Faults(context, this.processes, this.fetchers)
+    this.quorum =
+      controllers &&
+      new ControllerQuorum(context, controllers, this.controller, this.processes, (fault) =>
+        network.hosts.faultRow(fault, 0),
+      )
     context.afterTimer = () => this.review()
     context.at(0, () => {})
     for (const process of this.processes) this.scheduleLagCheck(process)
@@ -69,6 +76,7 @@ export class Cluster implements Brokers {
       this.replicas.flat().some(lags) ||
       fetchers.isCatchingUp ||
       faults.isRolling ||
+      !controller.isAvailable ||
       writes.some((each) => each?.state === 'election' || each?.state === 'follower backs off') ||
       context.input.config.heartbeatInterval > context.input.config.sessionTimeout
     )
@@ -156,6 +164,7 @@ export class Cluster implements Brokers {
   /** Records each change of what blocks writes. */
   private review(): void {
     const { context } = this
+    this.quorum?.review()
     this.faults.continueRolling()
     this.controller.metadata.partitions.forEach((state, partition) => {
       const [before, after] = [this.writes[partition], writesOf(state, this.replicas[partition])]

@@ -1,7 +1,7 @@
 // Models      the sessions of brokers, and the changes of partitions that follow from them.
 // Kafka       ClusterControlManager.registerBroker; BrokerHeartbeatManager; ReplicationControlManager.
 //             With ZooKeeper: ExpiryQueue; KafkaController.onBrokerFailure, onBrokerStartup, doControlledShutdown.
-// Leaves out  failures of the controller or of ZooKeeper. Requests to them take no time.
+// Leaves out  failures of ZooKeeper. Requests take no time.
 
 import { word } from '../../../base/core/trace/words.ts'
 import { HEARTBEAT, NO_LEADER, PARTITION, SESSION, type SessionState, toBits } from '../trace/events.ts'
@@ -33,6 +33,11 @@ export type ControllerListener = {
 
 export class Controller {
   metadata: ClusterMetadata
+  /** Whether there is an active controller with a majority, and the requests that wait for one. */
+  isAvailable = true
+  readonly waiting: (() => void)[] = []
+  /** After an election, an instant at which it checks the sessions. */
+  private checkPhase: number | undefined
   private readonly partitions: PartitionState[]
   private readonly sessions: Session[]
   private readonly isKRaft: boolean
@@ -60,6 +65,27 @@ export class Controller {
     }))
     this.metadata = { version: 0, partitions: [...this.partitions], unfenced: all }
     for (const broker of all) this.scheduleCheck(broker)
+  }
+
+  /**
+   * Continues after a time without an active controller. After the row of an `election`, the sessions and their check
+   * start again (ClusterControlManager.activate, PeriodicTaskControlManager.activate).
+   */
+  activate(election?: number): void {
+    const {
+      now,
+      input: { config, brokers },
+    } = this.context
+    this.isAvailable = true
+    if (election !== undefined) {
+      this.checkPhase = now + config.sessionTimeout + 1
+      for (const [broker, session] of this.sessions.entries()) {
+        session.contactAt = this.isFenced(broker) ? now - config.sessionTimeout - 1 : now
+        session.contactRow = election
+      }
+    }
+    for (const request of this.waiting.splice(0)) request()
+    for (const broker of brokers) this.scheduleCheck(broker)
   }
 
   /** Whether a broker can lead and join an ISR. */
@@ -131,7 +157,7 @@ export class Controller {
     if (!this.isFenced(broker)) this.enter(broker, 'fenced', rule.CONTROLLED_SHUTDOWN, cause)
   }
 
-  /** AlterPartition. Returns the new state, or undefined if the leader's state is out of date. */
+  /** AlterPartition. Returns the new state, or undefined if the leader's state is out of date or no controller is active. */
   alterIsr(
     partition: number,
     known: PartitionState,
@@ -139,7 +165,7 @@ export class Controller {
     why: number,
     cause: number,
   ): PartitionState | undefined {
-    if (known !== this.partitions[partition]) return undefined
+    if (!this.isAvailable || known !== this.partitions[partition]) return undefined
     const { assignments, config } = this.context.input
     const { elr } = elect(known, assignments[partition], { isr, isActive: () => true }, config)
     this.change(partition, { ...known, isr, elr }, why, cause)
@@ -151,7 +177,9 @@ export class Controller {
     const { config } = this.context.input
     const endsAt = this.sessions[broker].contactAt + config.sessionTimeout
     const period = config.sessionCheckInterval
-    return period > 0 ? nextTick(endsAt, this.context.phases[broker].sessionCheck, period) : endsAt + 1
+    return period > 0
+      ? nextTick(endsAt, this.checkPhase ?? this.context.phases[broker].sessionCheck, period)
+      : endsAt + 1
   }
 
   private scheduleCheck(broker: number): void {
@@ -161,7 +189,7 @@ export class Controller {
     this.context.at(this.expiresAt(broker), () => {
       session.isCheckScheduled = false
       if (this.expiresAt(broker) > this.context.now) this.scheduleCheck(broker)
-      else if (!this.isFenced(broker)) this.expire(broker)
+      else if (this.isAvailable && !this.isFenced(broker)) this.expire(broker)
     })
   }
 

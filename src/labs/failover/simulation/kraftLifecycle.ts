@@ -25,7 +25,7 @@ export class KRaftLifecycle implements Lifecycle {
   register(asksAt: number, unfenceDelay: number, backoff = FIRST_BACKOFF_MS): void {
     const { process } = this
     const { context, controller } = process
-    process.at(asksAt, () => {
+    this.send(asksAt, () => {
       if (controller.register(process.id, process.wasClean, process.row))
         this.scheduleHeartbeat(context.now + unfenceDelay)
       else this.register(context.now + this.retryDelay(backoff), unfenceDelay, 2 * backoff)
@@ -40,6 +40,10 @@ export class KRaftLifecycle implements Lifecycle {
     this.scheduleNextHeartbeat()
   }
 
+  private send(at: number, request: () => void): void {
+    this.process.at(at, () => this.process.withController(request))
+  }
+
   private retryDelay(backoff: number): number {
     const { config, behavior } = this.process.context.input
     if (behavior.registrationRetry === 'heartbeat interval') return config.heartbeatInterval
@@ -49,7 +53,7 @@ export class KRaftLifecycle implements Lifecycle {
 
   private scheduleHeartbeat(at: number): void {
     const timer = ++this.timer
-    this.process.at(at, () => timer === this.timer && this.heartbeat())
+    this.send(at, () => timer === this.timer && this.heartbeat())
   }
 
   private scheduleNextHeartbeat(): void {
@@ -74,6 +78,8 @@ export class KRaftLifecycle implements Lifecycle {
     const { id, controller, context } = this.process
     const { shutdownEndsAt } = context.timing
     if (controller.isFenced(id)) return true
+    // Its request to shut down has waited for a controller, and comes next.
+    if (controller.isActive(id)) return false
     return shutdownEndsAt === undefined ? controller.isShutdownKnown(id) : context.now >= shutdownEndsAt
   }
 

@@ -77,6 +77,15 @@ export class BrokerProcess {
     this.context.at(at, run)
   }
 
+  /** Runs a request now, or else when there is an active controller. */
+  withController(request: () => void): void {
+    if (this.controller.isAvailable) return request()
+    const { incarnation } = this
+    this.controller.waiting.push(() => {
+      if (incarnation === this.incarnation) this.at(this.context.now, () => this.withController(request))
+    })
+  }
+
   /** Called when a pause or a loss of all packets ends. Until it has new metadata, the broker keeps its old roles. */
   resume(): void {
     const { overdue, context } = this
@@ -144,7 +153,7 @@ export class BrokerProcess {
   private beginShutdown(): void {
     if (this.state !== 'running') return
     this.enter('stopping', rule.CONTROLLED_SHUTDOWN, this.faultRow)
-    this.lifecycle.shutDown()
+    this.withController(() => this.lifecycle.shutDown())
   }
 
   private apply(metadata: ClusterMetadata): void {

@@ -11,6 +11,12 @@ const serves = ({ process }: Replica): boolean => process.isWorking && process.i
 
 /** `state` is the controller's. */
 export function writesOf(state: PartitionState, replicas: readonly Replica[]): Writes {
+  const writes = writesOfReplicas(state, replicas)
+  const needsController = writes.state === 'leader failed' || writes.state === 'follower failed'
+  return needsController && !replicas[0].process.controller.isAvailable ? { ...writes, state: 'no controller' } : writes
+}
+
+function writesOfReplicas(state: PartitionState, replicas: readonly Replica[]): Writes {
   const elected = replicas.find(({ process }) => process.id === state.leader)
   // In a controlled shutdown, the old leader serves until it learns of its successor.
   const leader = [elected, ...replicas.filter(({ process }) => process.state === 'stopping')].find(

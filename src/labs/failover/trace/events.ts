@@ -56,6 +56,7 @@ export type WriteState =
   | 'too few replicas'
   | 'high watermark stuck'
   | 'follower backs off'
+  | 'no controller'
 
 /** Whether the cluster can acknowledge a write. `leader` is the working leader, and `broker` the one that blocks. */
 export const WRITES = kind(
@@ -64,3 +65,6 @@ export const WRITES = kind(
   undefined,
   'quiet',
 )
+
+/** `active` is the index of the active controller, or NO_LEADER. `running` of `voters` controllers work. */
+export const QUORUM = kind('QUORUM', { active: 'count', running: 'count', voters: 'count' })

@@ -1,6 +1,6 @@
 // Reads the rows of a failover's trace.
 
-import { hasRule, type Trace } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION } from './rules.ts'
 
 const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
@@ -14,3 +14,7 @@ export const brokerName = ({ subjects }: Trace, broker: number): string =>
 
 /** The batches in a partition's log at the end of a run. */
 export const finalLogOf = ({ series }: Trace, partition: number): readonly number[] => series?.[partition] ?? []
+
+/** For a QUORUM row. */
+export const lacksMajority = (trace: Trace, row: number): boolean =>
+  2 * fieldOf(trace, row, 'running') <= fieldOf(trace, row, 'voters')

@@ -1,7 +1,6 @@
 // Creates the topics, and sends the records of the workload.
 
 import java.util.*;
-import java.util.stream.IntStream;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -24,11 +23,11 @@ class Writer {
     return new KafkaProducer<>(Main.load(file), new StringSerializer(), new StringSerializer());
   }
 
-  /** As in the simulation, broker n leads partition n, and the next brokers follow. */
-  static NewTopic topic(String name, int partitions, int replicas) {
+  /** `replicas` has a list of brokers for each partition, such as "0,1,2". */
+  static NewTopic topic(String name, String[] replicas) {
     var assignments = new HashMap<Integer, List<Integer>>();
-    for (int first = 0; first < partitions; first++)
-      assignments.put(first, IntStream.range(first, first + replicas).mapToObj(n -> n % number("brokers")).toList());
+    for (var list : replicas)
+      assignments.put(assignments.size(), Arrays.stream(list.split(",")).map(Integer::valueOf).toList());
     return new NewTopic(name, assignments);
   }
 
@@ -38,8 +37,8 @@ class Writer {
     var settings = new HashMap<String, String>();
     Main.load("topic").forEach((key, value) -> settings.put(key.toString(), value.toString()));
     try (var admin = Admin.create(Main.load("address"))) {
-      var topic = topic(Main.TOPIC, number("partitions"), number("replicas")).configs(settings);
-      admin.createTopics(List.of(topic, topic(Main.WARM_UP_TOPIC, brokers, brokers))).all().get();
+      var topic = topic(Main.TOPIC, workload.getProperty("assignments").split(" ")).configs(settings);
+      admin.createTopics(List.of(topic, new NewTopic(Main.WARM_UP_TOPIC, brokers, (short) brokers))).all().get();
     }
     try (var warmUp = producerOf("address")) {
       for (int n = 0; n < WARM_UP_ROUNDS * brokers; n++)

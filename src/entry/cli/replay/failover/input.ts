@@ -131,6 +131,7 @@ const faultKinds: { readonly [action: string]: readonly [kind: string, end: stri
   kill: ['kill', 'start'],
   term: ['shut down', 'start'],
   stop: ['pause', 'cont'],
+  silent: ['black hole', 'cont'],
   cut: ['cut replication', 'heal'],
 }
 

@@ -1,0 +1,25 @@
+// Which controller is active over time, for its lane and for the cluster view.
+
+import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { zoneOf } from '../scenario/zones.ts'
+import { NO_LEADER, QUORUM } from '../trace/events.ts'
+import { brokerName, lacksMajority } from '../trace/rows.ts'
+import type { BrokerState } from './brokerStates.ts'
+import type { FailoverRun } from './failoverRun.ts'
+
+/** Each state lasts until the next. Empty if the controller never fails. */
+export function controllerStatesOf({ trace, input: { controllers, workload } }: FailoverRun): BrokerState[] {
+  if (!controllers) return []
+  const active = (index: number): Pick<BrokerState, 'label' | 'tone'> => ({
+    label: workload.combinedNodes ? `on ${brokerName(trace, index)}` : `in zone ${zoneOf(index, workload.zones)}`,
+    tone: 'leads',
+  })
+  const changes = rowsOfKind(trace, QUORUM).map((row): BrokerState => {
+    const [at, index] = [timeOfRow(trace, row), fieldOf(trace, row, 'active')]
+    if (index !== NO_LEADER) return { at, row, ...active(index) }
+    return lacksMajority(trace, row)
+      ? { at, row, label: 'no majority', tone: 'failed' }
+      : { at, row, label: 'election', tone: 'seeks' }
+  })
+  return [{ at: 0, row: 0, ...active(controllers.active) }, ...changes]
+}

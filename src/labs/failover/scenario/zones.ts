@@ -1,0 +1,58 @@
+// Places brokers, replicas and controllers in zones, and turns the fault of a zone into those of its members.
+
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { CONTROLLERS, type Failover, zoneNames } from './types.ts'
+import type { Controllers } from './world.ts'
+
+/** What the fault of a zone does to each of its brokers. */
+const brokerKinds = new Map([
+  ['stop zone', 'kill'],
+  ['cut zone', 'black hole'],
+])
+
+export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => brokerKinds.has(kind)
+
+/** Of a broker or a controller, by its index. */
+export const zoneOf = (index: number, zones: number): string => zoneNames[index % zones]
+
+const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): number[] =>
+  [...Array(count).keys()].filter((index) => zoneOf(index, zones) === zone)
+
+/** The next brokers follow the leader. As in StripedReplicaPlacer, each zone gets a replica before one gets another. */
+export function assignmentsOf({ partitions, replicas, zones }: Required<Failover>, brokers: number): number[][] {
+  return Array.from({ length: partitions }, (_, partition) => {
+    const next = Array.from({ length: brokers }, (_, n) => (partition + n) % brokers)
+    const turnOf = (broker: number): number => next.filter((other) => other % zones === broker % zones).indexOf(broker)
+    return next.toSorted((a, b) => turnOf(a) - turnOf(b)).slice(0, replicas)
+  })
+}
+
+/** Each fault keeps its index. The further brokers of a zone get faults at the end of the list. */
+export function faultsByBroker(faults: readonly Fault[], brokers: number, zones: number): readonly Fault[] {
+  const parts = faults.map((fault): Fault[] => {
+    const kind = brokerKinds.get(fault.kind)
+    if (!kind) return [fault]
+    // The fault of a missing broker has no effect.
+    const [first = brokers, ...others] = membersOf(fault, brokers, zones)
+    return [first, ...others].map((node) => ({ ...fault, kind, node }))
+  })
+  return [...parts.map(([first]) => first), ...parts.flatMap((all) => all.slice(1))]
+}
+
+/** Undefined if no fault can reach a controller. */
+export function controllersOf(
+  workload: Required<Failover>,
+  faults: readonly Fault[],
+  brokers: number,
+): Controllers | undefined {
+  const { combinedNodes, activeController, zones } = workload
+  const count = combinedNodes && brokers < CONTROLLERS ? 1 : CONTROLLERS
+  const outages = faults.flatMap((fault, index) => {
+    const { on, at, until = Infinity, kind } = fault
+    const members = on && isZoneFault(fault) && !combinedNodes ? membersOf(fault, count, zones) : []
+    return members.map((controller) => ({ controller, index, at, until, endsProcess: kind === 'stop zone' }))
+  })
+  return combinedNodes || outages.length > 0
+    ? { count, active: Math.min(activeController, count) - 1, outages }
+    : undefined
+}
