@@ -73,3 +73,11 @@ test('the lines of Kafka’s log give their events, and other lines none', () =>
     expect(readEvent('p', `7 log ${text}`)).toEqual({ at: 7, process: 'p', kind, text })
   fc.assert(fc.property(fc.string(), (text) => readEvent('p', `7 log ${text}`) === undefined))
 })
+
+test('a much slower start of a broker disturbs a run, and does not widen the tolerance', async () => {
+  const start = { at: 6000, process: 'broker-0', kind: 'start', text: '' }
+  const { verdict, measures } = await judged('kill-leader-short-deadline', { 'broker.session.timeout.ms': 12_000 }, [
+    start,
+  ])
+  expect([verdict, measures.outage.tolerance]).toEqual(['disturbed', 1000])
+})

@@ -1,5 +1,6 @@
 // Joins the fixes of a report into one diff. It applies them to the file, and checks the changed file again.
 
+import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import { unreadNotes } from './certainty.ts'
@@ -89,6 +90,19 @@ async function attempt(report: Report, all: readonly Offer[], { rewrite, check }
 const isRejection = ({ id, keys, severity }: ReportedFinding, { rejections }: Verdict): boolean =>
   severity === 'broken' || rejections.some((each) => rejectionTexts(each).id === id && each.involved[0] === keys[0])
 
+/** A profile needs no new line of its own for a fix that the configuration without a profile needs too. */
+function isInherited(offer: Offer, base: Offer): boolean {
+  const ofProfile = ({ section }: Offer): string[] =>
+    section.entries.flatMap(({ key, written }) => (written.startsWith('%') ? key : []))
+  const own = ofProfile(offer)
+  return (
+    own.length > 0 &&
+    ofProfile(base).length === 0 &&
+    isEqual(offer.changes, base.changes) &&
+    offer.changes.every(({ key }) => !own.includes(key))
+  )
+}
+
 /** The most severe first. Of 2 fixes that give a setting different values, only the first counts, unless it repairs a rejection. */
 function offersIn(report: Report): Offer[] {
   const all = report.sections.flatMap(({ section, findings, verdict }) =>
@@ -103,7 +117,8 @@ function offersIn(report: Report): Offer[] {
     !a.isRepair &&
     a.changes.some(({ key, value }) => b.changes.some((each) => each.key === key && each.value !== value))
   const kept: typeof all = []
-  for (const offer of bySeverity(all)) if (!kept.some((each) => conflicts(each, offer))) kept.push(offer)
+  for (const offer of bySeverity(all))
+    if (!kept.some((each) => conflicts(each, offer) || isInherited(offer, each))) kept.push(offer)
   return kept
 }
 
@@ -151,7 +166,13 @@ export async function withCombinedFix(report: Report, recheck: Recheck): Promise
     findings: section.findings.map((finding) => withObjection(finding, objections.get(finding))),
   }))
   if ('kind' in result) return { ...report, sections }
-  const offered = sections.flatMap(({ findings }) => findings).filter(({ fix }) => fix).length
+  const offered = sections.flatMap(({ section, findings }) =>
+    findings.filter(
+      (finding) =>
+        finding.fix &&
+        !accepted.some((base) => isInherited({ section, finding, changes: finding.fix?.changes ?? [] }, base)),
+    ),
+  ).length
   return {
     ...report,
     sections,

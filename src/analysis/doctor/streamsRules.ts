@@ -40,7 +40,7 @@ export function streamsFindings({ ofStreams = {} }: Section, kafka: string, isAs
       keys: [invalid.key],
       line: invalid.line,
       sentence: [`From Kafka Streams ${invalid.from}, `, code(invalid.key), ` takes only ${invalid.allowed}.`],
-      noFix: 'The right value depends on your cluster.',
+      noFix: 'Your brokers must support the value that you choose.',
     })
   return findings
 }

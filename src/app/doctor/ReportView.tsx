@@ -89,7 +89,7 @@ function summaryOf({ section, settings, verdict }: SectionReport, hasRuns: boole
     const { length } = settings.filter((setting) => setting.status === status)
     return length > 0 ? `${length} ${status}` : []
   })
-  const read = counts.length > 0 ? `Settings: ${counts.join(', ')}.` : 'All checked settings have their default values.'
+  const read = counts.length > 0 ? `Settings: ${counts.join(', ')}.` : 'The text gives no value for a checked setting.'
   const copies = section.copies.length > 0 ? ` The text has ${section.copies.length + 1} with the same result.` : ''
   if (!hasRuns) return `${read}${copies} ${LIBRDKAFKA_SCOPE}`
   return `${read}${copies}${verdict.verdict === 'rejected' ? ' The runs assume that the errors are fixed.' : ''}`

@@ -98,7 +98,7 @@ export const presetTexts: PresetTexts = {
     problem: WRITES_STOP,
     keywords: ['availability zone', 'AZ outage', 'broker.rack'],
     background:
-      'The zone has the leader and the active controller. With 3 zones, 2 replicas and 2 controllers remain. If nothing resets the connections, the producer also waits for request.timeout.ms. This lab has no consumers.',
+      'The zone has the leader and the active controller. With 3 zones, 2 replicas and 2 controllers remain. If nothing resets the connections, the producer also waits for request.timeout.ms. If it then asks another broker of that zone for metadata, it can wait for minutes. This lab has no consumers.',
   },
   'sweep-acks-min-isr': {
     problem: WHICH_VALUE,

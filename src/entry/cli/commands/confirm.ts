@@ -9,7 +9,6 @@ import { withSourcePreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { parse } from '../../../base/scenario/parse/parse.ts'
-import { describeProblem } from '../../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
 import type { Command, Terminal } from '../command.ts'
@@ -53,15 +52,16 @@ function wholeNumber(option: string, text: string, most: number): number {
   throw new UsageError(`${option} must be a whole number from 1 to ${most}, not '${text}'.`)
 }
 
-function inRelease(scenario: Scenario, kafka: string): Scenario {
-  const parsed = parse({
-    ...scenario,
-    variants: scenario.variants.map((variant) => (isBeforeKRaft(variant.kafka) ? variant : { ...variant, kafka })),
-  })
-  if ('scenario' in parsed) return withSourcePreset(scenario, renameOutdatedVariants(scenario, parsed.scenario))
-  throw new InputError(
-    [`The scenario cannot be simulated with Kafka ${kafka}.`, ...parsed.problems.map(describeProblem)].join('\n'),
-  )
+/** A variant that the release cannot have stays as it is. `warn` gets the reason. */
+function inRelease(scenario: Scenario, kafka: string, warn: Terminal['warn']): Scenario {
+  const changed = scenario.variants.reduce((before, variant, n) => {
+    if (isBeforeKRaft(variant.kafka)) return before
+    const parsed = parse({ ...before, variants: before.variants.with(n, { ...variant, kafka }) })
+    if ('scenario' in parsed) return parsed.scenario
+    for (const problem of parsed.problems) warn(`--same-release leaves out variant ${n + 1}. ${problem.what}`)
+    return before
+  }, scenario)
+  return withSourcePreset(scenario, renameOutdatedVariants(scenario, changed))
 }
 
 type Job = ConfirmedVariant & { readonly plan: RealPlan }
@@ -97,7 +97,7 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
       : [wholeNumber('--variant', values.variant, given.variants.length) - 1]
   if (!values['kafka-home']) throw new UsageError('Specify the folder of Kafka with --kafka-home DIR.')
   const jars = findJars(values['kafka-home'])
-  const scenario = values['same-release'] ? inRelease(given, jars.release) : given
+  const scenario = values['same-release'] ? inRelease(given, jars.release, terminal.warn) : given
   const simulated = simulate(scenario, limits.rows, terminal)
   const variants = chosen.map((variant): Job => {
     const plan = lab.planOf(scenario, variant, simulated.until)

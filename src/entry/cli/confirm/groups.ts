@@ -1,7 +1,6 @@
 // Consumer groups on real Kafka. The measures are those of labs/groups/results.
 
 import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
-import { compareVersions } from '../../../base/kafka/versions.ts'
 import { endsProcess } from '../../../labs/groups/faults.ts'
 import { GapFinder } from '../../../labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
@@ -109,14 +108,13 @@ export const realGroups: RealLab = {
     const world = groupWorldOf(scenario, variant)
     const { partitions, recordEvery, backlog, timePerRecord, config, consumers } = world
     const members = consumers.flatMap((_, consumer) => membersOf(world, consumer)).filter(({ from }) => from < until)
-    const needsOptIn = config.protocol === 'consumer' && compareVersions(scenario.variants[variant].kafka, '4.0') < 0
     return {
       until,
       controllers: { count: 1, active: 0, areCombined: true },
       features: {},
       server: {
         ...NO_LIMITS,
-        ...(needsOptIn && { 'group.coordinator.rebalance.protocols': 'classic,consumer' }),
+
         ...givenSettings(scenario, variant, isServerKey),
       },
       topic: {},

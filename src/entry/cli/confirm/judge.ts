@@ -11,6 +11,8 @@ import type { RealLab, RealPlan, RealResult } from './plan.ts'
 const TOLERANCE = 1000
 /** Of a count. */
 const SHARE = 0.1
+/** A broker that starts this much later or sooner than simulated makes it another scenario. */
+const MAX_START_DIFFERENCE = 5000
 const LEAST_IDLE_CORES = 0.1
 
 export type SimulatedRange = { readonly value: number; readonly min: number; readonly max: number }
@@ -72,7 +74,9 @@ export function judgeRun(
 ): JudgedRun {
   const { measures: values, lane } = lab.resultOf(events, plan)
   const startup = startupTimeIn(events, plan.until)
-  const time = TOLERANCE + Math.abs((startup ?? plan.startupTime) - plan.startupTime)
+  const difference = Math.abs((startup ?? plan.startupTime) - plan.startupTime)
+  const isComparable = difference <= MAX_START_DIFFERENCE
+  const time = TOLERANCE + (isComparable ? difference : 0)
   const toleranceOf = (id: string, most: number): number => {
     if (labOf(run.scenario).measures[id].unit === 'ms') return time
     // If no simulated run loses a record, 1 lost record is a difference.
@@ -87,9 +91,13 @@ export function judgeRun(
   const disturbance = describeDisturbance(events)
   const slowStart =
     startup &&
-    `A broker started in ${formatResultDuration(startup)} instead of ${formatDuration(plan.startupTime)} (startupTime). The tolerance includes the difference.`
+    `A broker started in ${formatResultDuration(startup)} instead of ${formatDuration(plan.startupTime)}. ${isComparable ? 'The tolerance includes the difference' : `To compare, use --set startupTime=${startup}`}.`
   return {
-    verdict: measures.every(([, { agrees }]) => agrees) ? 'agrees' : disturbance ? 'disturbed' : 'differs',
+    verdict: measures.every(([, { agrees }]) => agrees)
+      ? 'agrees'
+      : disturbance || !isComparable
+        ? 'disturbed'
+        : 'differs',
     measures: Object.fromEntries(measures),
     notes: [disturbance, slowStart].flatMap((note) => note || []),
     lane,

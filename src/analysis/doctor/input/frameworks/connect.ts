@@ -28,6 +28,8 @@ const OWN_TIMEOUT =
 const OWN_FACTOR =
   /^((offset|config|status)\.storage\.|(checkpoints|heartbeats|offset-syncs)\.topic\.)?replication\.factor$/
 
+const NEEDS_PREFIX = /^(max\.poll\.(interval\.ms|records)|delivery\.timeout\.ms|max\.block\.ms|acks)$/
+
 export const isConnectKey = (key: string): boolean => SIGN.test(key) || WORKER_ONLY.test(key)
 
 function noteOwnSettings(pairs: readonly Pair[], note: AddNote): void {
@@ -77,6 +79,8 @@ export const connect: Framework = (pairs, reading) => {
   const reader = isMirror || isWorker === (connector !== undefined) ? undefined : isWorker ? 'worker' : 'connector'
   if (isWorker || !connector) noteOwnSettings(pairs, reading.note)
   else reading.note(connector.line, 'Only the connector’s clients are checked, not its own settings.')
+  for (const { key, line } of pairs.filter((pair) => NEEDS_PREFIX.test(pair.key)))
+    reading.note(line, `Without the prefix of a client, ${key} does not reach the clients of the tasks.`)
   const placed = pairs
     .filter(({ key }) => isMirror || !/^(source|target)\./.test(key))
     .flatMap((written) => place(written, LAYERS).map((pair) => (reader ? withPrefixOf(reader, written, pair) : pair)))
@@ -108,7 +112,7 @@ export const mirrorMaker: Framework = (pairs, reading) => {
     .flatMap((pair) => place(pair, MIRROR_LAYERS))
     .map((pair) => (pair.unit || !sign ? pair : { ...pair, ignored }))
   noteOwnSettings(
-    pairs.map((pair) => ({ ...pair, key: OWN_FACTOR.test(pair.key) ? pair.key : pair.key.replace(/^[\w-]+\./, '') })),
+    pairs.map((pair) => ({ ...pair, key: OWN_FACTOR.test(pair.key) ? pair.key : pair.key.replace(/^[\w>-]+\./, '') })),
     reading.note,
   )
   const framework = shownBy('mirror-maker', origin, 'a setting of MirrorMaker')
