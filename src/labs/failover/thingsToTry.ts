@@ -39,9 +39,9 @@ export const thingsToTry: ThingsToTry = {
   'zone-killed-or-cut': [
     {
       action: 'Use 2 zones',
-      apply: set('zones', 2),
+      apply: all(set('zones', 2), untilKnown),
       outcome: 'Zone A has 2 of the 3 controllers. Without a majority, no leader moves, and writes do not resume.',
-      expected: ['v1.outage > 39 s'],
+      expected: ['v1.outage > 60 s'],
     },
   ],
   'follower-fails': [

@@ -54,13 +54,13 @@ function wholeNumber(option: string, text: string, most: number): number {
 
 /** A variant that the release cannot have stays as it is. `warn` gets the reason. */
 function inRelease(scenario: Scenario, kafka: string, warn: Terminal['warn']): Scenario {
-  const changed = scenario.variants.reduce((before, variant, n) => {
-    if (isBeforeKRaft(variant.kafka)) return before
-    const parsed = parse({ ...before, variants: before.variants.with(n, { ...variant, kafka }) })
-    if ('scenario' in parsed) return parsed.scenario
-    for (const problem of parsed.problems) warn(`--same-release leaves out variant ${n + 1}. ${problem.what}`)
-    return before
-  }, scenario)
+  let changed = scenario
+  for (const [n, variant] of scenario.variants.entries()) {
+    if (isBeforeKRaft(variant.kafka)) continue
+    const parsed = parse({ ...changed, variants: changed.variants.with(n, { ...variant, kafka }) })
+    if ('scenario' in parsed) changed = parsed.scenario
+    else warn(`--same-release leaves out variant ${n + 1}. ${parsed.problems[0].what}`)
+  }
   return withSourcePreset(scenario, renameOutdatedVariants(scenario, changed))
 }
 
