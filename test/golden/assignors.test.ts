@@ -5,8 +5,8 @@ import {
   assignCooperatively,
   assignRanges,
   assignSticky,
-} from '../../src/labs/groups/simulation/coordinator/assignors.ts'
-import { without } from '../../src/labs/groups/simulation/partitions.ts'
+} from '../../src/models/group/simulation/coordinator/assignors.ts'
+import { without } from '../../src/models/group/simulation/partitions.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Assignment = readonly (readonly number[])[]

@@ -1,8 +1,8 @@
 // The lab's questions, and the order of its presets.
 
 import { type Preset, type PresetGroups, questionPreset } from '../../base/scenario/preset.ts'
+import { settingKeys as keys } from '../../models/group/scenario/settingKeys.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
-import { settingKeys as keys } from './scenario/settingKeys.ts'
 
 export const groupQuestions: readonly Preset[] = [
   questionPreset({

@@ -2,6 +2,7 @@
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
+import type { GroupWorld } from '../../models/group/scenario/world.ts'
 import { describeMissingMargin } from './advice/batches.ts'
 import { faultRemarks } from './advice/faultRemarks.ts'
 import { settingMarks } from './advice/marks.ts'
@@ -16,7 +17,6 @@ import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
 import { waitsOf } from './results/waits.ts'
 import { groupWorldOf } from './scenario/compile.ts'
-import type { GroupWorld } from './scenario/world.ts'
 
 /** With a backlog, all consumers start a full batch at time 0, whatever the seed. In ms. */
 const batchPeriodOf = ({ backlog, timePerRecord, config }: GroupWorld): number =>

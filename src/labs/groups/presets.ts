@@ -4,9 +4,9 @@ import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { type Preset, preset, type Revisions } from '../../base/scenario/preset.ts'
 import type { Variant } from '../../base/scenario/scenario.ts'
-import type { GroupFaultKind } from './faults.ts'
+import type { GroupFaultKind } from '../../models/group/faults.ts'
+import { settingKeys as keys } from '../../models/group/scenario/settingKeys.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
-import { settingKeys as keys } from './scenario/settingKeys.ts'
 
 const consumerProtocol = { [keys.protocol]: 'consumer' }
 const shortSession = { [keys.sessionTimeout]: 10_000 }

@@ -1,7 +1,7 @@
 // What changed for consumer groups in each release.
 
 import { type ClientReleaseId, notesOf } from '../../base/kafka/releases.ts'
-import { groupReleases } from './behavior/releases.ts'
+import { groupReleases } from '../../models/group/behavior/releases.ts'
 
 const changes: { readonly [id: string]: string | undefined } = {
   '0.9':

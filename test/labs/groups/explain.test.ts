@@ -8,9 +8,9 @@ import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { events } from '../../../src/labs/groups/explain/events.ts'
 import { timersAt } from '../../../src/labs/groups/explain/timers.ts'
-import type { GroupFaultKind } from '../../../src/labs/groups/faults.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import type { GroupFaultKind } from '../../../src/models/group/faults.ts'
 import { traceOf } from '../../support/run.ts'
 
 type Settings = { readonly [key: string]: Value }

@@ -10,7 +10,7 @@ import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import { GapFinder } from '../../../src/labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
-import type { GroupWorld } from '../../../src/labs/groups/scenario/world.ts'
+import type { GroupWorld } from '../../../src/models/group/scenario/world.ts'
 import { lanesAt } from '../../support/lanes.ts'
 import { run } from '../../support/run.ts'
 

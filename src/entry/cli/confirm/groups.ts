@@ -1,11 +1,11 @@
 // Consumer groups on real Kafka. The measures are those of labs/groups/results.
 
 import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
-import { endsProcess } from '../../../labs/groups/faults.ts'
 import { GapFinder } from '../../../labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
-import { settingKeys as keys } from '../../../labs/groups/scenario/settingKeys.ts'
-import type { GroupFault, GroupWorld } from '../../../labs/groups/scenario/world.ts'
+import { endsProcess } from '../../../models/group/faults.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import type { GroupFault, GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { RealEvent } from './events.ts'
 import { eventsOfKind, numbersIn } from './events.ts'
 import type { PlanStep, RealLab, RealPlan } from './plan.ts'

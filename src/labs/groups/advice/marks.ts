@@ -3,9 +3,10 @@
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
-import { exceededSessionLimit, groupWorldOf } from '../scenario/compile.ts'
-import { settingKeys as keys } from '../scenario/settingKeys.ts'
-import type { GroupConfig } from '../scenario/world.ts'
+import { exceededSessionLimit } from '../../../models/group/scenario/compile.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import type { GroupConfig } from '../../../models/group/scenario/world.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
 
 const NOT_USED = 'not used'
 const OUT_OF_RANGE = 'outside broker limits'

@@ -10,8 +10,8 @@ import {
   shorter,
 } from '../../../analysis/results/remedy.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
-import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { checkBatches, recordsThatFit } from './batches.ts'
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {

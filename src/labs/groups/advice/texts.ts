@@ -3,8 +3,8 @@
 import { formatDuration, formatPreciseDuration as time } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
-import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
-import type { GroupWorld } from '../scenario/world.ts'
+import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import {
   type BatchCheck,
   batchesAfterCrash,

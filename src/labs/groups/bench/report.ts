@@ -3,11 +3,11 @@
 import { runToEnd } from '../../../base/core/engine/simulation.ts'
 import { buildLanes } from '../../../base/core/lanes/laneBuilder.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { engine } from '../engine.ts'
 import { groupPresets } from '../presets.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { worldWithGroup } from '../scenario/presetParts.ts'
-import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { groupFields, MAX_CONSUMERS } from '../scenario/types.ts'
 
 const DAY = 86_400_000

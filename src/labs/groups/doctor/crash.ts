@@ -5,9 +5,9 @@ import { evidenceOf } from '../../../analysis/doctor/sentences.ts'
 import { runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
 import { code } from '../../../base/core/text/richText.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { formatUnread, unreadTimeOf } from '../results/amounts.ts'
 import type { VariantRun } from '../results/variantRun.ts'
-import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { exceededLimit } from './sessionLimits.ts'
 import {
   FAULT_AT,

@@ -7,8 +7,8 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { formatUnread, unreadTimeOf } from '../results/amounts.ts'
-import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { exceededLimit } from './sessionLimits.ts'
 import {
   BEFORE_SENDING,

@@ -7,10 +7,10 @@ import { runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
+import { exceededSessionLimit } from '../../../models/group/scenario/compile.ts'
+import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import { ASSIGNED } from '../../../models/group/trace/events.ts'
 import { formatUnread } from '../results/amounts.ts'
-import { exceededSessionLimit } from '../scenario/compile.ts'
-import { settingKeys as keys } from '../scenario/settingKeys.ts'
-import { ASSIGNED } from '../trace/events.ts'
 import { firstVariantRun, groupSetup, isClassic, NOT_SIMULATED, startsAt, withSessionTimeout } from './setup.ts'
 
 const { minSessionTimeout: MIN, maxSessionTimeout: MAX } = keys

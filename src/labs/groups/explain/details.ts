@@ -3,8 +3,8 @@
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import * as kind from '../trace/events.ts'
-import { nameAt } from './rows.ts'
+import { nameAt } from '../../../models/group/explain/rows.ts'
+import * as kind from '../../../models/group/trace/events.ts'
 
 const kindsByTopic = {
   membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.CLOSED, kind.STATE, kind.TARGET],

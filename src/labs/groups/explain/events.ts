@@ -2,13 +2,13 @@
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
-import { SKIPPED } from '../trace/events.ts'
-import { AT_START } from '../trace/rules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { causes } from './causes.ts'
+import { causes } from '../../../models/group/explain/causes.ts'
+import { sentence } from '../../../models/group/explain/sentences.ts'
+import { SKIPPED } from '../../../models/group/trace/events.ts'
+import { AT_START } from '../../../models/group/trace/rules.ts'
+import { textOf } from '../../../models/group/trace/ruleTexts.ts'
 import { decided } from './decided.ts'
 import { eventDetails } from './details.ts'
-import { sentence } from './sentences.ts'
 import { sequence } from './sequence.ts'
 
 export const events: LabEvents = {

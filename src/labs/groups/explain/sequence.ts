@@ -13,9 +13,9 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
-import * as kind from '../trace/events.ts'
-import * as rule from '../trace/rules.ts'
-import { hasPartitions, heartbeatPurpose } from './consumerSentences.ts'
+import { hasPartitions, heartbeatPurpose } from '../../../models/group/explain/consumerSentences.ts'
+import * as kind from '../../../models/group/trace/events.ts'
+import * as rule from '../../../models/group/trace/rules.ts'
 
 const NOTED_KINDS = new Set([
   FAULT,

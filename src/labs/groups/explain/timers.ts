@@ -11,12 +11,12 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { nameAt } from '../../../models/group/explain/rows.ts'
+import { keyInForce, settingKeys } from '../../../models/group/scenario/settingKeys.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import * as kind from '../../../models/group/trace/events.ts'
+import { SESSION_TIMEOUT, SKIPPED_POLL_EVENT } from '../../../models/group/trace/rules.ts'
 import { analyzeRun } from '../results/analysis.ts'
-import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import * as kind from '../trace/events.ts'
-import { SESSION_TIMEOUT, SKIPPED_POLL_EVENT } from '../trace/rules.ts'
-import { nameAt } from './rows.ts'
 
 /** By subject, the row that started its timer. `waits` are poll timers, and the coordinator's rebalance timeout. */
 type StartRows = {

@@ -5,10 +5,10 @@ import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, fieldOf, restFieldsOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import type { GroupSeries } from '../../../models/group/trace/events.ts'
 import { usualLagOf } from '../results/lag.ts'
 import type { Gap } from '../results/metrics.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import type { GroupSeries } from '../trace/events.ts'
 
 /** The lag as a curve. It is a detail if the group has caught up at the end. */
 export function lagLane(trace: Trace, world: GroupWorld): Lane {

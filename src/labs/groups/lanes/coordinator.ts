@@ -5,7 +5,7 @@ import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import * as kind from '../trace/events.ts'
+import * as kind from '../../../models/group/trace/events.ts'
 import { StateColumns } from './states.ts'
 
 const tones: { readonly [state in kind.GroupState]?: Tone } = { Stable: 'healthy', Loading: 'failed' }

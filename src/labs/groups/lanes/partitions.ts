@@ -4,9 +4,9 @@ import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/col
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { union, without } from '../../../models/group/simulation/partitions.ts'
 import type { Gap } from '../results/metrics.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import { union, without } from '../simulation/partitions.ts'
 import { summaryOf } from './summary.ts'
 
 /** The lanes of a partial group. */

@@ -4,7 +4,7 @@ import { type Labels, NumberedLabel } from '../../../base/core/lanes/columns.ts'
 import type { Track } from '../../../base/core/lanes/lane.ts'
 import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { GroupConfig } from '../scenario/world.ts'
+import type { GroupConfig } from '../../../models/group/scenario/world.ts'
 
 export const SESSION_TIMER = 'session timer'
 

@@ -13,9 +13,9 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import * as kind from '../trace/events.ts'
-import { SLOW_COMMIT } from '../trace/rules.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import * as kind from '../../../models/group/trace/events.ts'
+import { SLOW_COMMIT } from '../../../models/group/trace/rules.ts'
 import { GapFinder, lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
 

@@ -2,10 +2,16 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { causeOf, hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import type { GroupTotals } from '../trace/events.ts'
-import { POLL_TIMEOUT } from '../trace/events.ts'
-import { EAGER_REVOKE, LEFT_GROUP, POLL_BLOCKS, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import type { GroupTotals } from '../../../models/group/trace/events.ts'
+import { POLL_TIMEOUT } from '../../../models/group/trace/events.ts'
+import {
+  EAGER_REVOKE,
+  LEFT_GROUP,
+  POLL_BLOCKS,
+  REBALANCE_TIMEOUT,
+  SESSION_TIMEOUT,
+} from '../../../models/group/trace/rules.ts'
 import { analyzeRun } from './analysis.ts'
 import { lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'

@@ -22,13 +22,13 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { nameAt } from '../../../models/group/explain/rows.ts'
+import { eventText } from '../../../models/group/explain/sentences.ts'
+import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import { POLL_TIMEOUT, REMOVED, STATE } from '../../../models/group/trace/events.ts'
+import * as rule from '../../../models/group/trace/rules.ts'
 import { checkBatches } from '../advice/batches.ts'
-import { nameAt } from '../explain/rows.ts'
-import { eventText } from '../explain/sentences.ts'
 import type { GroupMeasure } from '../measures.ts'
-import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
-import { POLL_TIMEOUT, REMOVED, STATE } from '../trace/events.ts'
-import * as rule from '../trace/rules.ts'
 import { caughtUpAt, isOverloaded, keepsRebalancing, usualLagOf, workingConsumers } from './lag.ts'
 import type { Gap } from './metrics.ts'
 import type { VariantRun } from './variantRun.ts'

@@ -5,7 +5,7 @@ import { sharesOf } from '../../../analysis/results/wait.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
-import { keyInForce } from '../scenario/settingKeys.ts'
+import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap } from './metrics.ts'
 

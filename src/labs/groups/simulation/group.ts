@@ -1,8 +1,7 @@
 // Runs a consumer group: its coordinator, its consumers, their connections and the injected faults.
 
-import { RANK_CALLER } from '../../../base/core/engine/engine.ts'
+import { RANK_CALLER, RANK_WORLD } from '../../../base/core/engine/engine.ts'
 import type { Simulation } from '../../../base/core/engine/simulation.ts'
-import { scaleToInt, uniform } from '../../../base/core/random.ts'
 import { instant } from '../../../base/core/time.ts'
 import { FAULT, HEALED, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { LIMIT_REACHED, NO_RULE } from '../../../base/core/trace/rules.ts'
@@ -10,17 +9,24 @@ import { RUN_SUBJECT, type Subject } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { TraceWriter } from '../../../base/core/trace/writer.ts'
 import { MAX_EVENTS_PER_INSTANT } from '../../../base/scenario/limits.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import type { GroupSeries, GroupTotals } from '../trace/events.ts'
-import { READING, REPEATED, SKIPPED } from '../trace/events.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { createConsumer } from '../../../models/group/simulation/consumer/consumer.ts'
+import { logEndAt } from '../../../models/group/simulation/consumer/records.ts'
+import type {
+  Consumer,
+  Coordinator,
+  GroupContext,
+  GroupOutput,
+  Membership,
+  Offsets,
+  Timer,
+} from '../../../models/group/simulation/context.ts'
+import type { FaultEffect } from '../../../models/group/simulation/faults.ts'
+import type { GroupRequest, GroupResponse } from '../../../models/group/simulation/messages.ts'
+import { createCoordinator, emptyOffsets, seededDraws, startGroup } from '../../../models/group/simulation/setup.ts'
+import type { GroupSeries, GroupTotals } from '../../../models/group/trace/events.ts'
+import { READING, REPEATED, SKIPPED } from '../../../models/group/trace/events.ts'
 import { Clock } from './clock.ts'
-import { createConsumer } from './consumer/consumer.ts'
-import { logEndAt } from './consumer/records.ts'
-import type { Consumer, Coordinator, GroupContext, GroupOutput, Membership, Offsets, Timer } from './context.ts'
-import { ClassicCoordinator } from './coordinator/classic.ts'
-import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
-import { Faults } from './faults.ts'
-import type { GroupRequest, GroupResponse } from './messages.ts'
 import { Channel, type Connection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
 import { endWhenSteady } from './steady.ts'
@@ -57,7 +63,7 @@ class Group implements GroupContext {
   changedAt = 0
   private endTimer: Timer | undefined
   private readonly writer: TraceWriter
-  private readonly drawCounts: readonly Map<string, number>[]
+  readonly draw: GroupContext['draw']
   /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
   private settledUntil = 0
   private routineRows = 0
@@ -74,26 +80,18 @@ class Group implements GroupContext {
     readonly world: GroupWorld,
     private readonly options: Options,
   ) {
-    const byPartition = (): Int32Array => new Int32Array(world.partitions)
     this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
-    this.offsets = {
-      committed: byPartition(),
-      committedAt: byPartition(),
-      delivered: byPartition(),
-      repeated: byPartition(),
-      processed: byPartition(),
-    }
+    this.offsets = emptyOffsets(world)
     this.lastFault = { at: 0, lag: this.received() }
     this.series = { lag: [0, this.received()], commits: [] }
     this.troubleRows = new Int32Array(world.consumers.length).fill(RUN_ROW)
-    this.drawCounts = world.consumers.map(() => new Map())
+    this.draw = seededDraws(world)
     this.connections = world.consumers.map((_, index) => ({
       requests: new Channel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
       responses: new Channel(this.clock, world.latency, (response) => this.consumers[index]?.receive(response)),
     }))
-    this.coordinator =
-      world.config.protocol === 'consumer' ? new ConsumerProtocolCoordinator(this) : new ClassicCoordinator(this)
+    this.coordinator = createCoordinator(this)
     this.consumers = world.consumers.map((_, index) => createConsumer(this, index))
     this.begin()
   }
@@ -102,10 +100,7 @@ class Group implements GroupContext {
     this.write(RUN_SUBJECT, RUN, NO_RULE, -1)
     this.endTimer = this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER)
     this.endTimer.set(this.world.until)
-    const faults = new Faults(this, RUN_ROW)
-    const running = [...this.consumers.keys()].filter((index) => faults.hasStarted(index))
-    const memberships = this.coordinator.start(this.world.rejectsSession ? [] : running, RUN_ROW)
-    for (const [n, index] of running.entries()) this.consumers[index]?.start(RUN_ROW, memberships[n])
+    startGroup(this, RUN_ROW)
     skipSteadyTime(this, RUN_ROW)
     if (this.options.endsEarly) endWhenSteady(this, () => this.end('until'))
   }
@@ -118,11 +113,18 @@ class Group implements GroupContext {
     return this.clock.timer(expire)
   }
 
-  draw(consumer: number, name: string, bound: number): number {
-    const counts = this.drawCounts[consumer] as Map<string, number>
-    const nth = counts.get(name) ?? 0
-    counts.set(name, nth + 1)
-    return scaleToInt(uniform(this.world.seed, `consumer ${consumer}`, name, nth), bound)
+  faultTimer(expire: () => void): Timer {
+    return this.clock.scenarioTimer(expire, RANK_WORLD)
+  }
+
+  updateConnection(consumer: number, { slower, isCutOff, isLoading }: FaultEffect): void {
+    const { requests, responses } = this.connections[consumer]
+    requests.setCondition(this.world.latency + slower, isCutOff || isLoading)
+    responses.setCondition(this.world.latency + slower, isCutOff)
+  }
+
+  dropHeldRequests(consumer: number): void {
+    this.connections[consumer].requests.dropHeld()
   }
 
   write(

@@ -4,9 +4,10 @@
 
 import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
 import { NEVER } from '../../../base/core/time.ts'
-import type { Clock, QueuedTimer } from './clock.ts'
-import type { GroupRequest, GroupResponse } from './messages.ts'
-import { Queue } from './queue.ts'
+import type { GroupRequest, GroupResponse } from '../../../models/group/simulation/messages.ts'
+import { Queue } from '../../../models/group/simulation/queue.ts'
+import type { QueuedTimer } from '../../../models/group/simulation/timers.ts'
+import type { Clock } from './clock.ts'
 
 /** One direction of a connection. */
 export class Channel<Message> {

@@ -1,11 +1,11 @@
 // Skips the time in which a group only repeats its polls, heartbeats and commits, so that a day runs as fast as its
 // faults. The phases of the timers after a skip are as valid as those of another seed.
 
-import type { GroupWorld } from '../scenario/world.ts'
-import { COORDINATOR_SUBJECT, SKIPPED } from '../trace/events.ts'
-import { STEADY } from '../trace/rules.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import type { Consumer, Coordinator, GroupContext } from '../../../models/group/simulation/context.ts'
+import { COORDINATOR_SUBJECT, SKIPPED } from '../../../models/group/trace/events.ts'
+import { STEADY } from '../../../models/group/trace/rules.ts'
 import type { Clock } from './clock.ts'
-import type { Consumer, Coordinator, GroupContext } from './context.ts'
 
 /** In ms. A run up to this length is simulated in full. */
 export const LONGEST_FULL_RUN = 30 * 60_000

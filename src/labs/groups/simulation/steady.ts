@@ -1,8 +1,8 @@
 // Ends a run when the group would only repeat its polls, heartbeats and commits.
 
-import { endsProcess } from '../faults.ts'
-import type { GroupWorld } from '../scenario/world.ts'
-import { NOTABLE_MS } from './consumer/process.ts'
+import { endsProcess } from '../../../models/group/faults.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { NOTABLE_MS } from '../../../models/group/simulation/consumer/process.ts'
 import { longestRoundTripOf, type SkippableGroup } from './skip.ts'
 
 /** Whether the consumers that no fault has ended keep up, with no timeout near. Other lasting faults leave doubt. */

@@ -6,8 +6,8 @@ import {
   assignCooperatively,
   assignRanges,
   assignSticky,
-} from '../../../../src/labs/groups/simulation/coordinator/assignors.ts'
-import { ADDED, REMOVED, STATE, TARGET } from '../../../../src/labs/groups/trace/events.ts'
+} from '../../../../src/models/group/simulation/coordinator/assignors.ts'
+import { ADDED, REMOVED, STATE, TARGET } from '../../../../src/models/group/trace/events.ts'
 import { type FaultRow, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 /** The events of some kinds after the start, each with its time in whole seconds and its rule. */

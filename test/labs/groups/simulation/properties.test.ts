@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { runToEnd } from '../../../../src/base/core/engine/simulation.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, wordAt } from '../../../../src/base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
-import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../../src/labs/groups/trace/events.ts'
+import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../../src/models/group/trace/events.ts'
 import { type FaultRow, groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const RUNS = { numRuns: 100 }

@@ -12,7 +12,7 @@ import {
   RESPONSE,
   REVOKED,
   SESSION,
-} from '../../../../src/labs/groups/trace/events.ts'
+} from '../../../../src/models/group/trace/events.ts'
 import { groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const timesOf = (setup: Setup, kind: number) => {

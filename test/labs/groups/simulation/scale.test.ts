@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { LIMIT } from '../../../../src/base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, timeOfRow } from '../../../../src/base/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
-import { ADDED, BATCH, REMOVED, SKIPPED } from '../../../../src/labs/groups/trace/events.ts'
+import { ADDED, BATCH, REMOVED, SKIPPED } from '../../../../src/models/group/trace/events.ts'
 import { groupWorld, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const HOUR = 3_600_000

@@ -3,10 +3,10 @@
 import { runToEnd } from '../../../../src/base/core/engine/simulation.ts'
 import { kindOf, type Trace } from '../../../../src/base/core/trace/trace.ts'
 import { limits } from '../../../../src/base/scenario/limits.ts'
-import { behaviorOf } from '../../../../src/labs/groups/behavior/releases.ts'
-import type { GroupFaultKind } from '../../../../src/labs/groups/faults.ts'
-import type { GroupConfig, GroupFault, GroupWorld } from '../../../../src/labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
+import { behaviorOf } from '../../../../src/models/group/behavior/releases.ts'
+import type { GroupFaultKind } from '../../../../src/models/group/faults.ts'
+import type { GroupConfig, GroupFault, GroupWorld } from '../../../../src/models/group/scenario/world.ts'
 
 export type FaultRow = readonly [kind: GroupFaultKind, consumer: number, at: number, until?: number, slower?: number]
 

@@ -9,17 +9,17 @@ import { withFields } from '../../../../base/scenario/fields/records.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { groupWorldOf } from '../../../../labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../../labs/groups/scenario/presetParts.ts'
-import { settingKeys } from '../../../../labs/groups/scenario/settingKeys.ts'
 import { defaultGroup, groupWorkload } from '../../../../labs/groups/scenario/types.ts'
-import type { GroupProtocol } from '../../../../labs/groups/scenario/world.ts'
 import { simulateGroup } from '../../../../labs/groups/simulation/group.ts'
+import { settingKeys } from '../../../../models/group/scenario/settingKeys.ts'
+import type { GroupProtocol } from '../../../../models/group/scenario/world.ts'
 import {
   ASSIGNED,
   FIRST_CONSUMER_SUBJECT,
   POLL_TIMEOUT,
   READING,
   REMOVED,
-} from '../../../../labs/groups/trace/events.ts'
+} from '../../../../models/group/trace/events.ts'
 import type { Difference, Recording } from '../recording.ts'
 import { fieldsOf, flag, integerAtLeast, listOf, object, oneOf, optional } from '../shape.ts'
 import type { Member } from './input.ts'

@@ -15,7 +15,7 @@ import {
   LONG_BATCH,
   LOST,
   REVOKED,
-} from '../../../../labs/groups/trace/events.ts'
+} from '../../../../models/group/trace/events.ts'
 import type { Difference, Event, Recording, Remark } from '../recording.ts'
 import type { GroupCase } from './input.ts'
 import { startsEarly, worldOfCase } from './input.ts'

@@ -17,7 +17,7 @@ import {
   REBALANCE_TIMEOUT,
   SESSION_TIMEOUT,
 } from '../../trace/rules.ts'
-import type { Coordinator, GroupContext, Membership, Timer } from '../context.ts'
+import type { Coordinator, CoordinatorContext, Membership, Timer } from '../context.ts'
 import { type GroupError, type GroupRequest, NO_MEMBER } from '../messages.ts'
 import { assignCooperatively, assignRanges } from './assignors.ts'
 import { type Member, Members } from './members.ts'
@@ -48,7 +48,7 @@ export class ClassicCoordinator implements Coordinator {
   private readonly rebalanceTimer: Timer
   private readonly config: GroupConfig
 
-  constructor(private readonly context: GroupContext) {
+  constructor(private readonly context: CoordinatorContext) {
     this.config = context.world.config
     this.members = new Members<ClassicMember>(
       context,

@@ -16,7 +16,7 @@ import {
   MEMBERS_CHANGED,
   REBALANCE_TIMEOUT,
 } from '../../trace/rules.ts'
-import type { Coordinator, GroupContext, Membership, Timer } from '../context.ts'
+import type { Coordinator, CoordinatorContext, Membership, Timer } from '../context.ts'
 import { type GroupRequest, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from '../messages.ts'
 import { union, without } from '../partitions.ts'
 import { assignSticky } from './assignors.ts'
@@ -50,7 +50,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   private readonly free = new Map<number, number>()
   private readonly members: Members<ReconcilingMember>
 
-  constructor(private readonly context: GroupContext) {
+  constructor(private readonly context: CoordinatorContext) {
     this.members = new Members(
       context,
       (member) => this.extend(member),

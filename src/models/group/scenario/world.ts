@@ -3,7 +3,6 @@
 import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
 import type { GroupFaultKind } from '../faults.ts'
-import type { Group } from './types.ts'
 
 export type GroupProtocol = 'eager' | 'cooperative' | 'consumer'
 
@@ -43,7 +42,12 @@ export type ConsumerSetup = {
   readonly commitsSync: boolean
 }
 
-export type GroupWorld = Required<Omit<Group, 'kind' | 'rebalanceListener'>> & {
+export type GroupWorld = {
+  readonly partitions: number
+  /** These 2 are per partition. */
+  readonly recordEvery: number
+  readonly backlog: number
+  readonly timePerRecord: number
   readonly seed: number
   readonly until: number
   readonly rowLimit: number

@@ -58,6 +58,11 @@ export type GroupContext = {
   undisturbedUntil(membership: Membership): number
 }
 
+export type CoordinatorContext = Pick<
+  GroupContext,
+  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine' | 'respond'
+>
+
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
 
 /** The run merges overlapping faults, so `start` alternates with `crash` or `close`, and each flag alternates. */

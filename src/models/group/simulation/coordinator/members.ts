@@ -14,7 +14,7 @@ import {
   STATE,
 } from '../../trace/events.ts'
 import { NEW_MEMBER, SESSION_TIMEOUT, STATIC_RETURN } from '../../trace/rules.ts'
-import type { GroupContext, Timer } from '../context.ts'
+import type { CoordinatorContext, Timer } from '../context.ts'
 import { type Api, type GroupRequest, NO_MEMBER } from '../messages.ts'
 
 export type Member = {
@@ -46,7 +46,7 @@ export class Members<M extends Member> {
    * @param expired called with the REMOVED row after a session timeout
    */
   constructor(
-    private readonly context: GroupContext,
+    private readonly context: CoordinatorContext,
     private readonly extend: (member: Member) => M,
     private readonly expired: (member: M, row: number) => void,
   ) {}

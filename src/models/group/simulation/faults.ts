@@ -1,6 +1,5 @@
 // Starts and ends the faults of a run. Overlapping faults with the same effect act as one.
 
-import { RANK_WORLD } from '../../../base/core/engine/engine.ts'
 import { NEVER } from '../../../base/core/time.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
@@ -8,19 +7,20 @@ import { word } from '../../../base/core/trace/words.ts'
 import { endsProcess, type GroupFaultKind } from '../faults.ts'
 import type { GroupFault } from '../scenario/world.ts'
 import { COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'
-import type { Clock } from './clock.ts'
-import type { Consumer, Coordinator, GroupContext } from './context.ts'
-import type { Connection } from './network.ts'
+import type { Consumer, Coordinator, GroupContext, Timer } from './context.ts'
 
-type FaultTargets = GroupContext & {
-  readonly clock: Clock
+export type FaultTargets = GroupContext & {
+  /** Its deadlines are the times of the scenario. */
+  faultTimer(expire: () => void): Timer
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
-  readonly connections: readonly Connection[]
+  /** For a network that does not know the faults itself. */
+  updateConnection?(consumer: number, effect: FaultEffect): void
+  dropHeldRequests?(consumer: number): void
 }
 
 /** The combined effect of the active faults on a consumer. */
-type Effect = {
+export type FaultEffect = {
   readonly isDown: boolean
   readonly isPaused: boolean
   readonly isCutOff: boolean
@@ -49,11 +49,11 @@ export class Faults {
       .flatMap((fault) => (lasts(fault) ? [fault.at, fault.until] : [fault.at]).map((at) => ({ at, fault })))
       .filter(({ at }) => at < NEVER)
       .sort((a, b) => a.at - b.at)
-    const timer = group.clock.scenarioTimer(() => {
+    const timer = group.faultTimer(() => {
       const edge = edges.shift()
       timer.set(edges[0]?.at ?? NEVER)
       if (edge) this.toggle(edge.fault)
-    }, RANK_WORLD)
+    })
     timer.set(edges[0]?.at ?? NEVER)
   }
 
@@ -68,7 +68,7 @@ export class Faults {
     const faultRow = this.active.get(fault)
     const row = faultRow === undefined ? this.begin(fault, before) : this.end(fault, faultRow)
     const after = this.effectOn(fault.consumer)
-    this.updateConnections()
+    for (const each of consumers.keys()) this.group.updateConnection?.(each, this.effectOn(each))
     if (after.isLoading !== before.isLoading) {
       coordinator.setLoading(after.isLoading, row)
       for (const each of consumers) each.noteCoordinatorMove(row)
@@ -81,7 +81,7 @@ export class Faults {
     if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, row)
   }
 
-  private begin(fault: GroupFault, { isDown }: Effect): number {
+  private begin(fault: GroupFault, { isDown }: FaultEffect): number {
     const { index, kind, consumer, until } = fault
     const row = this.group.write(subjectOf(fault), FAULT, INJECTED_FAULT, this.runRow, [index, word(kind), until])
     if (lasts(fault)) this.active.set(fault, row)
@@ -98,20 +98,11 @@ export class Faults {
   private stop(consumer: Consumer, fault: GroupFault, row: number): void {
     this.group.coordinator.disconnect?.(fault.consumer)
     if (fault.kind.startsWith('close')) return consumer.close(row, { remains: fault.kind !== 'close' })
-    this.group.connections[fault.consumer]?.requests.dropHeld()
+    this.group.dropHeldRequests?.(fault.consumer)
     consumer.crash(row)
   }
 
-  private updateConnections(): void {
-    const { connections, world } = this.group
-    connections.forEach(({ requests, responses }, consumer) => {
-      const { slower, isCutOff, isLoading } = this.effectOn(consumer)
-      requests.setCondition(world.latency + slower, isCutOff || isLoading)
-      responses.setCondition(world.latency + slower, isCutOff)
-    })
-  }
-
-  private effectOn(consumer: number): Effect {
+  private effectOn(consumer: number): FaultEffect {
     const faults = [...this.active.keys()].filter((f) => f.consumer === consumer || f.kind === 'move coordinator')
     const has = (kind: GroupFaultKind): boolean => faults.some((fault) => fault.kind === kind)
     return {

@@ -1,0 +1,81 @@
+// Compiles the settings and the faults of a group.
+
+import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import type { Configured } from '../../../base/kafka/settings/types.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
+import type { GroupBehavior } from '../behavior/behavior.ts'
+import { behaviorOf } from '../behavior/releases.ts'
+import type { GroupFaultKind } from '../faults.ts'
+import { settingKeys as keys } from './settingKeys.ts'
+import type { GroupConfig, GroupFault, GroupProtocol, GroupWorld } from './world.ts'
+
+/** The parts of a group's world that follow from a release and its `group` settings. */
+export function compileMembers(
+  spec: Configured & { readonly knobs?: Partial<GroupBehavior> },
+  count: number,
+): Pick<GroupWorld, 'consumers' | 'config' | 'rejectsSession' | 'behavior'> {
+  const setting = effectiveSettings(spec, 'group')
+  const protocol = protocolOf(setting)
+  // The consumer protocol exists only with a background thread.
+  const behavior = {
+    ...behaviorOf(spec.kafka),
+    ...spec.knobs,
+    ...(protocol === 'consumer' && { heartbeatThread: true }),
+  }
+  const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
+  const commitsSync = wordOf(setting, keys.autoCommit) === 'false'
+  const config = configOf(setting, protocol, behavior)
+  // A default limit applies only with the switch, so that any session timeout can be tried.
+  const appliedLimit: EffectiveSettings = (key) => (behavior.sessionLimits ? setting(key) : spec.config.group?.[key])
+  return {
+    consumers: Array.from({ length: count }, (_, instance) => ({ ...(isStatic && { instance }), commitsSync })),
+    config,
+    rejectsSession: protocol !== 'consumer' && exceededSessionLimit(appliedLimit, config.sessionTimeout) !== undefined,
+    behavior,
+  }
+}
+
+/** The key of the broker's limit that a classic session timeout in ms exceeds, if any (GroupCoordinator.handleJoinGroup). */
+export function exceededSessionLimit(setting: EffectiveSettings, timeout: number): string | undefined {
+  if (timeout < Number(setting(keys.minSessionTimeout))) return keys.minSessionTimeout
+  return timeout > Number(setting(keys.maxSessionTimeout)) ? keys.maxSessionTimeout : undefined
+}
+
+const wordOf = (setting: EffectiveSettings, key: string): string => String(setting(key)).trim().toLowerCase()
+
+function protocolOf(setting: EffectiveSettings): GroupProtocol {
+  if (wordOf(setting, keys.protocol) === 'consumer') return 'consumer'
+  return wordOf(setting, keys.assignor).startsWith('cooperative') ? 'cooperative' : 'eager'
+}
+
+function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior: GroupBehavior): GroupConfig {
+  const isClassic = protocol !== 'consumer'
+  const sessionTimeout = Number(setting(isClassic ? keys.sessionTimeout : keys.brokerSessionTimeout))
+  return {
+    protocol,
+    sessionTimeout,
+    heartbeatInterval: Number(setting(isClassic ? keys.heartbeatInterval : keys.brokerHeartbeatInterval)),
+    maxPollInterval: behavior.heartbeatThread
+      ? Number(setting(keys.maxPollInterval) ?? sessionTimeout)
+      : sessionTimeout,
+    maxPollRecords: Number(setting(keys.maxPollRecords) ?? Infinity),
+    autoCommitInterval: Number(setting(keys.autoCommitInterval)),
+    initialRebalanceDelay: Number(setting(keys.initialRebalanceDelay) ?? 0),
+    retryBackoff: Number(setting(keys.retryBackoff)),
+    commitTimeout: Number(setting(keys.apiTimeout) ?? Infinity),
+  }
+}
+
+export const groupFaultOf = (
+  { kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on: _, ...own }: Fault,
+  index: number,
+): GroupFault => ({
+  index,
+  // A valid scenario has only the fault kinds of its lab.
+  kind: kind as GroupFaultKind,
+  consumer: node,
+  at,
+  until,
+  slower: kind === 'slow link' ? slower : 0,
+  ...own,
+})
