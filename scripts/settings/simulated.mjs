@@ -31,7 +31,7 @@ const groupKeys = ofGroups.filter((pair) => !consumerProtocolKeys.includes(pair)
 
 /** Without the KRaft previews before 3.3. */
 const brokerKeys = settingKeysIn({ lab: 'failover' }).filter(
-  (key) => Object.keys(declaredSetting(key).labs).length === 1,
+  (key) => Object.keys(declaredSetting(key).labs).length === 1 && !key.startsWith('consumer.'),
 )
 const brokerRanges = (key) => within(key, key.startsWith('broker.') ? '3.3.0' : '2.5.0', 'broker')
 

@@ -1,6 +1,7 @@
 // The script of all workers. The worker for edits runs in time slices and abandons a long request when a newer one
 // arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
+import { loadEngine } from '../base/runs/labEngine.ts'
 import { loadPart } from '../base/scenario/labs.ts'
 import '../labs/forWorker.ts'
 import { createJobHost } from '../analysis/workers/jobHost.ts'
@@ -41,7 +42,7 @@ self.onmessage = async ({ data }: MessageEvent<WorkerRequest | JobRequest>): Pro
   if (!('plan' in data)) return handleJobRequest(data)
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([loadPart(data.plan.lab, 'engine')])
+  await Promise.allSettled([loadEngine(data.plan)])
   if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
@@ -75,7 +76,7 @@ const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
 async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
-  const engine = await loadPart(plan.lab, 'engine')
+  const engine = await loadEngine(plan)
   const outcome = await runSteps(runPlan(engine, plan))
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {

@@ -4,7 +4,17 @@ import type { LabParts } from '../base/scenario/labs.ts'
 import { labOf, labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
 import { labFileIn, labFolders, partFiles } from './index.ts'
 
-const parts = ['lab', 'model', 'engine', 'clusterOf', 'doctor', 'releaseNotes', 'convert'] as const
+const parts = [
+  'lab',
+  'model',
+  'engine',
+  'clusterOf',
+  'doctor',
+  'releaseNotes',
+  'convert',
+  'consumersModel',
+  'consumersEngine',
+] as const
 
 const files = import.meta.glob<LabParts>(
   ['./**/{lab,model,engine,doctor,releaseNotes}.ts', './*/{cluster,convert}.ts'],

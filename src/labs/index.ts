@@ -10,6 +10,8 @@ export const partFiles: { readonly [part in PartName]: string } = {
   lab: 'lab.ts',
   model: 'model.ts',
   engine: 'engine.ts',
+  consumersModel: 'consumers/model.ts',
+  consumersEngine: 'consumers/engine.ts',
   job: 'job.ts',
   clusterOf: 'cluster.ts',
   doctor: 'doctor/doctor.ts',

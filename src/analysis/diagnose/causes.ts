@@ -237,6 +237,7 @@ export const causes = {
       ],
       requests: [at, Math.max(at - 1000, 0)].map((start) => fault('stop', { at: start, until: after() })),
       groups: [ofAll('move coordinator', { at, until: at + 10_000 })],
+      consumers: [2, 0].map((node) => fault('kill', { at, node })),
     }),
   },
   'broker-paused': {
@@ -245,6 +246,7 @@ export const causes = {
     longer: `${IF_LONGER} the pause.`,
     setups: ({ at, after }) => ({
       failover: [fault('pause', { at, until: after() })],
+      consumers: [2, 0].map((node) => fault('pause', { at, node, until: after() + 10_000 })),
       requests: [fault('pause', { at, until: after() })],
     }),
   },
@@ -254,7 +256,7 @@ export const causes = {
     longer: `${IF_LONGER} the follower’s delay. The leader waits for up to 1.5 times replica.lag.time.max.ms.`,
     setups: ({ at, after }) => {
       const cut = fault('cut replication', { at, node: 1, until: 2 * after('replica.lag.time.max.ms') })
-      return { failover: [cut, { ...cut, ...twoOfTwo }] }
+      return { failover: [cut, { ...cut, ...twoOfTwo }], consumers: [cut] }
     },
   },
   'no-leader': {
@@ -361,6 +363,15 @@ export const causes = {
     text: 'The offsets topic has fewer replicas in sync than min.insync.replicas',
     confirm: `${topics('--under-min-isr-partitions')} lists \`__consumer_offsets\`.`,
     longer: `${IF_LONGER} the time until a replica is back.`,
+    setups: ({ at, after }) => ({
+      consumers: [
+        {
+          ...fault('shut down', { at, node: 1, until: after() }),
+          workload: { replicas: 1 },
+          config: { 'min.insync.replicas': 3 },
+        },
+      ],
+    }),
   },
   'topic-deleted': { text: 'The topic was deleted', confirm: `${topics('--topic TOPIC')} does not find it.` },
   'no-majority': {

@@ -4,6 +4,7 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { declarationOf, fieldAt, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { words } from '../../base/core/trace/words.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'
+import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { releasesWith, settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -118,10 +119,11 @@ function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): 
     const { lab, component, runningAt, inFlightAfter = 0 } = stage
     const kafka = releaseFor(stage, known.kafka ?? run?.kafka)
     if (!kafka) continue
-    const defaultOf = (key: string): Value | undefined => settingOf(kafka, key, component)?.default
+    const keyOf = (key: string): string => (stage.isOfConsumer ? consumerKey(key) : key)
+    const defaultOf = (key: string): Value | undefined => settingOf(kafka, keyOf(key), component)?.default
     const given = Object.entries(known.config).filter(([key, value]) => differs(value, defaultOf(key)))
-    const config = Object.fromEntries(given)
-    const numberOf = (key: string): number => Number(config[key] ?? defaultOf(key) ?? 0)
+    const config = Object.fromEntries(given.map(([key, value]) => [keyOf(key), value]))
+    const numberOf = (key: string): number => Number(config[keyOf(key)] ?? defaultOf(key) ?? 0)
     // The producer rejects a delivery timeout that does not cover a request.
     const isTooLong = DELIVERY in config && numberOf(DELIVERY) < numberOf(REQUEST) + numberOf('linger.ms')
     if (isTooLong) config[REQUEST] = Math.floor(numberOf(DELIVERY) / 2)
@@ -131,7 +133,7 @@ function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): 
     // The longest timers expire at 1.5 times their setting.
     const after = (key?: string): number => runningAt + Math.ceil(1.5 * (key ? numberOf(key) : timeout)) + 2000
     const times: Times = { at, after, timeout }
-    for (const setup of cause.setups?.(times)[lab] ?? []) {
+    for (const setup of cause.setups?.(times)[stage.isOfConsumer ? 'consumers' : lab] ?? []) {
       if (setup.needsAcksAll && run?.situation !== 'records with acks=all') continue
       const needed = { ...stage.config, ...setup.config }
       const name = client === 'java' ? 'your settings' : `Java in place of ${clientOf(client).name}`

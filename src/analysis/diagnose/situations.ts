@@ -14,6 +14,8 @@ type Given = Pick<CauseSetup, 'burst'> & {
 export type Stage = {
   readonly lab: string
   readonly component: Component
+  /** The log is that of a consumer of the cluster. The setups of a cause for it have the name `consumers`. */
+  readonly isOfConsumer?: true
   /** When the application is running, so that a fault can start. */
   readonly runningAt: number
   /** A fault starts this much later, so that it meets a request. */
@@ -75,6 +77,14 @@ const fetching = client('consumer', RUNNING_AT, ({ sendAt, until }) => ({
 
 const group: Stage = { lab: 'groups', component: 'group', runningAt: 10_000, world: () => ({ nodes: 3 }) }
 
+const consumers: Stage = {
+  lab: 'failover',
+  component: 'cluster',
+  isOfConsumer: true,
+  runningAt: RUNNING_AT,
+  world: () => ({ workload: { recordEvery: 1000, consumers: 1, replicas: 2, coordinator: 3 } }),
+}
+
 const configured = (config: object, ...stages: Stage[]): Stage[] => stages.map((stage) => ({ ...stage, config }))
 
 /** The stages are tried in order. */
@@ -87,11 +97,12 @@ export const situations = {
   poll: [fetching],
   position: [calls('position')],
   committed: [calls('committed')],
-  commitSync: [calls('seek', 'commitSync')],
+  commitSync: [calls('seek', 'commitSync'), ...configured({ 'enable.auto.commit': false }, consumers)],
   endOffsets: [calls('endOffsets')],
   partitionsFor: [client('consumer', 0, () => ({ kind: 'consumer' }))],
   admin: [client('admin', 0, () => ({ kind: 'admin' }))],
   group: [group],
+  coordinator: [consumers, group],
   'group with commitSync()': configured({ 'enable.auto.commit': false }, group),
   'group with the consumer protocol': configured({ 'group.protocol': 'consumer' }, group),
   cluster: [cluster],

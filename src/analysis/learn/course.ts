@@ -5,11 +5,21 @@ import { acknowledgment } from './lessons/acknowledgment.ts'
 import { connecting } from './lessons/connecting.ts'
 import { consumers } from './lessons/consumers.ts'
 import { duplicates } from './lessons/duplicates.ts'
+import { endToEnd } from './lessons/endToEnd.ts'
 import { failover } from './lessons/failover.ts'
 import { quorum } from './lessons/quorum.ts'
 import { record } from './lessons/record.ts'
 
-export const lessons: readonly Lesson[] = [connecting, record, duplicates, acknowledgment, failover, quorum, consumers]
+export const lessons: readonly Lesson[] = [
+  connecting,
+  record,
+  duplicates,
+  acknowledgment,
+  failover,
+  quorum,
+  consumers,
+  endToEnd,
+]
 
 /** `step` is an index. */
 export const addressOf = (lesson: Lesson, step = 0): string => `learn/${lesson.id}/${step + 1}`

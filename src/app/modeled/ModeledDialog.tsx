@@ -79,20 +79,22 @@ function describeSettingEvidence(key: string): string {
 function SettingFacts() {
   return (
     <dl>
-      {settingKeys.map((key) => {
-        const text = settingTexts[key]
-        return (
-          <Fact
-            key={key}
-            what={key}
-            code
-            models={text.modeled}
-            leavesOut={text.leavesOut}
-            held={describeSettingEvidence(key)}
-            source={text.source}
-          />
-        )
-      })}
+      {settingKeys
+        .filter((key) => key in settingTexts)
+        .map((key) => {
+          const text = settingTexts[key]
+          return (
+            <Fact
+              key={key}
+              what={key}
+              code
+              models={text.modeled}
+              leavesOut={text.leavesOut}
+              held={describeSettingEvidence(key)}
+              source={text.source}
+            />
+          )
+        })}
     </dl>
   )
 }

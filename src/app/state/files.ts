@@ -16,7 +16,7 @@ const refuse = (what: string, hint: string): void =>
 
 /** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
-  const loaded = await loadAll('lab')
+  const loaded = await loadAll('lab', 'convert')
     .then(() => import('../../analysis/export/reopen.ts'))
     .catch(reportLoadError)
   if (!loaded) return

@@ -68,10 +68,17 @@ export const faultWordingOf = (inLab: InLab, kind: string): FaultWording | undef
 export const hostName = (node: number, nodes: readonly Node[], lab: string): string =>
   nodes[node]?.name ?? `missing ${labOf({ lab }).host} ${node + 1}`
 
+/** What a fault affects instead of a host, which is also the id of its lane: `cluster`, `consumer 2`. */
+export function targetNameOf(inLab: InLab, fault: Fault): string | undefined {
+  const { target, numberedBy } = faultWordingOf(inLab, fault.kind) ?? {}
+  return numberedBy ? `${target} ${fault[numberedBy] ?? 1}` : target
+}
+
 /** What a fault affects: `broker 1`, `the coordinator`. */
-export function faultSubject({ kind, node }: Fault, nodes: readonly Node[], lab: string): string {
-  const target = faultWordingOf({ lab }, kind)?.target
-  return target ? `the ${target}` : hostName(node, nodes, lab)
+export function faultSubject(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const target = targetNameOf({ lab }, fault)
+  if (!target) return hostName(fault.node, nodes, lab)
+  return faultWordingOf({ lab }, fault.kind)?.numberedBy ? target : `the ${target}`
 }
 
 /**

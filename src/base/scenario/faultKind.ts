@@ -35,6 +35,8 @@ export type FaultKinds = { readonly [kind: string]: FaultKindRecord }
 export type FaultWording = {
   /** What it affects instead of a host, which is also the id of its lane. The fault's `node` is then always 0. */
   readonly target?: string
+  /** The field that numbers the target, from 1, if there are several. A file can give its index as `node`. */
+  readonly numberedBy?: keyof Fault
   /** The label of `until` in the form. */
   readonly end: string
   /** What happens and when: `crashes at 6 s and restarts at 9 s`. `format` takes ms. */

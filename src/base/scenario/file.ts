@@ -2,12 +2,14 @@
 // reading is forgiving (docs/scenario.md). The page loads this module only when a file is opened.
 
 import type { Problem } from '../core/problem.ts'
+import { formatCount } from '../core/text/grammar.ts'
 import { matchWord } from '../core/text/spelling.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
 import { withVariantFaults } from './file/brokerSettings.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
-import { labNames, labOfInput, workloadKinds } from './labs.ts'
+import type { Lab } from './lab.ts'
+import { labNames, labOf, labOfInput, partOf, workloadKinds } from './labs.ts'
 import { limits } from './limits.ts'
 import { parse } from './parse/parse.ts'
 import { formatChoices, isObject } from './parse/reader.ts'
@@ -67,6 +69,8 @@ function readData(value: unknown, standard: unknown): FileRead {
   const data = isObject(inner) ? inner : value
   if (!isObject(data) || mainFields.every((key) => writtenField(data, key) === undefined))
     return refuse('This is not a scenario.', `Use an object with ${formatChoices(mainFields)}.`)
+  const moved = readInWiderLab(data)
+  if (moved) return moved
   const [wording, keep] = KEEP_WORDING
   const keepsWording = wordIn(data, wording, [keep]) !== undefined
   const skipped = keepsWording ? ['$schema', wording] : ['$schema']
@@ -84,14 +88,61 @@ function readData(value: unknown, standard: unknown): FileRead {
   return warnings.length > 0 ? { ...read, warnings } : read
 }
 
+/** Undefined unless the data has faults that only its lab's `widerLab` has, and that lab can express the rest. */
+function readInWiderLab(data: object): FileRead | undefined {
+  const lab = labOfInput(wordIn(data, 'lab', labNames()), workloadKindIn(data))
+  const world = writtenField(data, 'world')
+  const faults = writtenField(world, 'faults')
+  const has = (of: Lab, fault: unknown): boolean => wordIn(fault, 'kind', Object.keys(of.faults)) !== undefined
+  if (!lab.widerLab || !isObject(world) || !Array.isArray(faults) || faults.every((fault) => has(lab, fault)))
+    return undefined
+  const wider = labOf({ lab: lab.widerLab })
+  if (!faults.every((fault) => has(lab, fault) || has(wider, fault))) return undefined
+  // Variants refer to faults by their index, so each keeps its place.
+  const standIn = { kind: Object.keys(lab.faults)[0], node: 0 }
+  const rest = Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, ['world'])))
+  const ofWorld = Object.fromEntries(Object.entries(world).filter(([key]) => !matchWord(key, ['faults'])))
+  const own = fromValue({
+    ...rest,
+    world: { ...ofWorld, faults: faults.map((fault) => (has(lab, fault) ? fault : standIn)) },
+  })
+  const converted = 'scenario' in own && partOf(wider.name, 'convert')?.(own.scenario)
+  if (!converted) return undefined
+  const read = fromValue({
+    ...rest,
+    ...converted,
+    world: {
+      ...converted.world,
+      faults: faults.map((fault, n) => (has(lab, fault) ? converted.world.faults[n] : fault)),
+    },
+  })
+  const index = faults.findIndex((fault) => !has(lab, fault))
+  const warning = {
+    path: `world.faults.${index}.kind`,
+    what: `${lab.title} has no such fault, so the scenario opens in ${wider.title}.`,
+    hint: `Its "node" is 1 of ${formatCount(converted.world.nodes.length, wider.host)}.`,
+  }
+  return {
+    ...read,
+    warnings: [
+      warning,
+      ...(own.warnings ?? []),
+      ...(read.warnings ?? []).filter(({ path }) => path.startsWith('world.faults')),
+    ],
+  }
+}
+
 const asWarning = (problem: Problem): Problem => ({
   ...problem,
   what: `${problem.what} It is read as in standard JSON, where a period starts a fraction.`,
 })
 
+const workloadKindIn = (data: unknown): string | undefined =>
+  wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds())
+
 /** The defaults depend on the lab and on the kind of workload. */
 function readerFor(data: unknown): ForgivingReader {
-  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds())
+  const kind = workloadKindIn(data)
   return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames()), kind), kind)
 }
 

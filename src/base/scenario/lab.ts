@@ -9,7 +9,7 @@ import type { RecordField } from './fields/records.ts'
 import type { Input } from './inputs/input.ts'
 import type { OfferedReleases } from './parse/versions.ts'
 import type { Preset, PresetGroups } from './preset.ts'
-import type { Scenario, Variant, Workload } from './scenario.ts'
+import type { Scenario, Workload } from './scenario.ts'
 
 export type Lab = OfferedReleases & {
   /** Its name in scenarios and links. */
@@ -39,7 +39,7 @@ export type Lab = OfferedReleases & {
   /** The ids of the inputs in the scenario panel, unless a preset names others. */
   readonly mainInputs: readonly string[]
   /** Whether a variant's cluster lacks what a setting of its release is for, such as ZooKeeper. It is then no input. */
-  ignoresSetting?(variant: Variant, key: string): boolean
+  ignoresSetting?(scenario: Scenario, variant: number, key: string): boolean
   /** The combinations of valid values that cannot run. */
   problems?(scenario: Scenario): readonly Problem[]
   /** All revisions. */
@@ -52,6 +52,8 @@ export type Lab = OfferedReleases & {
   readonly blank: Scenario
   /** The lab that its scenarios can be converted to. */
   readonly sibling?: string
+  /** The lab in which a file opens if it has faults that only that lab has. */
+  readonly widerLab?: string
   /** For a lab that counts steps instead of time. */
   readonly steps?: {
     /** The last instant of the run in ms. */

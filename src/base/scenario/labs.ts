@@ -2,11 +2,13 @@
 
 import type { Component } from '../kafka/settings/types.ts'
 import type { Lab } from './lab.ts'
-import type { Workload } from './scenario.ts'
+import type { Scenario, Workload } from './scenario.ts'
 
 /** The parts of a lab by name. A folder that defines the interface of a part adds it by declaration merging. */
 export interface LabParts {
   readonly lab: Lab
+  /** Converts the scenario of a referral to this lab. Undefined if the lab cannot express it. */
+  readonly convert: ((from: Scenario) => Scenario | undefined) | undefined
 }
 
 export type PartName = keyof LabParts
@@ -56,7 +58,7 @@ export class NotLoadedError extends Error {
   }
 }
 
-const isLoaded = (lab: string, part: PartName): boolean => part in (loaded.get(lab) ?? {})
+export const isLoaded = (lab: string, part: PartName): boolean => part in (loaded.get(lab) ?? {})
 
 /** Throws a `NotLoadedError` before `loadPart`. */
 export function partOf<Name extends PartName>(lab: string, part: Name): LabParts[Name] {

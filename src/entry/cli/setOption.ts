@@ -1,8 +1,10 @@
 // Applies the option --set to a scenario.
 
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
-import { settingInAnyRelease, settingKeys, settingKeysIn } from '../../base/kafka/settings/form.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import { declaredSetting, settingInAnyRelease, settingKeys, settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
+import { settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { parseInput } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -66,7 +68,12 @@ function withValue(scenario: Scenario, input: Input, text: string, reader: Reade
 function findInput(scenario: Scenario, written: string, reader: Reader, warn: Terminal['warn']): Input | undefined {
   const component = componentOf(scenario.world.workload)
   const keys = settingKeys.filter((key) => settingInAnyRelease(key, component))
-  const key = matchWord(written, keys)
+  const key =
+    matchWord(written, keys) ??
+    matchWord(
+      withoutPrefix(written),
+      keys.filter((each) => declaredSetting(each).isOfGroup),
+    )
   if (key !== undefined) return findSetting(scenario, key, reader, warn)
   const inputs = variableInputsOf(scenario)
   const ids = inputs.map(({ id }) => id)
@@ -82,13 +89,23 @@ function findSetting(scenario: Scenario, key: string, reader: Reader, warn: Term
   const input = settingInput(scenario, key, { isLiteral: true })
   const lacking = scenario.variants.filter((_, variant) => input.get(scenario, variant) === undefined)
   for (const kafka of new Set(lacking.map((variant) => variant.kafka))) {
-    const problem = notInRelease(kafka, key, OPTION, componentOf(scenario.world.workload))
+    const component = componentOf(scenario.world.workload)
+    const problem =
+      declaredSetting(key).isOfGroup && settingOf(kafka, key, component)
+        ? {
+            path: OPTION,
+            what: `${key} needs consumers, and this scenario has none.`,
+            hint: 'Put --set consumers=3 before it.',
+          }
+        : notInRelease(kafka, key, OPTION, component)
     if (lacking.length < scenario.variants.length)
       warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
     else reader.problems.push(problem)
   }
   if (!settingKeysIn(scenario).includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
-  for (const used of new Set(scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group))))
+  for (const used of new Set(
+    scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group ?? config.cluster)),
+  ))
     if (used !== key) warn(`${OPTION}: In variants with group.protocol=consumer, ${key} sets the broker's ${used}.`)
   return input
 }

@@ -8,6 +8,7 @@ import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
 import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { partOf } from '../../base/scenario/labs.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -18,6 +19,7 @@ import type {
 import { type Item, marked } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
+import { isConsumerFault } from './consumerFaults.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
@@ -25,6 +27,7 @@ import { batchesOf, indexLogs, type Log } from './results/logs.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
+import { hasConsumers } from './scenario/types.ts'
 import { isZoneFault, zoneOf } from './scenario/zones.ts'
 import { fromBits, HEARTBEAT, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
 import { brokerName } from './trace/rows.ts'
@@ -49,7 +52,7 @@ export const clusterOf: ClusterBuilder = (source) => {
   const logs = logViewer(run)
   const nameOf = (subject: number): string =>
     trace.subjects[subject].kind === 'client' ? PRODUCER : trace.subjects[subject].name
-  return {
+  const cluster: ReturnType<ClusterBuilder> = {
     nodes: [producerOf(run), controllerOf(run), ...brokers.map((broker) => brokerOf(source, run, broker, logs))],
     links: brokers.flatMap((broker) => linksOf(source, run, broker, lastRow)),
     messages: source.messages.flatMap((message) => {
@@ -62,6 +65,7 @@ export const clusterOf: ClusterBuilder = (source) => {
     timersAt: (at) =>
       [...sessionTimers(run, lastRow, at), ...requestTimers(run, at)].sort((a, b) => a.deadline - b.deadline),
   }
+  return hasConsumers(scenario) ? partOf('failover', 'consumersModel').withConsumers(cluster, source) : cluster
 }
 
 /** Returns a function that finds the latest of a partition's rows of a kind, or -1. */
@@ -137,7 +141,7 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
 function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt: LogViewer): ClusterNode {
   const faults = new FaultTarget(
     source,
-    (fault) => fault.node === broker && !isLinkFault(fault) && !isZoneFault(fault),
+    (fault) => fault.node === broker && !isLinkFault(fault) && !isZoneFault(fault) && !isConsumerFault(fault.kind),
     offersOf(broker),
   )
   const { zones } = run.input.workload

@@ -1,13 +1,17 @@
-// Converts the scenario of a producer without a cluster into a failover.
+// Converts the scenario of a producer or a consumer group without a cluster into a failover.
 
+import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
+import type { Config } from '../../base/kafka/settings/types.ts'
 import { removeFault } from '../../base/scenario/edit/edit.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
-import type { Scenario, Variant, World } from '../../base/scenario/scenario.ts'
+import type { Scenario, Variant, Workload, World } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import type { ProduceWorkload } from '../../models/client/scenario/types.ts'
+import { groupKinds } from './consumerFaults.ts'
 import { failoverFaults, isClusterFault } from './faults.ts'
+import { worldWith } from './presets.ts'
 import { defaultFailover, type Failover, failoverFields } from './scenario/types.ts'
 
 const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
@@ -15,6 +19,7 @@ const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 /** Undefined if this lab cannot have the scenario's brokers, releases or enabled faults. */
 export function convert(from: Scenario): Scenario | undefined {
   const { workload: produce, nodes, faults } = from.world
+  if (produce.kind === 'group') return fromGroup(from, produce)
   if (produce.kind !== 'produce') return undefined
   const lacking = [...faults.keys()].filter((index) => !isExpressible(faults[index], from.world))
   if (lacking.some((index) => from.variants.some((variant) => isFaultEnabledIn(variant, index, faults[index]))))
@@ -65,4 +70,35 @@ function workloadOf({ partitions, recordSize = 0, calls }: ProduceWorkload, brok
     recordEvery: Math.min(every || defaultFailover.recordEvery, failoverFields.recordEvery.bounds.max),
     recordSize,
   }
+}
+
+const consumerKinds = new Map<string, string>([...groupKinds].map(([own, ofGroups]) => [ofGroups, own]))
+
+/** The group gets 3 brokers. Its coordinator moves because that broker is killed. */
+function fromGroup(
+  { v, title, seed, until, world, variants }: Scenario,
+  { partitions, recordEvery, timePerRecord, backlog }: Extract<Workload, { kind: 'group' }>,
+): Scenario | undefined {
+  if (backlog) return undefined
+  const faults = world.faults.map((fault) => ({ ...fault, kind: consumerKinds.get(fault.kind) ?? 'kill' }))
+  const asCluster = ({ group = {} }: Config): Config => ({
+    cluster: Object.fromEntries(Object.entries(group).map(([key, value]) => [consumerKey(key), value])),
+  })
+  const parsed = parse({
+    v,
+    lab: 'failover',
+    title,
+    seed,
+    until,
+    world: {
+      ...worldWith(faults, { partitions, recordEvery, timePerRecord, consumers: world.nodes.length }),
+      latency: world.latency,
+    },
+    variants: variants.map(({ config, parked, ...variant }) => ({
+      ...variant,
+      config: asCluster(config),
+      ...(parked && { parked: asCluster(parked) }),
+    })),
+  })
+  return 'scenario' in parsed ? parsed.scenario : undefined
 }

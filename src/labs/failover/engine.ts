@@ -1,13 +1,14 @@
 // The worker's entry point: simulates a failover, measures a run and builds its lanes.
 
 import type { LabEngine } from '../../base/runs/labEngine.ts'
+import { partOf } from '../../base/scenario/labs.ts'
 import { failoverLanes, initialViewOf } from './lanes.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 import type { FailoverInput } from './scenario/world.ts'
 import { simulateFailover } from './simulation/simulation.ts'
 
-export const engine: LabEngine = {
+const ofProducer: LabEngine = {
   begin: simulateFailover,
   measure: (trace, input: FailoverInput) => readingsOf(failoverRun(trace, input)),
   progress: (trace, input: FailoverInput, faultsEndAt) => progressOf(failoverRun(trace, input), faultsEndAt),
@@ -16,4 +17,14 @@ export const engine: LabEngine = {
     const opens = initialViewOf(run)
     return { builder: { advance: () => true, finish: () => failoverLanes(run) }, ...(opens && { opens }) }
   },
+}
+
+const engineOf = ({ group }: FailoverInput): LabEngine => (group ? partOf('failover', 'consumersEngine') : ofProducer)
+
+export const engine: LabEngine = {
+  partFor: ({ group }: FailoverInput) => group && 'consumersEngine',
+  begin: (input: FailoverInput, ...rest) => engineOf(input).begin(input, ...rest),
+  measure: (trace, input: FailoverInput) => engineOf(input).measure(trace, input),
+  progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
+  lanes: (trace, input: FailoverInput) => engineOf(input).lanes(trace, input),
 }

@@ -5,6 +5,7 @@ import { restartWording } from '../../base/scenario/faultKind.ts'
 import type { ValuesOf } from '../../base/scenario/fields/field.ts'
 import { choice } from '../../base/scenario/fields/scalars.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
+import { consumerFaults } from './consumerFaults.ts'
 import { zoneNames } from './scenario/types.ts'
 
 const clusterFaults = {
@@ -70,12 +71,12 @@ const zoneFault = (does: string, help: string): FaultKindRecord => ({
 const zoneFaults: FaultKinds = {
   'stop zone': zoneFault(
     'loses',
-    'All brokers and controllers of the zone are killed, and their hosts reset the connections. The producer is elsewhere.',
+    'All brokers, controllers and consumers of the zone are killed, and their hosts reset the connections. The producer is elsewhere.',
   ),
   'cut zone': {
     ...zoneFault(
       'cannot reach',
-      'All brokers and controllers of the zone drop all packets, as after a loss of power or of the network. The producer is elsewhere.',
+      'All brokers, controllers and consumers of the zone drop all packets, as after a loss of power or of the network. The producer is elsewhere.',
     ),
     leavesOut: 'The messages within the zone.',
   },
@@ -109,4 +110,5 @@ export const failoverFaults: FaultKinds = {
   ...clusterFaults,
   ...Object.fromEntries(connectionKinds.map((kind) => [kind, forProducerOnly(brokerFaults[kind])])),
   ...zoneFaults,
+  ...consumerFaults,
 }

@@ -1,11 +1,13 @@
 // The `failover` lab: how long writes stop when a broker fails, and what is lost.
 
 import { clusterReleases } from '../../base/kafka/releases.ts'
+import { declaredSetting } from '../../base/kafka/settings/form.ts'
 import { brokerList } from '../../base/scenario/declared/nodes.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
+import { consumerPresets } from './consumerPresets.ts'
 import { failoverFaults } from './faults.ts'
 import { failoverMeasures } from './measures.ts'
 import { failoverGroups, failoverQuestions } from './menu.ts'
@@ -13,7 +15,7 @@ import { failoverPresets, worldWith } from './presets.ts'
 import { failoverInputs } from './scenario/inputs.ts'
 import { problems } from './scenario/problems.ts'
 import { keys, unusedKeys } from './scenario/settingKeys.ts'
-import { defaultFailover, failoverWorkload, MAX_BROKERS } from './scenario/types.ts'
+import { defaultFailover, failoverWorkload, hasConsumers, MAX_BROKERS } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'failover',
@@ -38,10 +40,14 @@ export const lab: Lab = {
     'replicas',
     keys.minIsr,
     'acks',
+    'consumers',
   ],
-  ignoresSetting: (variant, key) => unusedKeys[modeOf(variant)].includes(key),
+  ignoresSetting: (scenario, variant, key) =>
+    declaredSetting(key).isOfGroup
+      ? !hasConsumers(scenario)
+      : unusedKeys[modeOf(scenario.variants[variant])].includes(key),
   problems,
-  presets: [...failoverPresets, ...failoverQuestions],
+  presets: [...failoverPresets, ...consumerPresets, ...failoverQuestions],
   presetGroups: failoverGroups,
   blank: {
     v: 1,

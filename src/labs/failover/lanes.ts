@@ -2,6 +2,7 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Range } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
@@ -11,7 +12,7 @@ import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { expiredRequestsOf } from './results/failoverRun.ts'
-import { formatLength, joinPeriods, lengthOf } from './results/periods.ts'
+import { formatLength, joinPeriods, lengthOf, longestOf } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { zoneOf } from './scenario/zones.ts'
 import { NO_LEADER } from './trace/events.ts'
@@ -19,7 +20,7 @@ import { brokerName } from './trace/rows.ts'
 
 type Tracks = { readonly spans: TrackColumns; readonly timers: TrackColumns }
 
-function lane(
+export function lane(
   run: FailoverRun,
   about: Pick<Lane, 'id' | 'name'> & Partial<Lane>,
   draw: (tracks: Tracks) => void,
@@ -151,7 +152,7 @@ function brokerLane(run: FailoverRun, broker: number): Lane {
   return statesLane(run, about, states)
 }
 
-function statesLane(run: FailoverRun, about: Parameters<typeof lane>[1], states: readonly BrokerState[]): Lane {
+export function statesLane(run: FailoverRun, about: Parameters<typeof lane>[1], states: readonly BrokerState[]): Lane {
   return lane(run, about, ({ spans }) => {
     for (const [n, { at, row, label, tone }] of states.entries()) {
       const to = states[n + 1]?.at ?? run.trace.until
@@ -160,9 +161,14 @@ function statesLane(run: FailoverRun, about: Parameters<typeof lane>[1], states:
   })
 }
 
-/** The range of all outages and of the first loss. */
-export function initialViewOf({ trace, outages, longest, lossRow, input }: FailoverRun): InitialView | undefined {
-  if (!longest || outages.length === 0) return undefined
+/** The range of all outages, of the `gaps` in reading and of the first loss. */
+export function initialViewOf(
+  { trace, lossRow, input, ...run }: FailoverRun,
+  gaps: readonly Range[] = [],
+): InitialView | undefined {
+  const outages = [...run.outages, ...gaps]
+  const longest = longestOf(outages)
+  if (!longest) return undefined
   const times = [...outages.flatMap(({ from, to }) => [from, to]), ...(lossRow < 0 ? [] : [timeOfRow(trace, lossRow)])]
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
   const pad = Math.max(Math.round((last - first) * 0.15), input.config.heartbeatInterval)

@@ -4,6 +4,13 @@ import type { Measures } from '../../base/core/measure.ts'
 
 export const failoverMeasures = {
   lost: { label: 'Acknowledged records that are lost', column: 'Lost', place: 3, unit: 'count', better: 'less' },
+  readGap: {
+    label: 'Longest time between 2 records of a partition at the consumers',
+    column: 'Reads stop',
+    place: 1,
+    unit: 'ms',
+    better: 'less',
+  },
   outage: {
     label: 'Longest time without an acknowledgment',
     column: 'Writes stop',
@@ -27,4 +34,24 @@ export const failoverMeasures = {
   },
   leaderless: { label: 'Longest time without a working leader', column: 'No leader', unit: 'ms', better: 'less' },
   expired: { label: 'Broker sessions that expire', column: 'Expired sessions', unit: 'count', better: 'less' },
+  unread: {
+    label: 'Longest time that no consumer gets the acknowledged records of a partition',
+    column: 'Unread',
+    unit: 'ms',
+    better: 'less',
+  },
+  processedTwice: {
+    label: 'Records processed twice',
+    column: 'Processed twice',
+    place: 5,
+    unit: 'count',
+    better: 'less',
+  },
+  rebalances: { label: 'Rebalances', column: 'Rebalances', unit: 'count', better: 'less' },
+  failedCommits: {
+    label: 'Commits that fail and are not retried',
+    column: 'Failed commits',
+    unit: 'count',
+    better: 'less',
+  },
 } as const satisfies Measures

@@ -1,12 +1,14 @@
 // The lab's questions, and the order of its presets.
 
-import { type Preset, type PresetGroups, questionPreset } from '../../base/scenario/preset.ts'
+import { type Preset, type PresetGroups, questionPreset, withRevisions } from '../../base/scenario/preset.ts'
+import { zonedWorld } from './consumerPresets.ts'
 import { FAULT_AT, worldWith } from './presets.ts'
-import { keys } from './scenario/settingKeys.ts'
+import { keys, REQUEST_KEY } from './scenario/settingKeys.ts'
+import { defaultFailover } from './scenario/types.ts'
 
 const config = { cluster: { [keys.minIsr]: 2 } }
 
-export const failoverQuestions: readonly Preset[] = [
+const firstQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'failover',
     id: 'broker-dies',
@@ -27,7 +29,28 @@ export const failoverQuestions: readonly Preset[] = [
     world: worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]),
     config,
   }),
+  questionPreset({
+    lab: 'failover',
+    id: 'zone-fails',
+    place: 3,
+    title: 'A zone fails',
+    question: 'What do my producers and consumers see?',
+    inputs: ['zones', 'nodes', 'consumers', 'session.timeout.ms', 'request.timeout.ms', REQUEST_KEY],
+    world: zonedWorld([{ at: FAULT_AT, kind: 'stop zone', node: 0, on: true }]),
+    config,
+  }),
 ]
+
+const world = { workload: { ...defaultFailover, consumers: 1 } }
+
+export const failoverQuestions: readonly Preset[] = withRevisions(firstQuestions, {
+  'broker-dies': {
+    world,
+    question: 'How long do writes and reads stop?',
+    inputs: ['recordEvery', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
+  },
+  'broker-roll': { world, inputs: ['recordEvery', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'] },
+})
 
 export const failoverGroups: PresetGroups = {
   common: [

@@ -3,8 +3,12 @@
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
+import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { compileWithGroup } from './consumers/compile.ts'
+import type { TraceModel } from './consumers/parts.ts'
 import { events } from './explain/events.ts'
+import { sequence } from './explain/sequence.ts'
 import { realRuns } from './realRuns.ts'
 import { remedies } from './remedies.ts'
 import { coverageRemarks } from './results/coverage.ts'
@@ -13,24 +17,37 @@ import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
 import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
-import { describe, faultRemarks, settingMarks } from './scenario/remarks.ts'
+import { describe, faultRemarks, groupRemarks, settingMarks } from './scenario/remarks.ts'
+import { hasConsumers } from './scenario/types.ts'
 
 const runOf = (trace: Trace, scenario: Scenario, variant: number): FailoverRun =>
   failoverRun(trace, compile(scenario, variant))
 
+const ofProducer: TraceModel = {
+  statements,
+  waits: (trace, scenario, variant) => waitsOf(runOf(trace, scenario, variant)),
+  remedies,
+  events: { ...events, sequence },
+}
+const modelWith = (consumers: boolean): TraceModel => (consumers ? partOf('failover', 'consumersModel') : ofProducer)
+const modelOf = ({ subjects }: Trace): TraceModel => modelWith(subjects.some(({ kind }) => kind === 'node'))
+
 export const model: LabModel = {
-  compile,
+  partFor: (scenario) => (hasConsumers(scenario) ? 'consumersModel' : undefined),
+  compile: (scenario, ...rest) => (hasConsumers(scenario) ? compileWithGroup : compile)(scenario, ...rest),
   describe,
   settingMarks,
   faultRemarks,
-  remedies,
+  remedies: (scenario, now) => modelWith(hasConsumers(scenario)).remedies(scenario, now),
   realRuns,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
-  statements,
+  statements: (trace, ...rest) => modelOf(trace).statements(trace, ...rest),
   remarks({ scenario, traces }, variants) {
     const indexes = variants.map(({ index }) => index)
     const adjusted = indexes.flatMap((variant) =>
-      settingMarks(scenario, variant).flatMap(({ text, isUnused }) => (isUnused ? [] : text)),
+      settingMarks(scenario, variant).flatMap(({ key, text, isUnused }) =>
+        isUnused ? [] : text.replace('this value', `this ${key}`),
+      ),
     )
     const runs = indexes.map((variant) => runOf(traces[variant], scenario, variant))
     if (runs.some(({ duplicates, input }) => duplicates.length > 0 && input.producer.config.idempotent))
@@ -44,7 +61,7 @@ export const model: LabModel = {
       )
     )
       adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
-    return [...new Set(adjusted)].map((text) => [text])
+    return [...new Set([...adjusted, ...groupRemarks(scenario)])].map((text) => [text])
   },
   verification(scenario) {
     const { config, faults, workload } = compile(scenario, 0)
@@ -64,9 +81,15 @@ export const model: LabModel = {
       ],
     }
   },
-  waits: (trace, scenario, variant) => waitsOf(runOf(trace, scenario, variant)),
+  waits: (trace, ...rest) => modelOf(trace).waits(trace, ...rest),
   coverage: coverageRemarks,
-  events,
+  events: {
+    ...events,
+    sentence: (trace, row) => modelOf(trace).events.sentence(trace, row),
+    causes: (trace, ...rest) => modelOf(trace).events.causes(trace, ...rest),
+    decided: (trace, ...rest) => modelOf(trace).events.decided(trace, ...rest),
+    sequence: (trace) => modelOf(trace).events.sequence(trace),
+  },
   legend: [
     ['healthy', 'working'],
     ['failed', 'blocked'],

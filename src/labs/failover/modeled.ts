@@ -25,10 +25,18 @@ export const modeledFailover: readonly ModeledFact[] = [
     held: 'real failovers',
   },
   {
+    title: 'Consumers',
+    models:
+      'The group is that of Consumer groups. Each consumer has its own connections, metadata and request timeout, and fetches up to the high watermark. The coordinator leads an offsets partition with up to 3 replicas and the settings of the topic. The application calls poll() with 500 ms.',
+    leavesOut:
+      'Fetching from followers, byte limits, OffsetFetch, other groups on the offsets partition, and a replaced coordinator that still removes members.',
+    held: 'real failovers',
+  },
+  {
     title: 'Measures',
     models:
       'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer is that of the Requests lab.',
-    leavesOut: 'Consumers, and the order of records.',
+    leavesOut: 'The order of records, and the lag of consumers.',
     held: 'tables',
   },
 ]

@@ -3,6 +3,7 @@
 import { type PresetTexts, QUESTIONS, WHICH_VALUE } from '../../base/scenario/preset.ts'
 
 // The headings of search results.
+const READS_STOP = 'Consumers stop when a broker fails'
 const WRITES_STOP = 'A broker fails, and writes stop'
 const RECORDS_WRONG = 'A failover loses or duplicates records'
 
@@ -98,7 +99,31 @@ export const presetTexts: PresetTexts = {
     problem: WRITES_STOP,
     keywords: ['availability zone', 'AZ outage', 'broker.rack'],
     background:
-      'The zone has the leader and the active controller. With 3 zones, 2 replicas and 2 controllers remain. If nothing resets the connections, the producer also waits for request.timeout.ms. If it then asks another broker of that zone for metadata, it can wait for minutes. This lab has no consumers.',
+      'The zone has the leader and the active controller. With 3 zones, 2 replicas and 2 controllers remain. If nothing resets the connections, the producer also waits for request.timeout.ms. If it then asks another broker of that zone for metadata, it can wait for minutes.',
+  },
+  'consumers-frozen-leader': {
+    problem: READS_STOP,
+    keywords: ['consumer lag', 'Error sending fetch request'],
+    background:
+      'Each client finds a new leader on its own. The consumer’s fetch waits at the frozen broker until its own request.timeout.ms expires. Until then, it has no reason to ask for metadata.',
+  },
+  'coordinator-freezes': {
+    problem: READS_STOP,
+    keywords: ['__consumer_offsets', 'Group coordinator is unavailable or invalid'],
+    background:
+      'The coordinator is the broker that leads the group’s offsets partition. A consumer can fetch without it, but commitSync() returns only when a coordinator has replicated the commit.',
+  },
+  'healthy-consumer-removed': {
+    problem: READS_STOP,
+    keywords: ['KIP-848', 'onPartitionsLost'],
+    background:
+      'A new coordinator gives each member one session. With the consumer protocol, a member waits for the old coordinator until request.timeout.ms expires. It reads on meanwhile, and after its removal it starts again at its last commit.',
+  },
+  'zone-with-consumers': {
+    problem: READS_STOP,
+    keywords: ['availability zone', 'AZ outage'],
+    background:
+      'The failed consumer keeps its partitions until its session expires. If the zone also had the coordinator, that session starts again when another broker has loaded the group.',
   },
   'sweep-acks-min-isr': {
     problem: WHICH_VALUE,

@@ -23,7 +23,12 @@ export const worldWith = (faults: readonly Fault[], workload: Partial<Failover> 
 
 export const FAULT_AT = 5000
 
-const fault = (kind: ClusterFaultKind | 'stop zone' | 'cut zone', node: number, lasts?: number, on = true): Fault => ({
+export const fault = (
+  kind: ClusterFaultKind | 'stop zone' | 'cut zone',
+  node: number,
+  lasts?: number,
+  on = true,
+): Fault => ({
   at: FAULT_AT,
   ...(lasts !== undefined && { until: FAULT_AT + lasts }),
   kind,
@@ -33,11 +38,11 @@ const fault = (kind: ClusterFaultKind | 'stop zone' | 'cut zone', node: number, 
 
 type Settings = { readonly [key: string]: Value }
 
-/** The topic has min.insync.replicas=2. */
-const variant = (name: string, settings: Settings = {}, brokerSettings: Settings = {}): Variant => ({
+/** The topic has min.insync.replicas=2. `settings` are those of the producer. */
+export const variant = (name: string, settings: Settings = {}, others: Settings = {}): Variant => ({
   name,
   kafka: '4.4',
-  config: { cluster: { ...settings, [keys.minIsr]: 2, ...brokerSettings } },
+  config: { cluster: { ...settings, [keys.minIsr]: 2, ...others } },
 })
 
 /** 2 variants that each have one of the first 2 faults. */
@@ -54,7 +59,7 @@ const oneFaultEach = (first: string, second: string): Variant[] => [
   },
 ]
 
-const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'> & { seed?: number }): Preset =>
+export const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'> & { seed?: number }): Preset =>
   preset({ seed: 1, ...about, lab: 'failover' })
 
 const REQUEST = 'request.timeout.ms'

@@ -120,6 +120,46 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v1.lost > 0'],
     },
   ],
+  'consumers-frozen-leader': [
+    {
+      action: 'Kill the broker instead',
+      apply: changeFault(1, { kind: 'kill' }),
+      outcome: 'The closed connection makes the consumer ask for metadata, so reads stop for only {v1.readGap}.',
+      expected: ['v1.readGap < 13 s'],
+    },
+  ],
+  'coordinator-freezes': [
+    {
+      action: 'Set default.api.timeout.ms to 10 s',
+      apply: set('default.api.timeout.ms', 10_000),
+      outcome: 'commitSync() throws {v1.failedCommits} times, and the consumer polls in between.',
+      expected: ['v1.failedCommits > 1', 'v1.readGap < 11 s'],
+    },
+  ],
+  'healthy-consumer-removed': [
+    {
+      action: 'Set the consumer’s request timeout to 12 s',
+      apply: set('consumer.request.timeout.ms', 12_000),
+      outcome: 'The consumer reaches the new coordinator in time, and {v1.processedTwice} records are processed twice.',
+      expected: ['v1.rebalances = 0'],
+    },
+  ],
+  'zone-with-consumers': [
+    {
+      action: 'Make broker 1 the coordinator',
+      apply: set('coordinator', 1),
+      outcome: 'The session starts again after the failover, so reads stop for {v2.readGap} with the shorter one.',
+      expected: ['v2.readGap > 30 s'],
+    },
+  ],
+  'zone-fails': [
+    {
+      action: 'Make broker 1 the coordinator',
+      apply: set('coordinator', 1),
+      outcome: 'A new coordinator starts the session of the failed consumer again, and reads stop for {v1.readGap}.',
+      expected: ['v1.readGap > 55 s'],
+    },
+  ],
   'broker-dies': [
     {
       action: 'Freeze the broker instead',

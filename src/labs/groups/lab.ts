@@ -38,6 +38,7 @@ export const lab: Lab = {
   ],
   presets: [...withRevisions(groupPresets, groupRevisions), ...groupQuestions],
   presetGroups: groupPresetGroups,
+  widerLab: 'failover',
   blank: {
     v: 1,
     lab: 'groups',

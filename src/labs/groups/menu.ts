@@ -8,7 +8,7 @@ export const groupQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'groups',
     id: 'my-deploy',
-    place: 7,
+    place: 8,
     title: 'I deploy my consumers',
     question: 'How long does the group stop?',
     inputs: ['nodes', 'partitions', 'fault.1.downtime', keys.protocol, keys.instanceId, keys.sessionTimeout],
@@ -17,7 +17,7 @@ export const groupQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'groups',
     id: 'slow-poll',
-    place: 8,
+    place: 9,
     title: 'My consumer is slow',
     question: 'Does it stay in the group?',
     inputs: ['timePerRecord', keys.maxPollRecords, keys.maxPollInterval, 'recordEvery', 'nodes', 'partitions'],
@@ -26,7 +26,7 @@ export const groupQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'groups',
     id: 'my-crash',
-    place: 9,
+    place: 10,
     title: 'My consumer crashes',
     question: 'When are its partitions read again?',
     inputs: ['nodes', 'partitions', 'recordEvery', keys.sessionTimeout, keys.heartbeatInterval, keys.protocol],

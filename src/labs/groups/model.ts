@@ -2,17 +2,17 @@
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
+import { groupSettingMarks } from '../../models/group/scenario/marks.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
 import { describeMissingMargin } from './advice/batches.ts'
 import { faultRemarks } from './advice/faultRemarks.ts'
-import { settingMarks } from './advice/marks.ts'
 import { remedies } from './advice/remedies.ts'
 import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
 import { keyRow, statements } from './results/reason.ts'
-import { remarks } from './results/remarks.ts'
+import { movesCoordinator, remarks } from './results/remarks.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
 import { waitsOf } from './results/waits.ts'
@@ -25,7 +25,8 @@ const batchPeriodOf = ({ backlog, timePerRecord, config }: GroupWorld): number =
 export const model: LabModel = {
   compile: groupWorldOf,
   describe,
-  settingMarks,
+  settingMarks: ({ variants }, variant) => groupSettingMarks(variants[variant]),
+  referral: ({ scenario }) => (movesCoordinator(scenario) ? 'failover' : undefined),
   faultRemarks,
   remedies,
   realRuns,

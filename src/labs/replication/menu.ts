@@ -5,7 +5,7 @@ import { withSchedule } from './presets.ts'
 
 export const partitionQuestion: Preset = questionPreset({
   id: 'two-fail',
-  place: 3,
+  place: 4,
   title: 'Several brokers fail',
   question: 'Can an acknowledged record be lost?',
   inputs: ['acks', 'min.insync.replicas', 'unclean.leader.election.enable'],

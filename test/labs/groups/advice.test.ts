@@ -6,8 +6,8 @@ import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { batchesRepeated, checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
 import { faultRemarks } from '../../../src/labs/groups/advice/faultRemarks.ts'
-import { settingMarks } from '../../../src/labs/groups/advice/marks.ts'
 import { describeOverload } from '../../../src/labs/groups/advice/texts.ts'
+import { model } from '../../../src/labs/groups/model.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
@@ -127,7 +127,7 @@ test.each<[string, Settings, string]>([
     'min.session.timeout.ms=45000',
   ],
 ])('Kafka %s with %o has a note on the first setting', (kafka, settings, says) => {
-  const marks = settingMarks(scenarioOf(kafka, settings, 1), 0)
+  const marks = model.settingMarks(scenarioOf(kafka, settings, 1), 0)
   expect(marks.find(({ key }) => key === Object.keys(settings)[0])?.text).toContain(says)
 })
 

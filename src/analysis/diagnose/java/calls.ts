@@ -37,6 +37,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [],
     meaning: 'An asynchronous commit failed, for the reason after “Caused by”. The next commit replaces it.',
     causes: ['broker-down', 'no-coordinator', 'offsets-min-isr'],
+    run: { situation: 'coordinator', endsIn: [{ kind: 'COORDINATOR_LOST' }] },
   },
   {
     id: 'commit-timed-out',
@@ -48,6 +49,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: ['offsets.commit.timeout.ms'],
     meaning: 'The coordinator gave up waiting for a follower of the offsets topic. The setting is the broker’s.',
     causes: ['follower', 'broker-paused'],
+    run: { situation: 'coordinator', endsIn: [{ rule: 'commit-not-replicated' }] },
   },
   {
     id: 'unsent-join',
@@ -77,6 +79,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [],
     meaning: 'A broker responds, but none serves the group. This is normal for a moment after a broker restarts.',
     causes: ['no-coordinator', 'broker-down', 'offsets-min-isr'],
+    run: { situation: 'coordinator', endsIn: [{ word: 'COORDINATOR_NOT_AVAILABLE' }] },
   },
   {
     id: 'unsent-request',
@@ -121,7 +124,10 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [SESSION],
     meaning: 'The consumer got no heartbeat response for a whole session, and looks for its coordinator again.',
     causes: ['consumer-paused', 'no-coordinator', 'broker-paused'],
-    run: { situation: 'group', endsIn: [{ kind: 'REMOVED', rule: 'session-timeout' }] },
+    run: {
+      situation: 'coordinator',
+      endsIn: [{ rule: 'no-heartbeat-response' }, { kind: 'REMOVED', rule: 'session-timeout' }],
+    },
   },
   ...['is unavailable or invalid', 'Marking the coordinator'].map(
     (clue): JavaMessage => ({
@@ -133,7 +139,7 @@ export const consumerMessages: readonly JavaMessage[] = [
       settings: [],
       meaning: 'The consumer looks for its coordinator again. This is normal when a broker restarts.',
       causes: ['broker-down', 'no-coordinator', 'advertised'],
-      run: { situation: 'group', endsIn: [{ kind: 'STATE', word: 'Loading' }] },
+      run: { situation: 'coordinator', endsIn: [{ kind: 'COORDINATOR_LOST' }, { kind: 'STATE', word: 'Loading' }] },
     }),
   ),
   {
@@ -146,7 +152,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     values: called,
     meaning: 'commitSync() got no result. The offsets may or may not be committed.',
     causes: ['no-coordinator', 'offsets-min-isr', 'topic-deleted'],
-    run: { situation: 'commitSync', endsIn: callTimesOut },
+    run: { situation: 'commitSync', endsIn: [...callTimesOut, { rule: 'commit-timeout' }] },
   },
   {
     id: 'committed-timeout',

@@ -29,7 +29,9 @@ export function Settings() {
   const { variants } = scenario
   const [chosen, choose] = useState<Cell>()
   const component = componentOf(scenario.world.workload)
-  const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
+  const has = (key: string) =>
+    variants.some(({ kafka }) => settingOf(kafka, key, component)) &&
+    !(declaredSetting(key).isOfGroup && labOf(scenario).ignoresSetting?.(scenario, 0, key))
   const simulated = settingKeysIn(scenario).filter(has)
   // The table starts with the settings that the lab is about.
   const first = Math.max(

@@ -4,7 +4,13 @@ import { subjectOf } from '../../../base/core/trace/trace.ts'
 import { addFault, copyFault, removeFault, updateFault } from '../../../base/scenario/edit/edit.ts'
 import { firstHealthyNode, placementOfCopy } from '../../../base/scenario/edit/faultPlacement.ts'
 import { setFaultInAllVariants } from '../../../base/scenario/edit/variantOverrides.ts'
-import { faultHasDuration, faultKindOf, faultKindsIn, faultWordingOf } from '../../../base/scenario/faultFields.ts'
+import {
+  faultHasDuration,
+  faultKindOf,
+  faultKindsIn,
+  faultWordingOf,
+  targetNameOf,
+} from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { accessibleFaultLabel } from '../../../base/scenario/faultTexts.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -29,8 +35,9 @@ const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' ')
 
 const faultsOf = (scenario: Scenario): readonly Fault[] => scenario.world.faults
 
-function lanesOf(scenario: Scenario, { kind, node, peer }: Fault): string[] {
-  const target = faultWordingOf(scenario, kind)?.target
+function lanesOf(scenario: Scenario, fault: Fault): string[] {
+  const { node, peer } = fault
+  const target = targetNameOf(scenario, fault)
   return target ? [target] : [node, ...(peer === undefined ? [] : [peer])].map((each) => laneOf(scenario, each))
 }
 

@@ -232,6 +232,13 @@ const list = [
   'new address',
   'EOF',
   'no controller',
+  // The consumers of a cluster.
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'FindCoordinator',
+  'reading',
+  'session',
+  'rebalance',
+  'no consumer',
 ] as const
 
 /** A string that a trace can contain. */

@@ -20,6 +20,8 @@ export const costIfLower: Costs = {
   'replica.lag.time.max.ms': 'A follower that lags for this long can leave the ISR.',
   'socket.connection.setup.timeout.ms': 'A slower handshake is retried.',
   'request.timeout.ms': 'Without idempotence, retries can duplicate records.',
+  'consumer.request.timeout.ms': 'A slower fetch or commit is sent again.',
+  'consumer.socket.connection.setup.timeout.ms': 'A slower handshake is retried.',
   'reconnect.backoff.max.ms': 'A broker that is down gets more connection attempts.',
   'retry.backoff.ms': 'The brokers get more retries.',
   'connections.max.idle.ms': 'The client reconnects more often.',

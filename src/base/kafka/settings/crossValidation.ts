@@ -331,7 +331,7 @@ export function applyRules(context: ValidationContext): void {
   checkIdempotence(context)
   checkAdminApiTimeout(context)
   checkConsumerRequestTimeout(context)
-  const hasProtocol = context.component === 'group' && releaseHasSetting(context, PROTOCOL_KEY)
+  const hasProtocol = ['group', 'cluster'].includes(context.component) && releaseHasSetting(context, PROTOCOL_KEY)
   checkHeartbeatInterval(context, hasProtocol ? context.given : {})
   if (releaseHasSetting(context, SETUP)) noteNonPositiveSetupTimeout(context, SETUP)
   if (releaseHasSetting(context, DRAFT_SETUP)) noteNonPositiveSetupTimeout(context, DRAFT_SETUP)

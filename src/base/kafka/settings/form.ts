@@ -1,15 +1,17 @@
 // The declared settings, and which releases have them.
 
 import { assert } from '../../core/assert.ts'
+import { withoutPrefix } from './consumerKeys.ts'
 import { brokerSettings } from './declared/broker.ts'
 import { callSettings } from './declared/call.ts'
 import { clientSettings } from './declared/client.ts'
+import { consumerSettings } from './declared/consumer.ts'
 import { controllerSettings } from './declared/controller.ts'
 import { groupSettings } from './declared/group.ts'
 import type { Setting, Settings } from './declared/setting.ts'
 import { topicSettings } from './declared/topic.ts'
 import { DRAFT_KEY, releasesWith, type SettingRow, settingOf } from './settings.ts'
-import type { Component } from './types.ts'
+import type { Component, Config, Value } from './types.ts'
 
 const declared: Settings = {
   ...clientSettings,
@@ -18,6 +20,7 @@ const declared: Settings = {
   ...callSettings,
   ...groupSettings,
   ...brokerSettings,
+  ...consumerSettings,
 }
 
 /** Every key, in the order in which a configuration is written. */
@@ -28,6 +31,12 @@ export function declaredSetting(key: string): Setting {
   assert(Object.hasOwn(declared, key), `${key} is not a supported setting`)
   return declared[key]
 }
+
+/** The settings of a cluster that apply to its consumers and their coordinator, by their names in Kafka. */
+export const groupSettingsIn = ({ cluster = {} }: Config): { [key: string]: Value } =>
+  Object.fromEntries(
+    Object.entries(cluster).flatMap(([key, value]) => (declared[key]?.isOfGroup ? [[withoutPrefix(key), value]] : [])),
+  )
 
 /** The keys of the settings that a lab simulates. */
 export const settingKeysIn = ({ lab }: { readonly lab: string }): readonly string[] =>
@@ -46,7 +55,7 @@ const keysWithEffectWhenSet = [
 
 /** Whether an explicit value has an effect even if it equals the default (X1, X2, X6, KIP-19). */
 export const hasEffectWhenSet = ({ key, deprecated }: SettingRow): boolean =>
-  keysWithEffectWhenSet.includes(key) || deprecated
+  keysWithEffectWhenSet.includes(withoutPrefix(key)) || deprecated
 
 /** The settings of a component in a release or draft, in form order. Empty if the release is not supported. */
 export const settingsOf = (kafka: string, component: Component = 'producer'): readonly SettingRow[] =>

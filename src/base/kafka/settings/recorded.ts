@@ -208,6 +208,7 @@ export const brokerSettings: { readonly [key: string]: readonly Range[] } = {
   'broker.heartbeat.interval.ms': [{ from: '3.3.0', to: '4.4.0', type: 'int', default: 2000 }],
   'zookeeper.session.timeout.ms': [{ from: '2.5.0', to: '3.9.2', type: 'int', default: 18000 }],
   'replica.fetch.backoff.ms': [{ from: '2.5.0', to: '4.4.0', type: 'int', default: 1000, min: 0 }],
+  'offsets.commit.timeout.ms': [{ from: '2.5.0', to: '4.4.0', type: 'int', default: 5000, min: 1 }],
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

@@ -12,6 +12,7 @@ import {
   type Release,
   releaseById,
 } from '../releases.ts'
+import { consumerKey } from './consumerKeys.ts'
 import {
   brokerSettings,
   controllerSettings,
@@ -106,7 +107,17 @@ function rangesOf(component: Component): Ranges {
   if (component === 'controller') return controllerSettings
   if (component === 'topic') return { ...topicSettings, 'eligible.leader.replicas.version': elrFeature }
   if (component === 'group') return { ...groupSettings, ...simulatedChoices }
-  if (component === 'cluster') return { ...rangesOf('topic'), ...producerSettings, ...brokerSettings }
+  if (component === 'cluster') {
+    const { [DRAFT_KEY]: _, ...ofConsumer } = rangesOf('consumer')
+    const prefixed = Object.entries(ofConsumer).map(([key, ranges]) => [consumerKey(key), ranges])
+    return {
+      ...Object.fromEntries(prefixed),
+      ...rangesOf('group'),
+      ...rangesOf('topic'),
+      ...producerSettings,
+      ...brokerSettings,
+    }
+  }
   const draft: Ranges = { [DRAFT_KEY]: [draftRange] }
   if (component === 'producer') return { ...producerSettings, ...draft }
   const { shared, own } = otherClients[component]

@@ -1,5 +1,7 @@
 // What each declared setting does, and how it is simulated. No first screen needs these texts, so they load later.
 
+import { withoutPrefix } from './consumerKeys.ts'
+import { declaredSetting } from './form.ts'
 import type { Component } from './types.ts'
 
 export type SettingText = {
@@ -281,8 +283,14 @@ export const settingTexts: { readonly [key: string]: Texts } = {
   'fetch.max.wait.ms': {
     help: 'How long a broker waits for enough data before it responds to a fetch. Up to 1.1, request.timeout.ms must be greater.',
     source: 'ConsumerConfig',
-    leavesOut: 'Fetch requests.',
-    modeled: 'Up to 1.1, it is validated against request.timeout.ms.',
+    leavesOut: 'fetch.min.bytes. Only Broker failover has Fetch requests that wait.',
+    modeled:
+      'A fetch without records gets its response after this time. Up to 1.1, it is validated against request.timeout.ms.',
+  },
+  'offsets.commit.timeout.ms': {
+    help: 'How long the coordinator waits until all in-sync replicas of the offsets partition have a commit.',
+    source: 'GroupCoordinatorConfig; CoordinatorRuntime',
+    modeled: 'The commit then fails with COORDINATOR_NOT_AVAILABLE, and the consumer looks up its coordinator again.',
   },
   'buffer.memory': {
     help: 'The total bytes available for incomplete batches. send() blocks if there is not enough space for a new batch.',
@@ -402,4 +410,5 @@ export const settingTexts: { readonly [key: string]: Texts } = {
 
 /** A component's own texts take precedence. */
 export const settingText = (key: string, component: Component): SettingText =>
-  settingTexts[key].textsIn?.[component] ?? settingTexts[key]
+  settingTexts[key]?.textsIn?.[component === 'cluster' && declaredSetting(key).isOfGroup ? 'group' : component] ??
+  settingTexts[withoutPrefix(key)]

@@ -11,7 +11,8 @@ export function comparedVariant(scenario: Scenario, kafka: string): Variant {
   const component = componentOf(world.workload)
   // A release without group.protocol uses the classic protocol, so it does not agree on another.
   const appliesTo = (each: Variant, key: string): boolean =>
-    key === PROTOCOL_KEY || settingOf(each.kafka, keyUnderProtocol(key, each.config.group), component)?.key === key
+    key === PROTOCOL_KEY ||
+    settingOf(each.kafka, keyUnderProtocol(key, each.config.group ?? each.config.cluster), component)?.key === key
   return variants
     .flatMap(({ config }) => Object.entries(config[component] ?? {}))
     .filter(([key, value]) =>

@@ -16,7 +16,7 @@ import { parseSettingNumber } from '../parse/settingValues.ts'
 import type { VariantFault } from './brokerSettings.ts'
 import { brokerSettingsOf } from './brokerSettings.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
-import { asSimulatedChoice, isIgnoredIn, misplacedSetting, sectionsOf } from './settingSections.ts'
+import { asSimulatedChoice, isIgnoredIn, keyInSection, misplacedSetting, sectionsOf } from './settingSections.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */
@@ -159,8 +159,9 @@ export class ForgivingReader extends Reader {
   private givenSettings(input: unknown, path: string, component: Component): Map<string, unknown> {
     const given = new Map<string, unknown>()
     for (const [section, entries] of this.sections(input, path, component))
-      for (const [key, value] of this.known(entries, section, settingKeys)) {
-        const at = childPath(section, key)
+      for (const [written, value] of this.known(entries, section, settingKeys)) {
+        const at = childPath(section, written)
+        const key = keyInSection(section.slice(path.length + 1), written, component)
         const misplaced = misplacedSetting(section.slice(path.length + 1), key, component)
         if (misplaced) {
           this.ignored.push({ path: at, ...misplaced })

@@ -1,6 +1,7 @@
 // The inputs for Kafka settings.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
+import { withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
@@ -38,7 +39,7 @@ export function settingInput(
   const { label, unit, slider } = declaredSetting(key)
   const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
     const { kafka, config } = variants[variant]
-    const own = settingOf(kafka, keyUnderProtocol(key, config.group), component)
+    const own = settingOf(kafka, keyUnderProtocol(key, config.group ?? config.cluster), component)
     return own ?? (counterpart ? settingOf(kafka, counterpart, component) : undefined)
   }
   const storedIn = (of: Scenario, variant: number, row: SettingRow): Value =>
@@ -46,7 +47,8 @@ export function settingInput(
   const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
 
   // With more than a client and its broker, it matters where a setting belongs.
-  const note = unit === 'bytes' ? unit : component === 'cluster' && ownersOf(component, key)[0]
+  const note =
+    unit === 'bytes' ? unit : component === 'cluster' && key === withoutPrefix(key) && ownersOf(component, key)[0]
   return {
     id: key,
     label,
@@ -63,7 +65,7 @@ export function settingInput(
     keyIn: (of, variant) => rowIn(of, variant)?.key,
     path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),
     get(of, variant) {
-      if (labOf(of).ignoresSetting?.(of.variants[variant], key)) return undefined
+      if (labOf(of).ignoresSetting?.(of, variant, key)) return undefined
       const row = rowIn(of, variant)
       return row && (hasWords(row) ? toShown(storedIn(of, variant, row)) : storedIn(of, variant, row))
     },

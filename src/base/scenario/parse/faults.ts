@@ -54,7 +54,17 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
       `With this length, the fault ends at ${until} ms, not at ${fault.until} ms.`,
       'Use either "length" or "until".',
     )
-  return storedFault(fields, { kind, ...fault, until })
+  const numberedBy = kind && lab.faults[kind].wording?.numberedBy
+  const node =
+    numberedBy && given.has('node') && !given.has(numberedBy)
+      ? reader.integer(
+          given.get('node'),
+          childPath(path, 'node'),
+          { name: 'The node of a fault', unit: '', min: 0, max: (fields[numberedBy].bounds?.max ?? 1) - 1 },
+          0,
+        )
+      : 0
+  return storedFault(fields, { kind, ...fault, until, ...(numberedBy && node > 0 && { [numberedBy]: node + 1 }) })
 }
 
 /** If only other labs have the kind, the problem names them. */

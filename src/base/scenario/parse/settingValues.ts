@@ -96,7 +96,7 @@ const brokerMinimums: { readonly [key: string]: LabMinimum } = {
 }
 
 function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
-  if (component === 'group') return groupMinimums[key]
+  if (component === 'group' || (component === 'cluster' && key in groupMinimums)) return groupMinimums[key]
   if (min !== undefined) return undefined
   if (component === 'topic') return partitionMinimums[key]
   return component === 'controller' ? quorumMinimum : (clientMinimums[key] ?? brokerMinimums[key])

@@ -1,12 +1,17 @@
 // Broker failover on real Kafka. The measures are those of labs/failover/results.
 
+import { declaredSetting } from '../../../base/kafka/settings/form.ts'
+import { groupKinds } from '../../../labs/failover/consumerFaults.ts'
 import { compile } from '../../../labs/failover/scenario/compile.ts'
 import { keys } from '../../../labs/failover/scenario/settingKeys.ts'
+import { hasConsumers } from '../../../labs/failover/scenario/types.ts'
 import type { ClusterFault } from '../../../labs/failover/scenario/world.ts'
+import { planWithConsumers, resultWithConsumers } from './consumers.ts'
 import type { RealEvent } from './events.ts'
 import { eventsOfKind, numbersIn } from './events.ts'
+import { realGroups } from './groups.ts'
 import type { PlanStep, RealLab, RealPlan } from './plan.ts'
-import { brokerProcess, controllerProcess, endsEffect, givenSettings } from './plan.ts'
+import { brokerProcess, controllerProcess, endsEffect, givenSettings, type RealResult } from './plan.ts'
 import type { RealGap } from './spans.ts'
 import { longestGap, spansOfGaps } from './spans.ts'
 
@@ -52,21 +57,33 @@ function followsShutdown(expiry: RealEvent, events: readonly RealEvent[]): boole
 }
 
 export const realFailover: RealLab = {
-  faults: ['kill', 'shut down', 'restart', 'pause', 'rolling restart', 'stop zone'],
-  recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten'],
+  faults: [
+    'kill',
+    'shut down',
+    'restart',
+    'pause',
+    'rolling restart',
+    'stop zone',
+    ...[...groupKinds].flatMap(([kind, ofGroups]) => (realGroups.faults.includes(ofGroups) ? kind : [])),
+  ],
+  recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten', 'processedTwice'],
 
   planOf(scenario, variant, until) {
     const { workload, brokers, assignments, config, faults, controllers } = compile(scenario, variant)
     const { count = 1, active = 0, outages = [] } = controllers ?? {}
     const kills = outages.map((outage): ClusterFault => ({ ...outage, kind: 'kill', broker: outage.controller }))
     const { partitions, recordEvery, recordSize, startupTime } = workload
-    return {
+    const plan: RealPlan = {
       until,
       controllers: { count, active, areCombined: workload.combinedNodes },
       features: givenSettings(scenario, variant, (key) => key === keys.elr),
       server: givenSettings(scenario, variant, (key) => SERVER_KEYS.includes(key)),
       topic: givenSettings(scenario, variant, (key) => TOPIC_KEYS.includes(key)),
-      producer: givenSettings(scenario, variant, (key) => !CLUSTER_KEYS.includes(key)),
+      producer: givenSettings(
+        scenario,
+        variant,
+        (key) => !CLUSTER_KEYS.includes(key) && !declaredSetting(key).isOfGroup,
+      ),
       // The first record connects the producer. It has no id, so it does not count.
       workload: {
         brokers: brokers.length,
@@ -83,6 +100,7 @@ export const realFailover: RealLab = {
         .filter(({ at }) => at < until)
         .sort((a, b) => a.at - b.at),
     }
+    return hasConsumers(scenario) ? planWithConsumers(plan, scenario, variant) : plan
   },
 
   resultOf(events, plan) {
@@ -91,7 +109,7 @@ export const realFailover: RealLab = {
     )
     const inLog = new Set(stored)
     const waits = waitsOf(events, plan)
-    return {
+    const result: RealResult = {
       measures: {
         outage: longestGap(waits),
         failed: failed.length,
@@ -102,5 +120,6 @@ export const realFailover: RealLab = {
       },
       lane: { measure: 'outage', spans: spansOfGaps(waits, plan.until, 'acknowledged', 'blocked') },
     }
+    return plan.consumer ? resultWithConsumers(result, events, plan) : result
   },
 }

@@ -9,12 +9,12 @@ import type { GroupFault, GroupWorld } from '../../../models/group/scenario/worl
 import type { RealEvent } from './events.ts'
 import { eventsOfKind, numbersIn } from './events.ts'
 import type { PlanStep, RealLab, RealPlan } from './plan.ts'
-import { CLIENTS, endsEffect, givenSettings } from './plan.ts'
+import { CLIENTS, endsEffect, givenSettings, type JavaProperties } from './plan.ts'
 import type { RealGap } from './spans.ts'
 import { longestGap, spansOfGaps } from './spans.ts'
 
 const isServerKey = (key: string): boolean =>
-  key.startsWith('group.') && key !== keys.protocol && key !== keys.instanceId
+  /^(group|offsets)\./.test(key) && key !== keys.protocol && key !== keys.instanceId
 
 /** The simulation applies only the limits that a scenario sets. */
 const NO_LIMITS = Object.fromEntries(
@@ -81,7 +81,7 @@ function gapsOf(events: readonly RealEvent[], { workload, until }: RealPlan): Re
   return finder.finish()
 }
 
-function processedTwice(events: readonly RealEvent[], partitions: number): number {
+export function processedTwice(events: readonly RealEvent[], partitions: number): number {
   const [once, twice] = [new Set<number>(), new Set<number>()]
   for (const [partition, first, count] of eventsOfKind(events, 'batch').map(numbersIn))
     for (let offset = first; offset < first + count; offset++) {
@@ -100,38 +100,54 @@ function removalsOf(events: readonly RealEvent[], { consumer = {} }: RealPlan): 
   return removed.length + (keys.instanceId in consumer ? 0 : eventsOfKind(events, 'poll-timeout').length)
 }
 
+/** The part of a plan that runs a group. `settings` are those of its consumers and its coordinator. */
+export function groupPlanOf(
+  world: GroupWorld,
+  settings: JavaProperties,
+  until: number,
+): Required<Pick<RealPlan, 'server' | 'consumer' | 'steps'>> & { readonly workload: JavaProperties } {
+  const { timePerRecord, config, consumers } = world
+  const members = consumers.flatMap((_, consumer) => membersOf(world, consumer)).filter(({ from }) => from < until)
+  const only = (isWanted: (key: string) => boolean): JavaProperties =>
+    Object.fromEntries(Object.entries(settings).filter(([key]) => isWanted(key)))
+  return {
+    server: { ...NO_LIMITS, ...only(isServerKey) },
+    consumer: {
+      ...only((key) => !isServerKey(key) && key !== keys.assignor && key !== keys.instanceId),
+      ...(config.protocol === 'cooperative' && {
+        [keys.assignor]: 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
+      }),
+      ...(consumers[0].instance !== undefined && { [keys.instanceId]: 'per-consumer' }),
+      'group.id': 'group',
+      'auto.offset.reset': 'earliest',
+    },
+    workload: { timePerRecord, maxPollInterval: config.maxPollInterval, hasListener: Number(world.hasListener) },
+    steps: members
+      .flatMap((member, id) => stepsOf(member, id, until))
+      .filter(({ at }) => at < until)
+      .sort((a, b) => a.at - b.at),
+  }
+}
+
 export const realGroups: RealLab = {
   faults: ['crash', 'close', 'close without leaving', 'start', 'pause', 'slow batch', 'rolling restart'],
   recordCounts: ['duplicates'],
 
   planOf(scenario, variant, until) {
     const world = groupWorldOf(scenario, variant)
-    const { partitions, recordEvery, backlog, timePerRecord, config, consumers } = world
-    const members = consumers.flatMap((_, consumer) => membersOf(world, consumer)).filter(({ from }) => from < until)
+    const { partitions, recordEvery, backlog, config } = world
+    const group = groupPlanOf(
+      world,
+      givenSettings(scenario, variant, () => true),
+      until,
+    )
     return {
+      ...group,
       until,
       controllers: { count: 1, active: 0, areCombined: true },
       features: {},
-      server: {
-        ...NO_LIMITS,
-
-        ...givenSettings(scenario, variant, isServerKey),
-      },
       topic: {},
       producer: {},
-      consumer: {
-        ...givenSettings(
-          scenario,
-          variant,
-          (key) => !isServerKey(key) && key !== keys.assignor && key !== keys.instanceId,
-        ),
-        ...(config.protocol === 'cooperative' && {
-          [keys.assignor]: 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
-        }),
-        ...(consumers[0].instance !== undefined && { [keys.instanceId]: 'per-consumer' }),
-        'group.id': 'group',
-        'auto.offset.reset': 'earliest',
-      },
       workload: {
         brokers: 1,
         assignments: Array(partitions).fill(0).join(' '),
@@ -140,16 +156,10 @@ export const realGroups: RealLab = {
         recordSize: 0,
         backlog,
         reportsRecords: 0,
-        timePerRecord,
-        maxPollInterval: config.maxPollInterval,
-        hasListener: Number(world.hasListener),
+        ...group.workload,
       },
       period: config.heartbeatInterval,
       startupTime: 0,
-      steps: members
-        .flatMap((member, id) => stepsOf(member, id, until))
-        .filter(({ at }) => at < until)
-        .sort((a, b) => a.at - b.at),
     }
   },
 

@@ -6,6 +6,7 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { compareVersions, minorOf } from '../../../base/kafka/versions.ts'
 import { namedNode } from '../../../base/scenario/declared/nodes.ts'
+import { faultWordingOf } from '../../../base/scenario/faultFields.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -60,6 +61,7 @@ export function obstaclesOf(
         const start = other.kind === 'start' ? other.at : other.until
         return (
           other.node === node &&
+          !faultWordingOf(scenario, other.kind)?.numberedBy &&
           !['pause', 'slow batch'].includes(other.kind) &&
           start !== undefined &&
           at < start &&

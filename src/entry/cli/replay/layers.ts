@@ -8,6 +8,7 @@ import { replayClientNetwork } from './client/network.ts'
 import { replayClientProducer } from './client/producer.ts'
 import { replayClientProducerCaller } from './client/producerCaller.ts'
 import { replayConfig, validateConfigCase } from './config.ts'
+import { endToEndLayer } from './endToEnd/layer.ts'
 import { failoverLayer } from './failover/layer.ts'
 import { replayBatches, validateBatchesCase } from './group/batches.ts'
 import { validateGroupCase } from './group/input.ts'
@@ -29,6 +30,7 @@ const layers: { readonly [layer: string]: Layer } = {
   'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
   'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
   config: { unreadable: validateConfigCase, replay: replayConfig },
+  'end-to-end-real': endToEndLayer,
   'failover-real': failoverLayer,
   'group-long-batches': { unreadable: validateBatchesCase, replay: replayBatches },
   'group-real': { unreadable: validateGroupCase, replay: replayGroup },

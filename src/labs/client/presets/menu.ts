@@ -6,7 +6,7 @@ import { SETUP, world } from './world.ts'
 export const connectionQuestion: Preset = questionPreset({
   lab: 'client',
   id: 'unreachable',
-  place: 4,
+  place: 5,
   title: 'A server is unreachable',
   question: 'How long does a client wait to connect?',
   inputs: ['nodes', SETUP, 'max.block.ms', 'firstBroker'],

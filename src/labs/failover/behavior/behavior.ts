@@ -11,6 +11,7 @@ export type ClusterBehavior = {
   readonly minIsrHoldsHighWatermark: boolean
   readonly joinNeedsSession: boolean
   readonly namesNewLeader: boolean
+  readonly heartbeatsWaitForCommits: boolean
   // The others apply only to KRaft.
   readonly shrinkBumpsEpoch: boolean
   readonly uncleanWithKRaft: boolean

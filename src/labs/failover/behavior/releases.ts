@@ -15,6 +15,7 @@ const first: ClusterBehavior = {
   minIsrHoldsHighWatermark: false,
   joinNeedsSession: false,
   namesNewLeader: false,
+  heartbeatsWaitForCommits: false,
   shrinkBumpsEpoch: true,
   uncleanWithKRaft: false,
   periodicFencing: false,
@@ -30,6 +31,7 @@ const changes: readonly (readonly [since: string, change: Partial<ClusterBehavio
   ['3.7.0', { minIsrHoldsHighWatermark: true, namesNewLeader: true }],
   ['3.9.0', { uncleanWithKRaft: true }],
   ['4.0.0', { periodicFencing: true, sessionOutlivesFencing: true, registrationRetry: 'up to half the session' }],
+  ['4.0.0', { heartbeatsWaitForCommits: true }],
   ['4.1.0', { registrationRetry: 'heartbeat interval' }],
 ]
 

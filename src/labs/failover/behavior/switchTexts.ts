@@ -24,6 +24,10 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     help: 'A NOT_LEADER_OR_FOLLOWER response names the new leader, so the producer does not wait for metadata.',
     source: 'KafkaApis.getCurrentLeader; KIP-951',
   },
+  heartbeatsWaitForCommits: {
+    help: 'The coordinator responds to a heartbeat only when all earlier writes to its offsets partition are replicated.',
+    source: 'GroupCoordinatorService.heartbeat; CoordinatorRuntime (4.0)',
+  },
   shrinkBumpsEpoch: {
     help: 'The leader epoch rises when the controller removes a follower from the ISR, as it always does with ZooKeeper.',
     source: 'PartitionChangeBuilder; KAFKA-15021',

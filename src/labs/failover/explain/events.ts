@@ -4,6 +4,7 @@ import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { type CauseLink, type DecidingFactor, withSetting } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import type { Rule } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
@@ -21,7 +22,6 @@ import { isElection } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { ruleTexts } from './ruleTexts.ts'
 import { sentence } from './sentences.ts'
-import { sequence } from './sequence.ts'
 
 addRuleTexts({ ...requestRuleTexts, ...ruleTexts })
 
@@ -31,6 +31,8 @@ const kindsByTopic = {
   replication: [kind.COPIED, kind.HIGH_WATERMARK],
 }
 
+/** The kinds of the producer have lower numbers. */
+const FIRST_GROUP_KIND = 256
 const topicByKind = new Map(
   Object.entries(kindsByTopic).flatMap(([topic, kinds]) => kinds.map((each) => [each, topic] as const)),
 )
@@ -82,7 +84,10 @@ function causes(trace: Trace, row: number, scenario: Scenario, variant: number):
 /** A change of a partition is decided by the session that has ended, unless it has a setting of its own. */
 function decidedInCluster(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
   const bySession = hasKind(trace, row, kind.PARTITION) && ruleOf(trace, row).owner === 'client'
-  const rule = ruleOf(trace, bySession ? causeOf(trace, row) : row)
+  return decidingFactorOf(ruleOf(trace, bySession ? causeOf(trace, row) : row), scenario, variant)
+}
+
+export function decidingFactorOf(rule: Rule, scenario: Scenario, variant: number): DecidingFactor {
   const factor = withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
   return factor.owner === 'setting' && !factor.setting ? { ...factor, owner: 'client' } : factor
 }
@@ -113,11 +118,10 @@ export const events: LabEvents = {
   sentence,
   causes,
   decided,
-  sequence,
   ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
   deciders: { world: 'The scenario decides, not a timeout', client: 'The protocol decides, not a timeout' },
-  topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2)],
-  topicOf: (what) => topicByKind.get(what) ?? topicOf(what),
+  topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2), 'consumers'],
+  topicOf: (what) => topicByKind.get(what) ?? (what >= FIRST_GROUP_KIND ? 'consumers' : topicOf(what)),
   notable,
   notableOf,
   snapText: (trace, row) => (hasKind(trace, row, FAULT) ? undefined : notableOf(trace, row)),

@@ -45,6 +45,11 @@ export function sentence(trace: Trace, row: number): string {
   return own ?? requestSentence(trace, row)
 }
 
+/** The offsets partition has the number after those of the topic. */
+const partitionAt = (trace: Trace, row: number): string =>
+  trace.subjects.find(({ partition }) => partition === fieldOf(trace, row, 'partition'))?.name ??
+  'the offsets partition'
+
 const faultTexts: { readonly [what: string]: readonly [start: string, end?: string] | undefined } = {
   kill: ['is killed. Its host resets its connections.', 'may start again.'],
   'shut down': ['is told to shut down.', 'may start again.'],
@@ -89,7 +94,7 @@ function describeSession({ trace, row, has, ...event }: Event): string {
 }
 
 function describePartition({ trace, row, field, has, broker, brokers }: Event): string {
-  const partition = `partition ${field('partition')}`
+  const partition = partitionAt(trace, row)
   const sets = `The ISR is ${brokers('isr')}.${field('elr') === 0 ? '' : ` The ELR is ${brokers('elr')}.`}`
   const although = has(rule.CLEAN_ELECTION) ? '' : ', although it is not in the ISR'
   if (isElection(trace, row))
@@ -103,14 +108,16 @@ function describePartition({ trace, row, field, has, broker, brokers }: Event): 
 }
 
 function describeRole({ trace, row, who, field, broker, brokers }: Event): string {
-  const partition = `partition ${field('partition')}`
+  const partition = partitionAt(trace, row)
   if (field('leader') === kind.NO_LEADER) return `${who} learns that ${partition} has no leader.`
   if (field('leader') === subjectAt(trace, row).host)
     return `${who} leads ${partition}, with ${brokers('isr')} in the ISR.`
   return `${who} follows ${broker('leader')} for ${partition}.`
 }
 
-function describeWrites({ trace, row, field, broker }: Event): string {
+/** What follows the name of a partition, for a row with its `state` and `broker`. */
+export function writeStateText(trace: Trace, row: number): string {
+  const broker = (name: string): string => brokerName(trace, fieldOf(trace, row, name))
   const texts: { readonly [state in kind.WriteState]: string } = {
     writable: 'can acknowledge writes',
     'leader failed': `is still assigned to ${broker('broker')}, which does not work`,
@@ -122,7 +129,7 @@ function describeWrites({ trace, row, field, broker }: Event): string {
     'follower backs off': `waits for ${broker('broker')}, which backs off after a failed fetch`,
     'high watermark stuck': 'acknowledges nothing until its next append',
   }
-  return `Partition ${field('partition')} ${texts[wordAt(trace, row, 'state') as kind.WriteState]}.`
+  return texts[wordAt(trace, row, 'state') as kind.WriteState]
 }
 
 function describeQuorum({ trace, row, field, has }: Event): string {
@@ -142,21 +149,21 @@ const describers = new Map<number, (event: Event) => string | undefined>([
   [kind.PARTITION, describePartition],
   [kind.QUORUM, describeQuorum],
   [kind.ROLE, describeRole],
-  [kind.WRITES, describeWrites],
+  [kind.WRITES, ({ trace, row, field }) => `Partition ${field('partition')} ${writeStateText(trace, row)}.`],
   [kind.HEARTBEAT, ({ who, field }) => `${who} renews its session until ${formatDuration(field('expiresAt'))}.`],
   [
     kind.COPIED,
-    ({ who, field, broker }) =>
-      `${who} has fetched ${formatCount(field('logEnd'), 'batch', 'batches')} of partition ${field('partition')} from ${broker('leader')}.`,
+    ({ trace, row, who, field, broker }) =>
+      `${who} has fetched ${formatCount(field('logEnd'), 'batch', 'batches')} of ${partitionAt(trace, row)} from ${broker('leader')}.`,
   ],
   [
     kind.HIGH_WATERMARK,
-    ({ field }) =>
-      `The whole ISR has the first ${formatCount(field('offset'), 'batch', 'batches')} of partition ${field('partition')}.`,
+    ({ trace, row, field }) =>
+      `The whole ISR has the first ${formatCount(field('offset'), 'batch', 'batches')} of ${partitionAt(trace, row)}.`,
   ],
   [
     kind.TRUNCATED,
-    ({ trace, row, who, field }) =>
-      `${who} removes ${formatCount(restFieldsOf(trace, row).length, 'batch', 'batches')} from partition ${field('partition')}, to match the leader’s log.`,
+    ({ trace, row, who }) =>
+      `${who} removes ${formatCount(restFieldsOf(trace, row).length, 'batch', 'batches')} from ${partitionAt(trace, row)}, to match the leader’s log.`,
   ],
 ])

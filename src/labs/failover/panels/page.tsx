@@ -7,7 +7,8 @@ export const page: LabPage = {
   model,
   sections: [],
   help: {
-    subject: 'This lab simulates a producer and a replicated topic while brokers fail, millisecond by millisecond',
+    subject:
+      'This lab simulates a producer, a replicated topic and its consumers while brokers fail, millisecond by millisecond',
     colors: [
       ['ready', 'Green: writes are acknowledged, or a follower is in sync'],
       ['config', 'Blue: a wait that a Kafka setting decides'],

@@ -6,7 +6,14 @@ import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/cor
 import { fromBits, PARTITION, PROCESS, type ProcessState, ROLE, SESSION } from '../trace/events.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
-export type BrokerState = { readonly at: number; readonly row: number; readonly label: string; readonly tone: Tone }
+export type BrokerState = {
+  readonly at: number
+  readonly row: number
+  readonly label: string
+  readonly tone: Tone
+  /** It serves no clients. */
+  readonly isOut?: boolean
+}
 
 type Facts = {
   process: ProcessState
@@ -67,7 +74,11 @@ function styleOf({
   faults,
 }: Facts): Pick<BrokerState, 'label' | 'tone'> {
   const has = (kind: string): boolean => [...faults.values()].includes(kind)
-  const failed = (label: string, tone: Tone = 'fault') => ({ label: isFenced ? `${label} · fenced` : label, tone })
+  const failed = (label: string, tone: Tone = 'fault') => ({
+    label: isFenced ? `${label} · fenced` : label,
+    tone,
+    isOut: true,
+  })
   if (process === 'down') return failed('down')
   if (has('pause')) return failed('paused')
   if (has('black hole')) return failed('cut off')

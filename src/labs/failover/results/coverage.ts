@@ -7,6 +7,7 @@ import { minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Mode } from '../behavior/behavior.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
 import { isZoneFault } from '../scenario/zones.ts'
@@ -17,9 +18,9 @@ const recordedModes: { readonly [minor: string]: Mode | undefined } = {
   '4.4': 'KRaft',
 }
 
-/** The recordings were made on one machine, with a record every 200 ms. */
+/** The recordings were made on one machine, with a record every 200 or 500 ms. */
 const MAX_RECORDED_DELAY_MS = 10
-const RECORDED_INTERVAL_MS = 200
+const RECORDED_INTERVALS_MS = [200, 500]
 
 function unrecorded(scenario: Scenario, variant: number): string[] {
   const { kafka } = scenario.variants[variant]
@@ -31,14 +32,17 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
     recordedMode !== behavior.mode && `${releaseName(kafka)}${recordedMode ? ` with ${behavior.mode}` : ''}`,
     workload.partitions > 1 && 'several partitions',
     workload.replicas > 3 && 'more than 3 replicas',
-    workload.recordEvery !== RECORDED_INTERVAL_MS && 'this record rate',
+    !RECORDED_INTERVALS_MS.includes(workload.recordEvery) && 'this record rate',
     workload.recordSize > 0 && 'a full buffer',
     !producer.config.acknowledged && 'acks=0',
     Math.max(latency, service) > MAX_RECORDED_DELAY_MS && 'a slow network or broker',
-    kinds.includes('black hole') && 'a host that drops all packets',
+    kinds.some(isConsumerFault) && 'the fault of a consumer',
+    workload.consumers > 0 && workload.timePerRecord > 0 && 'slow processing',
+    workload.consumers > 0 && behavior.mode === 'ZooKeeper' && 'consumers with ZooKeeper',
     kinds.includes('rolling restart') && 'a whole rolling restart',
     kinds.some((kind) => isZoneFault({ kind })) && 'the failure of a zone',
-    kinds.some((kind) => !isClusterFault(kind) && !isZoneFault({ kind })) && 'a fault that only the producer sees',
+    kinds.some((kind) => !isClusterFault(kind) && !isZoneFault({ kind }) && !isConsumerFault(kind)) &&
+      'a fault that only the producer sees',
   ]
   return facts.filter((fact) => fact !== false)
 }

@@ -9,7 +9,7 @@ import type { FailoverRun } from './failoverRun.ts'
 import { lengthOf } from './periods.ts'
 
 /** A controlled shutdown stops writes for less than this. */
-const NOTABLE_MS = 1000
+export const NOTABLE_MS = 1000
 
 export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> {
   const { lost, lossRow, failed, duplicates, failedButWritten, input } = run
@@ -92,7 +92,7 @@ function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
 }
 
 /** A run shows this much of the recovered cluster. */
-const TAIL_MS = 2000
+export const TAIL_MS = 2000
 const changes = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
 
 /** A run has settled when the cluster no longer changes, and each partition has acknowledged a record sent since. */

@@ -31,7 +31,7 @@ import { byInfluence, type Part } from './outages.ts'
 import { formatLength } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
 
-type Described = FailoverRun & {
+export type Described = FailoverRun & {
   setting(key: string): RichTextPart
   /** Passes a broker's name to `write`. The name includes the broker's fault if the run has no other. */
   about(broker: number, write: (name: string) => Statement): Statement
@@ -43,8 +43,8 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
   'black hole': 'unreachable',
 }
 
-/** The most important first. The scenario has 1 variant. */
-export function statements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
+/** The scenario has 1 variant. */
+export function describedOf(trace: Trace, scenario: Scenario): Described {
   const setting = (key: string): RichTextPart => settingCode(scenario, 0, key)
   const [fault, other] = worldOf(scenario, 0).faults.filter(({ on }) => on)
   const about: Described['about'] = (broker, write) => {
@@ -52,7 +52,12 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
     const name = brokerName(trace, broker)
     return write(adjective ? `the ${adjective} ${name}` : name)
   }
-  const run = { ...failoverRun(trace, compile(scenario, 0)), setting, about }
+  return { ...failoverRun(trace, compile(scenario, 0)), setting, about }
+}
+
+/** The most important first. */
+export function statements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
+  const run = describedOf(trace, scenario)
   const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
   const ofOutage = byInfluence(parts)
     .filter(({ kind }) => measure !== 'leaderless' || ['leader failed', 'no leader', 'no controller'].includes(kind))
@@ -65,7 +70,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
 
 const timeOf = (part: Part): RichTextPart => linkedNumber(formatLength(part), part.endRow)
 
-function partStatement(run: Described, part: Part, all: readonly Part[]): Statement | undefined {
+export function partStatement(run: Described, part: Part, all: readonly Part[]): Statement | undefined {
   const { setting } = run
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
   const lasts =

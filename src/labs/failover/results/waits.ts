@@ -44,7 +44,7 @@ function detectionTimerOf({ trace, input: { config } }: FailoverRun, { from, to,
   return timer(setting, timeOfRow(trace, Math.max(0, armedByOf(trace, fenced))), config.sessionTimeout)
 }
 
-function named(run: FailoverRun, part: Part): WaitPart {
+export function named(run: FailoverRun, part: Part): WaitPart {
   const { kind, from, to, startRow, endRow, wait } = part
   const isDetection = kind === 'leader failed' || kind === 'follower failed'
   const timer = wait

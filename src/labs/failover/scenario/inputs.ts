@@ -5,7 +5,7 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
-import { failoverOf, failoverWorkload } from './types.ts'
+import { failoverOf, failoverWorkload, hasConsumers } from './types.ts'
 import { isZoneFault } from './zones.ts'
 
 /** The release's own mode needs no switch. */
@@ -33,6 +33,7 @@ export function failoverInputs(scenario: Scenario): Input[] {
   const canElect = failoverOf(scenario).combinedNodes || scenario.world.faults.some(isZoneFault)
   const unused = [
     ...(hasZooKeeper ? [] : ['tickTime']),
+    ...(hasConsumers(scenario) ? [] : ['coordinator', 'timePerRecord', 'loadTime']),
     ...(canElect ? [] : ['activeController', 'electionTime', 'electionSpread']),
   ]
   return [mode, ...workloadInputs(failoverWorkload, scenario).filter(({ id }) => !unused.includes(id))]

@@ -5,9 +5,34 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
 import { failoverOf } from './types.ts'
 
-/** More replicas than brokers, or a mode that a release lacks. */
+function groupProblems(scenario: Scenario): Problem[] {
+  const { consumers, coordinator } = failoverOf(scenario)
+  const { faults, nodes } = scenario.world
+  if (consumers === 0)
+    return faults.flatMap(({ kind, on }, index) =>
+      on && isConsumerFault(kind)
+        ? {
+            path: `world.faults.${index}.kind`,
+            what: `"${kind}" is a fault of a consumer, and the scenario has no consumers.`,
+            hint: 'Set the number of consumers, or use a fault of a broker, such as "kill".',
+          }
+        : [],
+    )
+  return coordinator > nodes.length
+    ? [
+        {
+          path: 'world.workload.coordinator',
+          what: `The cluster has no broker ${coordinator} to be the coordinator.`,
+          hint: `Use a number from 1 to ${nodes.length}, or add brokers.`,
+        },
+      ]
+    : []
+}
+
+/** More replicas than brokers, a mode that a release lacks, or a missing part of the group. */
 export function problems(scenario: Scenario): Problem[] {
   const { replicas } = failoverOf(scenario)
   const brokers = scenario.world.nodes.length
@@ -23,5 +48,5 @@ export function problems(scenario: Scenario): Problem[] {
     const hint = mode === 'KRaft' ? 'Use ZooKeeper, or Kafka 3.3 or later.' : 'Use KRaft, or Kafka 3.9 or earlier.'
     return { path: `variants.${index}.knobs.mode`, what: `${releaseName(variant.kafka)} ${what}.`, hint }
   })
-  return [...(replicas > brokers ? [tooMany] : []), ...modes]
+  return [...(replicas > brokers ? [tooMany] : []), ...modes, ...groupProblems(scenario)]
 }

@@ -1,5 +1,6 @@
 // The keys of the topic, broker and controller settings that affect a failover.
 
+import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { ClusterBehavior, Mode } from '../behavior/behavior.ts'
 
 export const keys = {
@@ -21,3 +22,7 @@ export const unusedKeys: { readonly [mode in Mode]: readonly string[] } = {
   KRaft: [keys.zookeeperSession],
   ZooKeeper: [keys.session, keys.heartbeat],
 }
+
+/** Of the consumers. */
+export const REQUEST_KEY = consumerKey('request.timeout.ms')
+export const SETUP_KEY = consumerKey('socket.connection.setup.timeout.ms')

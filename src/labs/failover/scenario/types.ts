@@ -18,6 +18,7 @@ declare module '../../../base/scenario/scenario.ts' {
 }
 
 export const MAX_BROKERS = 9
+export const MAX_CONSUMERS = 12
 const MAX_REPLICAS = 5
 export const CONTROLLERS = 3
 export const zoneNames = ['A', 'B', 'C'] as const
@@ -152,10 +153,49 @@ export const failoverFields = {
     max: HOUR,
     omit: 2000,
   }),
+  consumers: count({
+    name: 'The number of consumers',
+    label: 'Consumers',
+    help: 'The members of a group that reads the topic. They take turns in the zones. Consumer 1 starts with partition 0.',
+    range: [0, MAX_CONSUMERS],
+    max: MAX_CONSUMERS,
+    omit: 0,
+  }),
+  coordinator: count({
+    name: 'The coordinator',
+    label: 'Coordinator',
+    note: 'broker',
+    help: 'The broker that leads the offsets partition of the group at the start. The first is 1. The next 2 brokers are its followers.',
+    range: [1, MAX_BROKERS],
+    min: 1,
+    max: MAX_BROKERS,
+    omit: 1,
+  }),
+  timePerRecord: duration({
+    name: 'The time per record',
+    label: 'Time per record',
+    help: 'How long a consumer processes 1 record. It polls again when it has processed the whole batch.',
+    range: [0, 10_000],
+    isFactor: true,
+    max: HOUR,
+    omit: 0,
+  }),
+  loadTime: duration({
+    name: 'The load time',
+    label: 'Group load time',
+    help: 'How long a new coordinator takes to read the offsets partition. If that is not compacted, this takes minutes.',
+    range: [0, 60_000],
+    isFactor: true,
+    max: HOUR,
+    omit: 100,
+  }),
 }
 
 const declared = workloads({
-  failover: { help: 'A running producer writes to a replicated topic.', fields: failoverFields },
+  failover: {
+    help: 'A running producer writes to a replicated topic, and a consumer group can read it.',
+    fields: failoverFields,
+  },
 })
 
 export type Failover = ValueOf<typeof declared>
@@ -178,3 +218,6 @@ export function failoverOf({ world: { workload } }: Scenario): Required<Failover
   assert(workload.kind === 'failover', 'the scenario is not about a failover')
   return withDefaults(failoverFields, workload)
 }
+
+export const hasConsumers = ({ world: { workload } }: Scenario): boolean =>
+  workload.kind === 'failover' && (workload.consumers ?? 0) > 0

@@ -1,7 +1,8 @@
 // The input of a failover run. Times are in ms, and brokers are identified by their index.
 
 import type { KindValues } from '../../../base/scenario/faults.ts'
-import type { ClientInput, ProducerWorld } from '../../../models/client/compile/world.ts'
+import type { ClientInput, ClientWorld, ProducerWorld } from '../../../models/client/compile/world.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import type { ClusterFaultKind } from '../faults.ts'
 import type { Failover } from './types.ts'
@@ -64,6 +65,17 @@ export type Timing = {
   readonly shutdownEndsAt?: number | undefined
 }
 
+export type GroupInput = {
+  readonly world: GroupWorld
+  /** By consumer: its settings, and the brokers as it sees them. */
+  readonly clients: readonly ClientWorld[]
+  /** The replicas of the group's offsets partition. The first one is the coordinator at the start. */
+  readonly offsetsReplicas: readonly number[]
+  readonly fetchMaxWait: number
+  /** offsets.commit.timeout.ms. */
+  readonly writeTimeout: number
+}
+
 export type FailoverInput = ClientInput & {
   /** Its calls are added when the length of the run is known. */
   readonly producer: ProducerWorld
@@ -80,6 +92,8 @@ export type FailoverInput = ClientInput & {
   readonly controllers: Controllers | undefined
   /** The enabled faults that affect the cluster, sorted by `at`. */
   readonly faults: readonly ClusterFault[]
+  /** Absent without consumers. */
+  readonly group?: GroupInput
   /** Only a replay has these. Otherwise the seed and the workload decide. `phases` is by broker. */
   readonly phases?: readonly Phases[]
   readonly timing?: Timing
@@ -94,3 +108,7 @@ export function usualWaitOf({ world, latency, producer }: FailoverInput): number
   const slack = 10
   return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
 }
+
+/** The replicas of the topic's partitions, and then those of the offsets partition. */
+export const allAssignmentsOf = ({ assignments, group }: FailoverInput): FailoverInput['assignments'] =>
+  group ? [...assignments, group.offsetsReplicas] : assignments

@@ -1,6 +1,7 @@
 // Places brokers, replicas and controllers in zones, and turns the fault of a zone into those of its members.
 
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
 import { CONTROLLERS, type Failover, zoneNames } from './types.ts'
 import type { Controllers } from './world.ts'
 
@@ -12,10 +13,10 @@ const brokerKinds = new Map([
 
 export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => brokerKinds.has(kind)
 
-/** Of a broker or a controller, by its index. */
+/** Of a broker, a controller or a consumer, by its index. */
 export const zoneOf = (index: number, zones: number): string => zoneNames[index % zones]
 
-const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): number[] =>
+export const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): number[] =>
   [...Array(count).keys()].filter((index) => zoneOf(index, zones) === zone)
 
 /** The next brokers follow the leader. As in StripedReplicaPlacer, each zone gets a replica before one gets another. */
@@ -31,7 +32,7 @@ export function assignmentsOf({ partitions, replicas, zones }: Required<Failover
 export function faultsByBroker(faults: readonly Fault[], brokers: number, zones: number): readonly Fault[] {
   const parts = faults.map((fault): Fault[] => {
     const kind = brokerKinds.get(fault.kind)
-    if (!kind) return [fault]
+    if (!kind) return [isConsumerFault(fault.kind) ? { ...fault, on: false } : fault]
     // The fault of a missing broker has no effect.
     const [first = brokers, ...others] = membersOf(fault, brokers, zones)
     return [first, ...others].map((node) => ({ ...fault, kind, node }))

@@ -23,22 +23,24 @@ import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
 
 export class Cluster implements Brokers {
   readonly canWait = true
-  private readonly controller: Controller
-  private readonly processes: readonly BrokerProcess[]
+  readonly controller: Controller
+  readonly processes: readonly BrokerProcess[]
   /** By partition, in the order of the assignment. */
-  private readonly replicas: readonly (readonly Replica[])[]
+  readonly replicas: readonly (readonly Replica[])[]
   private readonly fetchers: Fetchers
   private readonly faults: Faults
   private readonly quorum: ControllerQuorum | undefined
   private readonly writes: (Writes | undefined)[] = []
   /** The latest change that `writes` reflects. */
   private reviewedRow = 0
+  /** Called after anything that can have changed what blocks writes. */
+  onReview: () => void = () => {}
 
   constructor(
-    private readonly context: Context,
+    readonly context: Context,
     network: Selector,
   ) {
-    const { brokers, assignments, behavior, controllers } = context.input
+    const { brokers, behavior, controllers } = context.input
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
     this.controller = new Controller(context, {
       published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
@@ -47,7 +49,7 @@ export class Cluster implements Brokers {
     this.processes = brokers.map(
       (id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),
     )
-    this.replicas = assignments.map((replicas, partition) =>
+    this.replicas = context.assignments.map((replicas, partition) =>
       replicas.map((id) => new Replica(partition, this.processes[id])),
     )
     this.fetchers = new Fetchers(context, this.replicas)
@@ -112,14 +114,14 @@ export class Cluster implements Brokers {
   metadata(answer: BrokerResponse): void {
     const { metadata } = this.processes[answer.channel.host]
     answer.brokers = metadata.unfenced.map(nodeId)
-    answer.leaders = leadersIn(metadata, () => true)
+    answer.leaders = this.leadersIn(metadata, () => true)
   }
 
   produce(answer: BrokerResponse, respond: Respond): void {
     const { channel, request, row } = answer
     const process = this.processes[channel.host]
     if (!process.isListening || !request.produce) return
-    const { batches, partitions, sequences } = request.produce
+    const { batches, partitions, sizes, sequences } = request.produce
     const codes: number[] = partitions.map(() => errorCodes.REQUEST_TIMED_OUT)
     let open = partitions.length
     const finish = (cause?: number): void => {
@@ -127,7 +129,7 @@ export class Cluster implements Brokers {
       const hasMoved = (partition: number, leader: number): boolean =>
         leader !== NO_LEADER && codes[partitions.indexOf(partition)] === errorCodes.NOT_LEADER_OR_FOLLOWER
       if (this.context.input.behavior.namesNewLeader && codes.includes(errorCodes.NOT_LEADER_OR_FOLLOWER))
-        answer.leaders = leadersIn(process.metadata, hasMoved)
+        answer.leaders = this.leadersIn(process.metadata, hasMoved)
       respond(codes, cause)
     }
     partitions.forEach((partition, i) => {
@@ -138,14 +140,24 @@ export class Cluster implements Brokers {
       }
       const replica = this.replicaOf(partition, process.id)
       const wasStuck = replica?.isStuck
-      if (replica) replica.produce(batches[i], sequences[i], row, complete)
+      if (replica) replica.produce(batches[i], sizes[i], sequences[i], row, complete)
       else complete(errorCodes.NOT_LEADER_OR_FOLLOWER)
       if (wasStuck) this.review()
     })
     if (open > 0) process.at(this.context.now + request.timeout, () => open > 0 && finish())
   }
 
-  private replicaOf(partition: number, broker: number): Replica | undefined {
+  /** Of the topic. A partition that is not included has the epoch -1. */
+  leadersIn(metadata: ClusterMetadata, includes: (partition: number, leader: number) => boolean): Leaders {
+    const partitions = metadata.partitions.slice(0, this.context.input.assignments.length)
+    return {
+      at: START,
+      leaders: partitions.map(({ leader }) => (leader === NO_LEADER ? undefined : nodeId(leader))),
+      epochs: partitions.map(({ leader, leaderEpoch }, partition) => (includes(partition, leader) ? leaderEpoch : -1)),
+    }
+  }
+
+  replicaOf(partition: number, broker: number): Replica | undefined {
     return this.replicas[partition].find(({ process }) => process.id === broker)
   }
 
@@ -166,8 +178,12 @@ export class Cluster implements Brokers {
     const { context } = this
     this.quorum?.review()
     this.faults.continueRolling()
-    this.controller.metadata.partitions.forEach((state, partition) => {
-      const [before, after] = [this.writes[partition], writesOf(state, this.replicas[partition])]
+    context.input.assignments.forEach((_, partition) => {
+      const state = this.controller.metadata.partitions[partition]
+      const [before, after] = [
+        this.writes[partition],
+        writesOf(state, this.replicas[partition], context.input.config.waitsForIsr),
+      ]
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
       const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]
@@ -176,18 +192,9 @@ export class Cluster implements Brokers {
       context.record(context.controllerSubject, WRITES, NO_RULE, cause, fields)
     })
     this.reviewedRow = context.lastChange
+    this.onReview()
   }
 }
 
 /** A broker's id in metadata. */
-const nodeId = (broker: number): number => broker + 1
-
-/** A partition that is not included has the epoch -1. */
-const leadersIn = (
-  { partitions }: ClusterMetadata,
-  includes: (partition: number, leader: number) => boolean,
-): Leaders => ({
-  at: START,
-  leaders: partitions.map(({ leader }) => (leader === NO_LEADER ? undefined : nodeId(leader))),
-  epochs: partitions.map(({ leader, leaderEpoch }, partition) => (includes(partition, leader) ? leaderEpoch : -1)),
-})
+export const nodeId = (broker: number): number => broker + 1

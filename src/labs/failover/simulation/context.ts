@@ -5,9 +5,11 @@ import { scaleToInt, uniform } from '../../../base/core/random.ts'
 import { instant } from '../../../base/core/time.ts'
 import type { TraceContext } from '../../../models/client/simulation/subjects.ts'
 import type { FailoverInput, Phases, Timing } from '../scenario/world.ts'
+import { allAssignmentsOf } from '../scenario/world.ts'
 
 export class Context {
   readonly timing: Timing
+  readonly assignments: FailoverInput['assignments']
   readonly phases: readonly Phases[]
   readonly controllerSubject: number
   /** The latest row that changed a process, a session or a role. */
@@ -23,6 +25,7 @@ export class Context {
     readonly engine: Engine,
     readonly tracing: TraceContext,
   ) {
+    this.assignments = allAssignmentsOf(input)
     this.timing = input.timing ?? timingOf(input)
     this.phases = input.phases ?? input.brokers.map((broker) => seededPhases(input, broker))
     this.controllerSubject = tracing.writer.subjects.length - 1

@@ -46,9 +46,9 @@ export class Controller {
     private readonly context: Context,
     private readonly brokers: ControllerListener,
   ) {
-    const { assignments, brokers: all, config, behavior } = context.input
+    const { brokers: all, config, behavior } = context.input
     this.isKRaft = behavior.mode === 'KRaft'
-    this.partitions = assignments.map((isr) => ({
+    this.partitions = context.assignments.map((isr) => ({
       leader: isr[0],
       lastLeader: isr[0],
       leaderEpoch: 1,
@@ -149,7 +149,7 @@ export class Controller {
 
   /** ZooKeeper: whether a controlled shutdown has left the broker as the leader of a replicated partition. */
   stillLeads(broker: number): boolean {
-    const { assignments } = this.context.input
+    const { assignments } = this.context
     return this.partitions.some(({ leader }, partition) => leader === broker && assignments[partition].length > 1)
   }
 
@@ -166,8 +166,8 @@ export class Controller {
     cause: number,
   ): PartitionState | undefined {
     if (!this.isAvailable || known !== this.partitions[partition]) return undefined
-    const { assignments, config } = this.context.input
-    const { elr } = elect(known, assignments[partition], { isr, isActive: () => true }, config)
+    const { config } = this.context.input
+    const { elr } = elect(known, this.context.assignments[partition], { isr, isActive: () => true }, config)
     this.change(partition, { ...known, isr, elr }, why, cause)
     this.publish()
     return this.partitions[partition]
@@ -207,11 +207,16 @@ export class Controller {
 
   /** generateLeaderAndIsrUpdates, after a broker's state has changed. */
   private update(partition: number, broker: number, unclean: number | undefined, cause: number): void {
-    const { assignments, config, behavior } = this.context.input
+    const { config, behavior } = this.context.input
     const before = this.partitions[partition]
     const isr = before.isr.filter((each) => each !== broker || this.isActive(broker))
     const isActive = (each: number): boolean => this.isActive(each)
-    const { rule: why, ...after } = elect(before, assignments[partition], { isr, unclean, isActive }, config)
+    const { rule: why, ...after } = elect(
+      before,
+      this.context.assignments[partition],
+      { isr, unclean, isActive },
+      config,
+    )
     // With ZooKeeper, a controlled shutdown only hands over to an in-sync replica.
     const isHandover = !this.isKRaft && this.sessions[broker].state === 'stopping'
     if (isHandover && before.leader === broker && why !== rule.CLEAN_ELECTION) return

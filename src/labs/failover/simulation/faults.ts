@@ -38,7 +38,7 @@ export class Faults {
   /** Restarts the next broker of a rolling restart once the current one is back in all its ISRs. */
   continueRolling(): void {
     if (!this.isRolling) return
-    const { assignments } = this.context.input
+    const { assignments } = this.context
     for (const restart of this.rolling) {
       const { id, state, row, controller } = this.processes[restart.broker]
       const isInSync = controller.metadata.partitions.every(

@@ -192,7 +192,7 @@ export class Fetchers {
 }
 
 /** The length of the prefix that 2 logs have in common. */
-function commonLength(a: readonly LogEntry[], b: readonly LogEntry[]): number {
+export function commonLength(a: readonly LogEntry[], b: readonly LogEntry[]): number {
   let length = Math.min(a.length, b.length)
   while (length > 0 && a[length - 1] !== b[length - 1]) length--
   return length

@@ -42,6 +42,8 @@ export class BrokerProcess {
   readonly faults = { down: 0, silent: 0, cut: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle
+  /** The selectors of all clients. */
+  readonly clients = new Set<Selector>()
   private incarnation = 0
   private overdue: (() => void)[] = []
 
@@ -53,6 +55,7 @@ export class BrokerProcess {
     createLifecycle: (process: BrokerProcess) => Lifecycle,
   ) {
     this.metadata = controller.metadata
+    this.clients.add(network)
     this.lifecycle = createLifecycle(this)
     this.lifecycle.begin()
   }
@@ -126,13 +129,13 @@ export class BrokerProcess {
     if (this.state !== 'starting') return
     this.metadata = metadata
     this.isListening = true
-    this.network.hosts.setClosedBy(this.id, undefined)
+    for (const { hosts } of this.clients) hosts.setClosedBy(this.id, undefined)
     this.enter('running', rule.STARTUP, this.admittedRow)
   }
 
   /** Stops serving clients and replicas. */
   closePort(): void {
-    if (this.isListening) this.network.closePort(this.id, this.fault)
+    if (this.isListening) for (const client of this.clients) client.closePort(this.id, this.fault)
     this.isListening = false
     this.isReady = false
     for (const replica of this.replicas) replica.stop()

@@ -14,7 +14,12 @@ import type { PartitionState } from './election.ts'
 import type { BrokerProcess } from './process.ts'
 
 /** Replicas share their entries, so 2 logs agree up to the last entry that both have at the same offset. */
-export type LogEntry = { readonly batch: number; readonly sequence: Sequence | undefined }
+export type LogEntry = {
+  readonly batch: number
+  readonly sequence: Sequence | undefined
+  /** The number of records up to its end. */
+  readonly end: number
+}
 
 /** Completes the write of one batch. `cause` is the row that ends its wait. */
 export type Complete = (code: number, cause?: number) => void
@@ -36,6 +41,8 @@ export class Replica {
   isBackingOff = false
   /** Called when the log of the leader has grown. */
   onAppend: () => void = () => {}
+  /** Called when its role or, as the leader, its high watermark has changed. */
+  onChange: () => void = () => {}
   readonly subject: number
   /** Its latest ROLE row. */
   roleRow = 0
@@ -59,9 +66,9 @@ export class Replica {
 
   /** Since 3.7, the number of replicas limits it (Partition.effectiveMinIsr). */
   get minIsr(): number {
-    const { config, behavior, assignments } = this.process.context.input
+    const { config, behavior } = this.process.context.input
     return behavior.minIsrHoldsHighWatermark
-      ? Math.min(config.minIsr, assignments[this.partition].length)
+      ? Math.min(config.minIsr, this.process.context.assignments[this.partition].length)
       : config.minIsr
   }
 
@@ -74,10 +81,11 @@ export class Replica {
     this.roleRow = this.process.context.recordChange(this.subject, ROLE, rule.METADATA_APPLIED, state.row, fields)
     if (!this.isLeader) {
       for (const { complete } of this.waiting.splice(0)) complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
-      return
+      return this.onChange()
     }
     if (state.leaderEpoch !== before?.leaderEpoch) this.resetFollowers(state)
     this.advanceHighWatermark(this.roleRow)
+    this.onChange()
   }
 
   /** The waiting writes end with their connections. */
@@ -86,17 +94,30 @@ export class Replica {
     this.waiting = []
   }
 
-  produce(batch: number, sequence: Sequence | undefined, cause: number, complete: Complete): void {
+  produce(batch: number, size: number, sequence: Sequence | undefined, cause: number, complete: Complete): void {
     const { waitsForIsr } = this.process.context.input.config
     if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
     if (waitsForIsr && this.state.isr.length < this.minIsr)
       return complete(errorCodes.NOT_ENOUGH_REPLICAS, this.state.row)
     if (sequence && sequence.epoch < (this.log.at(-1)?.sequence?.epoch ?? 0))
       return complete(errorCodes.INVALID_PRODUCER_EPOCH)
-    const offset = this.findCopy(batch, sequence, cause) ?? this.append(batch, sequence, cause)
+    const offset = this.findCopy(batch, sequence, cause) ?? this.append(batch, size, sequence, cause)
     if (offset === undefined) complete(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER)
     else if (!waitsForIsr || offset < this.highWatermark) complete(errorCodes.NONE)
     else this.waiting.push({ end: offset + 1, complete })
+  }
+
+  /** Appends a write of the broker itself. Its id is negative, unlike that of a producer's batch. */
+  appendOwn(id: number): void {
+    this.log.push({ batch: id, sequence: undefined, end: this.log.length + 1 })
+    this.advanceHighWatermark(this.roleRow)
+    this.onAppend()
+  }
+
+  /** Calls `complete` when the whole ISR has the present log, or when the broker no longer leads. */
+  awaitReplication(complete: Complete): void {
+    if (this.highWatermark >= this.log.length) complete(errorCodes.NONE)
+    else this.waiting.push({ end: this.log.length, complete })
   }
 
   /** A fetch at `offset` proves that the follower has everything before it. `mayJoin`: it could enter the ISR. */
@@ -161,10 +182,10 @@ export class Replica {
   }
 
   /** Returns the offset, or undefined if the batch is out of order. A log without entries accepts any sequence. */
-  private append(batch: number, sequence: Sequence | undefined, cause: number): number | undefined {
+  private append(batch: number, size: number, sequence: Sequence | undefined, cause: number): number | undefined {
     const { log } = this
     if (sequence && log.length > 0 && !followsSequence(log.at(-1)?.sequence, sequence)) return undefined
-    const offset = log.push({ batch, sequence }) - 1
+    const offset = log.push({ batch, sequence, end: (log.at(-1)?.end ?? 0) + size }) - 1
     const fields = [batch, this.partition, offset, this.copiesOf(batch)]
     this.advanceHighWatermark(this.process.context.record(this.subject, APPENDED, NO_RULE, cause, fields))
     this.onAppend()
@@ -191,6 +212,7 @@ export class Replica {
     this.highWatermark = offset
     const row = context.record(this.subject, HIGH_WATERMARK, rule.ALL_IN_SYNC, cause, [this.partition, offset])
     const code = isr.length < this.minIsr ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NONE
+    this.onChange()
     const { waiting } = this
     if (waiting.length === 0) return
     this.waiting = waiting.filter(({ end }) => end > offset)

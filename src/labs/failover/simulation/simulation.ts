@@ -3,6 +3,7 @@
 import { seededRandomSource } from '../../../base/core/engine/randomSource.ts'
 import type { Simulation } from '../../../base/core/engine/simulation.ts'
 import { instant } from '../../../base/core/time.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { ProducerCall } from '../../../models/client/compile/world.ts'
 import { Producer } from '../../../models/client/simulation/producer/producer.ts'
 import { simulate } from '../../../models/client/simulation/simulation.ts'
@@ -17,13 +18,19 @@ const ROWS_PER_RECORD = 2
 const MAX_RECORDS = 750_000
 
 /** The run ends at `until` ms. Its trace also has `totals.isChanging`, and the final logs (`finalLogOf`). */
-export function simulateFailover(input: FailoverInput, until: number, endsEarly = false): Simulation {
+export function simulateFailover(
+  input: FailoverInput,
+  until: number,
+  endsEarly = false,
+  addConsumers?: (cluster: Cluster) => () => Trace['totals'],
+): Simulation {
   const calls: ProducerCall[] = []
   addSends(calls, input, until)
   const producer = { ...input.producer, calls }
   const metadata = { age: input.metadataAge ?? seededMetadataAge(input), ...input.world.metadata }
   let cluster: Cluster
   let omittedEvents = 0
+  let totalsOfConsumers: (() => Trace['totals']) | undefined
   const simulation = simulate(
     { producer, ...input.world, metadata, until: instant(until) },
     seededRandomSource(input.seed, input.jitter),
@@ -32,6 +39,7 @@ export function simulateFailover(input: FailoverInput, until: number, endsEarly 
       cluster = new Cluster(context, client.network)
       context.at(sendTimeOf(input, MAX_RECORDS), () => tracing.writer.reachLimit())
       const application = new Producer(world, producer, engine, tracing, client, cluster)
+      totalsOfConsumers = addConsumers?.(cluster)
       if (endsEarly)
         endWhenSteady({ context, cluster, client, producer: application }, (events) => {
           omittedEvents = events
@@ -49,7 +57,7 @@ export function simulateFailover(input: FailoverInput, until: number, endsEarly 
       return simulation.continueTo?.(later) ?? false
     },
     finish() {
-      const totals = { isChanging: Number(cluster.isChanging) }
+      const totals = { isChanging: Number(cluster.isChanging), ...totalsOfConsumers?.() }
       return { trace: Object.assign(simulation.finish().trace, { totals, series: { ...cluster.logs } }) }
     },
   }

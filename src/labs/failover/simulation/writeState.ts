@@ -10,30 +10,35 @@ export type Writes = { readonly state: WriteState; readonly leader: number; read
 const serves = ({ process }: Replica): boolean => process.isWorking && process.isListening
 
 /** `state` is the controller's. */
-export function writesOf(state: PartitionState, replicas: readonly Replica[]): Writes {
-  const writes = writesOfReplicas(state, replicas)
+export function writesOf(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
+  const writes = writesOfReplicas(state, replicas, waitsForIsr)
   const needsController = writes.state === 'leader failed' || writes.state === 'follower failed'
   return needsController && !replicas[0].process.controller.isAvailable ? { ...writes, state: 'no controller' } : writes
 }
 
-function writesOfReplicas(state: PartitionState, replicas: readonly Replica[]): Writes {
+function writesOfReplicas(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
   const elected = replicas.find(({ process }) => process.id === state.leader)
   // In a controlled shutdown, the old leader serves until it learns of its successor.
   const leader = [elected, ...replicas.filter(({ process }) => process.state === 'stopping')].find(
     (replica) => replica?.isLeader && serves(replica),
   )
-  if (leader) return writesAt(leader, state, replicas)
+  if (leader) return writesAt(leader, state, replicas, waitsForIsr)
   if (!elected) return { state: 'no leader', leader: NO_LEADER, broker: NO_LEADER }
   const { process } = elected
   const isComing = process.faults.silent === 0 && (process.isListening || process.admittedRow > process.row)
   return { state: isComing ? 'election' : 'leader failed', leader: NO_LEADER, broker: process.id }
 }
 
-function writesAt(leader: Replica, { isr: newest }: PartitionState, replicas: readonly Replica[]): Writes {
-  const { id, context } = leader.process
+function writesAt(
+  leader: Replica,
+  { isr: newest }: PartitionState,
+  replicas: readonly Replica[],
+  waitsForIsr: boolean,
+): Writes {
+  const { id } = leader.process
   const isr = leader.state?.isr ?? []
   const writes = (state: WriteState, broker = NO_LEADER): Writes => ({ state, leader: id, broker })
-  if (!context.input.config.waitsForIsr) return writes('writable')
+  if (!waitsForIsr) return writes('writable')
   if (isr.length < leader.minIsr) return writes('too few replicas')
   const followerThat = (blocks: (replica: Replica) => boolean): number | undefined =>
     replicas.find((each) => each !== leader && isr.includes(each.process.id) && blocks(each))?.process.id

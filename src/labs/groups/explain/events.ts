@@ -2,8 +2,8 @@
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
-import { causes } from '../../../models/group/explain/causes.ts'
-import { sentence } from '../../../models/group/explain/sentences.ts'
+import { causesWith } from '../../../models/group/explain/causes.ts'
+import { eventText, sentence } from '../../../models/group/explain/sentences.ts'
 import { SKIPPED } from '../../../models/group/trace/events.ts'
 import { AT_START } from '../../../models/group/trace/rules.ts'
 import { textOf } from '../../../models/group/trace/ruleTexts.ts'
@@ -15,7 +15,7 @@ export const events: LabEvents = {
   ...eventDetails,
   sequence,
   sentence,
-  causes,
+  causes: causesWith(eventText, textOf),
   decided,
   ruleText: (trace, row) => textOf(ruleOf(trace, row)),
   deciders: {

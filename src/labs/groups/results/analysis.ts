@@ -31,9 +31,7 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
     processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
     stoodStill: longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
-    rebalances: rowsOf(kind.STATE, kind.TARGET).filter(
-      (row) => kindOf(trace, row) === kind.TARGET || wordAt(trace, row, 'state') === 'PreparingRebalance',
-    ),
+    rebalances: rowsOf(kind.STATE, kind.TARGET).filter((row) => kind.startsRebalance(trace, row)),
     faults: rowsOf(FAULT),
     removals: rowsOf(kind.REMOVED),
     pollTimeouts: rowsOf(kind.POLL_TIMEOUT),

@@ -7,10 +7,11 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { restFieldsOf, rowsOfKind, subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { groupSettingMarks } from '../../../models/group/scenario/marks.ts'
 import type { GroupFault } from '../../../models/group/scenario/world.ts'
 import { FIRST_CONSUMER_SUBJECT, READING } from '../../../models/group/trace/events.ts'
 import { checkBatches } from '../advice/batches.ts'
-import { settingMarks } from '../advice/marks.ts'
 import { lengthOf } from './gaps.ts'
 import { keepsRebalancing, lagGrowthOf } from './lag.ts'
 import { NOTABLE_STOP_MS } from './readings.ts'
@@ -73,7 +74,7 @@ function describeFailingCommits(runs: readonly VariantRun[], variants: readonly 
 function describeDoubtfulSetting(...runs: VariantRun[]): RichTextParts {
   const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
     const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
-    return settingMarks(scenario, variant).flatMap(({ key, text }) => {
+    return groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {
       const value = scenario.variants[variant].config.group?.[key]
       const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
       return isOwn && !world.rejectsSession ? [[code(`${key}=${value}`), `: ${text}`]] : []
@@ -91,6 +92,7 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
       describeLongBatches(runs, variants),
       describeIdleConsumer(runs),
       describeDoubtfulSetting(...runs),
+      movesCoordinator(scenario) ? ['This lab has no brokers, so no partition loses its leader.'] : [],
     ].filter(({ length }) => length > 0)
   const { trace, world } = stopped
   const hasSmallBatches =
@@ -102,3 +104,7 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
     ],
   ]
 }
+
+/** It is the only fault of a broker that this lab has. */
+export const movesCoordinator = ({ world }: Scenario): boolean =>
+  world.faults.some(({ kind, on }) => on && kind === 'move coordinator')

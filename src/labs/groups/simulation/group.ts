@@ -19,6 +19,7 @@ import type {
   GroupOutput,
   Membership,
   Offsets,
+  SimpleNetwork,
   Timer,
 } from '../../../models/group/simulation/context.ts'
 import type { FaultEffect } from '../../../models/group/simulation/faults.ts'
@@ -53,7 +54,8 @@ const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
 /** `singlePolls` turns off fast-forwarding, which gives the same run in more steps. */
 type Options = { readonly singlePolls?: boolean; readonly endsEarly?: boolean | undefined }
 
-class Group implements GroupContext {
+class Group implements GroupContext, SimpleNetwork {
+  readonly network: SimpleNetwork = this
   readonly clock: Clock
   readonly offsets: Offsets
   readonly troubleRows: Int32Array

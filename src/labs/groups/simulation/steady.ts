@@ -29,7 +29,9 @@ export function endWhenSteady(group: SkippableGroup & { lag(): number }, end: ()
   const check = clock.timer(() => {
     check.set(clock.now + world.config.heartbeatInterval)
     if (clock.scenarioTime <= faultsEndAt || !coordinator.isSteady() || group.lag() > world.partitions) return
-    const isHeard = coordinator.oldestSessionStart() > group.changedAt + quietTime
+    const isHeard = coordinator
+      .sessions()
+      .every(({ sessionStartedAt }) => sessionStartedAt > group.changedAt + quietTime)
     if (isHeard && consumers.every((each) => each.isSteady() && each.staleReadAt(coordinator) === Infinity)) end()
   })
   check.set(quietTime)

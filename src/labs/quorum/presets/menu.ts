@@ -7,7 +7,7 @@ import { worldWithQuorum } from './parts.ts'
 export const quorumQuestion: Preset = questionPreset({
   lab: 'quorum',
   id: 'far-apart',
-  place: 6,
+  place: 7,
   title: 'My controllers are far apart',
   question: 'Which fetch timeout avoids elections?',
   inputs: ['nodes', 'latency', 'fault.1.length', FETCH],

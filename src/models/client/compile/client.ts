@@ -111,7 +111,7 @@ const ADMIN_REQUEST_TIMEOUT = ms(3_600_000)
 
 // A base above its maximum (X7) and a setup timeout of 0 or less (X8) are passed on unchanged. The state machines
 // handle them.
-function clientConfig(value: EffectiveSettings, component: Component): ClientConfig {
+export function clientConfig(value: EffectiveSettings, component: Component): ClientConfig {
   const retryBackoff = settingDuration(value('retry.backoff.ms'))
   const draftSetup = value('connections.setup.timeout.ms')
   return {

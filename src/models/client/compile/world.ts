@@ -81,6 +81,8 @@ export type Host = {
   readonly name: string
   readonly boot: number | undefined
   readonly broker: number | undefined
+  /** A consumer's third id, for its connection to the coordinator. */
+  readonly coordinator?: number
   readonly addresses: number
   /**
    * One list per address, sorted by `at` and starting at 0. There is a single list if all addresses behave the same.
@@ -337,7 +339,7 @@ export type ClientWorld = {
   readonly calls: readonly Call[]
   readonly producer?: ProducerWorld
   readonly apiCall?: ApiCall
-  /** Present if a lab simulates the brokers and their controller. */
-  readonly cluster?: { readonly lab: string }
+  /** Present if a lab simulates the brokers and their controller. `nodes` names its other subjects. */
+  readonly cluster?: { readonly lab: string; readonly nodes?: readonly string[] }
   readonly rowLimit: number
 }

@@ -39,6 +39,7 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
   const partitions = subjects.length
   for (let p = 0; p < (world.producer?.partitions ?? 0); p++)
     subjects.push({ kind: 'partition', name: `partition ${p}`, partition: p })
+  for (const name of world.cluster?.nodes ?? []) subjects.push({ kind: 'node', name })
   if (world.cluster) subjects.push({ kind: 'controller', name: 'controller' })
   const lab = world.cluster?.lab ?? (world.producer || world.apiCall ? 'requests' : 'client')
   return {
@@ -47,4 +48,20 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
     broker: (host) => brokers[host] as number,
     partition: (partition) => partitions + partition,
   }
+}
+
+class DiscardingWriter extends TraceWriter {
+  override row(): number {
+    return 0
+  }
+  override field(): void {}
+  override threeFields(): void {}
+}
+
+let discarding: TraceContext | undefined
+
+/** For a client whose polls and packets are no part of the trace. */
+export function withoutTrace(): TraceContext {
+  discarding ??= { writer: new DiscardingWriter('', []), connection: () => 0, broker: () => 0, partition: () => 0 }
+  return discarding
 }

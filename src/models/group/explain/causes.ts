@@ -3,7 +3,7 @@
 import type { CauseLink } from '../../../analysis/results/result.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
-import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
+import { INJECTED_FAULT, type Rule, type RuleText } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   hasKind,
@@ -17,10 +17,8 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
 import { failedCommitAfter, timeoutBehind } from './membershipEnd.ts'
-import { waitBefore } from './rows.ts'
-import { eventText } from './sentences.ts'
+import { type EventDescriber, waitBefore } from './rows.ts'
 
 /** In endless rebalances, each one causes the next. A longer chain continues with its origin. */
 const MAX_LINKS = 24
@@ -45,7 +43,14 @@ function isProtocolStep(trace: Trace, row: number): boolean {
   }
 }
 
-function eventLink(trace: Trace, row: number, label = kindOf(trace, row) === FAULT ? 'Fault' : ''): CauseLink {
+type Texts = { readonly eventText: EventDescriber; readonly textOf: (rule: Rule) => RuleText }
+
+function eventLink(
+  { eventText, textOf }: Texts,
+  trace: Trace,
+  row: number,
+  label = kindOf(trace, row) === FAULT ? 'Fault' : '',
+): CauseLink {
   const rule = ruleOf(trace, row)
   const [brief, more] = eventText(trace, row)
   return {
@@ -83,7 +88,7 @@ function faultBeforeMove(trace: Trace, event: number): number {
  * The event itself, then its causes back to a fault or the start of the run, newest first. The chain of a timeout ends
  * with the commit that fails later, because that is the error which the application sees.
  */
-export function causes(trace: Trace, event: number): readonly CauseLink[] {
+function chainOf(texts: Texts, trace: Trace, event: number): readonly CauseLink[] {
   const chain = [event]
   for (let row = event; kindOf(trace, row) !== FAULT && causeOf(trace, row) >= 0; ) {
     row = causeOf(trace, row)
@@ -92,7 +97,13 @@ export function causes(trace: Trace, event: number): readonly CauseLink[] {
   const earlier = chain
     .flatMap((row) => [batchBefore(trace, row), timeoutBehind(trace, row), faultBeforeMove(trace, row)])
     .filter((row) => row >= 0)
-  const links = [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
+  const links = [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(texts, trace, row))
   const failed = failedCommitAfter(trace, event)
-  return failed < 0 ? links : [...links, eventLink(trace, failed, 'Later')]
+  return failed < 0 ? links : [...links, eventLink(texts, trace, failed, 'Later')]
 }
+
+/** For a lab with these texts of events and rules. */
+export const causesWith =
+  (eventText: Texts['eventText'], textOf: Texts['textOf']) =>
+  (trace: Trace, event: number): readonly CauseLink[] =>
+    chainOf({ eventText, textOf }, trace, event)

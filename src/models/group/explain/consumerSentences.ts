@@ -120,11 +120,14 @@ const errorMeanings: { readonly [error: string]: string } = {
   ILLEGAL_GENERATION: 'the group has rebalanced without it',
   MEMBER_ID_REQUIRED: 'it must join again with its new member ID',
   NOT_COORDINATOR: 'the coordinator has moved',
+  COORDINATOR_NOT_AVAILABLE: 'the coordinator cannot write',
+  COORDINATOR_LOAD_IN_PROGRESS: 'the coordinator is still loading the group',
   INVALID_SESSION_TIMEOUT: 'its session timeout is outside the broker’s limits',
 }
 
 function response(trace: Trace, row: number): EventText {
   const [api, error] = [wordAt(trace, row, 'api'), wordAt(trace, row, 'error')]
+  if (error === 'disconnected') return [`gets no response to its ${api}`]
   if (error !== 'NONE') return [`learns that ${errorMeanings[error]}`, `${api} returns ${error}.`]
   return [
     api === 'ConsumerGroupHeartbeat'

@@ -44,7 +44,12 @@ export type GroupContext = {
   /** Writes a row that is only drawn, unless the run has too many of them. */
   routine(subject: number, kind: number, rule: number, first: number, second: number): void
   send(request: GroupRequest): void
-  respond(response: GroupResponse): void
+  /** Absent in a cluster, where each process has a `ClusterClient`. */
+  readonly network?: SimpleNetwork
+}
+
+/** A network without brokers. Records arrive at a fixed rate, and each request gets its response in the end. */
+export type SimpleNetwork = {
   /** Whether the consumer's requests are held, because its link is cut or the coordinator moves. */
   isBlocked(consumer: number): boolean
   /** The time in ms from a request of the consumer to its response, if neither is held. */
@@ -60,8 +65,8 @@ export type GroupContext = {
 
 export type CoordinatorContext = Pick<
   GroupContext,
-  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine' | 'respond'
->
+  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine'
+> & { respond(response: GroupResponse): void }
 
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
 
@@ -109,8 +114,8 @@ export type Coordinator = {
   isSteady(): boolean
   /** When the session timer of a member last restarted. Undefined unless it is in the current generation. */
   sessionStartOf(membership: Membership): number | undefined
-  /** The earliest of those times, among all members. */
-  oldestSessionStart(): number
+  /** Of all members. */
+  sessions(): readonly { readonly id: number; readonly consumer: number; readonly sessionStartedAt: number }[]
   /** True if it is Empty or Loading, so that no offsets are committed. */
   isIdle(): boolean
 }

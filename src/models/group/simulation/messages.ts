@@ -9,7 +9,17 @@ export type GroupError =
   | 'ILLEGAL_GENERATION'
   | 'MEMBER_ID_REQUIRED'
   | 'NOT_COORDINATOR'
+  | 'COORDINATOR_NOT_AVAILABLE'
+  | 'COORDINATOR_LOAD_IN_PROGRESS'
+  | 'disconnected'
   | 'INVALID_SESSION_TIMEOUT'
+
+/** Whether the request has not reached a working coordinator, so that the consumer can send it again. */
+export const isRetriable = (error: GroupError): boolean =>
+  error === 'NOT_COORDINATOR' ||
+  error === 'COORDINATOR_NOT_AVAILABLE' ||
+  error === 'COORDINATOR_LOAD_IN_PROGRESS' ||
+  error === 'disconnected'
 
 /** The coordinator numbers members from 1. A restarted consumer and its former member can be in the group together. */
 export const NO_MEMBER = 0
@@ -31,6 +41,8 @@ export type GroupRequest = {
   readonly owned: readonly number[]
   /** OffsetCommit: the next offset to read, for each of `owned` or for all of them. */
   readonly offsets?: readonly number[] | number | undefined
+  /** A ConsumerGroupHeartbeat after a failed one. Its response has the assignment in any case. */
+  readonly isFull?: true
   /** Its REQUEST row, or -1. */
   readonly row: number
 }

@@ -2,6 +2,7 @@
 // The subject of FAULT and HEALED is the consumer, or the coordinator if it moves.
 
 import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
+import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 
 export const COORDINATOR_SUBJECT = 1
 /** The subject of the consumer at index i is this plus i. */
@@ -72,3 +73,7 @@ export type GroupSeries = {
   /** A REPEATED row, and the time in ms of the last commit of its first partition. */
   readonly commits: number[]
 }
+
+/** For a STATE or TARGET row. */
+export const startsRebalance = (trace: Trace, row: number): boolean =>
+  kindOf(trace, row) === TARGET || wordAt(trace, row, 'state') === 'PreparingRebalance'

@@ -3,7 +3,7 @@
 import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../base/core/trace/rules.ts'
 
 /** The type requires a text for every rule. */
-const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
+export const groupRuleTexts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'group-at-start': {
     source: 'the scenario',
     description: 'The consumers that run from the start already form a stable group.',
@@ -169,4 +169,4 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   },
 }
 
-export const textOf = createRuleTextLookup(texts)
+export const textOf = createRuleTextLookup(groupRuleTexts)

@@ -5,25 +5,29 @@ import { MINUTE, type Settings } from './setting.ts'
 export const callSettings: Settings = {
   'default.api.timeout.ms': {
     label: 'API timeout',
-    labs: { requests: 'main', groups: 'advanced' },
+    labs: { requests: 'main', groups: 'advanced', failover: 'advanced' },
+    isOfGroup: true,
     unit: 'ms',
     slider: [100, 5 * MINUTE],
   },
   'session.timeout.ms': {
     label: 'Session timeout',
-    labs: { requests: 'advanced', groups: 'main' },
+    labs: { requests: 'advanced', groups: 'main', failover: 'main' },
+    isOfGroup: true,
     unit: 'ms',
     slider: [100, 5 * MINUTE],
   },
   'heartbeat.interval.ms': {
     label: 'Heartbeat interval',
-    labs: { requests: 'advanced', groups: 'main' },
+    labs: { requests: 'advanced', groups: 'main', failover: 'main' },
+    isOfGroup: true,
     unit: 'ms',
     slider: [100, MINUTE],
   },
   'fetch.max.wait.ms': {
     label: 'Max fetch wait',
-    labs: { requests: 'advanced' },
+    labs: { requests: 'advanced', failover: 'advanced' },
+    isOfGroup: true,
     unit: 'ms',
     slider: [0, MINUTE],
   },

@@ -51,8 +51,9 @@ class Member implements ConsumerRebalanceListener {
     if (workload.get("hasListener").equals("1")) consumer.subscribe(List.of(Main.TOPIC), this);
     else consumer.subscribe(List.of(Main.TOPIC));
     awaitBeginning();
+    var timeout = Duration.ofMillis(Long.parseLong(workload.getProperty("pollTimeout", "" + POLL.toMillis())));
     while (ending == null) {
-      var batch = consumer.poll(POLL);
+      var batch = consumer.poll(timeout);
       report(consumer.assignment());
       if (batch.isEmpty()) continue;
       process(batch, workload);

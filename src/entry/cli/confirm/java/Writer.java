@@ -39,6 +39,10 @@ class Writer {
     try (var admin = Admin.create(Main.load("address"))) {
       var topic = topic(Main.TOPIC, workload.getProperty("assignments").split(" ")).configs(settings);
       admin.createTopics(List.of(topic, new NewTopic(Main.WARM_UP_TOPIC, brokers, (short) brokers))).all().get();
+      if (workload.containsKey("offsetsReplicas")) {
+        var offsets = topic("__consumer_offsets", workload.getProperty("offsetsReplicas").split(" "));
+        admin.createTopics(List.of(offsets.configs(settings))).all().get();
+      }
     }
     try (var warmUp = producerOf("address")) {
       for (int n = 0; n < WARM_UP_ROUNDS * brokers; n++)

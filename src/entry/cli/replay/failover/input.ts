@@ -55,7 +55,7 @@ export type CaseSetup = {
   }
 }
 
-const indexesOf = (brokers: string): number[] => [...brokers].map((name) => BROKERS.indexOf(name))
+export const indexesOf = (brokers: string): number[] => [...brokers].map((name) => BROKERS.indexOf(name))
 
 /** A run starts with the producer's last metadata update. This is the time of the first fault in it. */
 export const faultTimeOf = ({ given }: CaseSetup): number => Math.max(-given.metadataAt, 0)
@@ -87,7 +87,7 @@ export function failoverInputOf(recording: RecordedFailover, setup: CaseSetup, s
   }
 }
 
-function scenarioOf({ variant, input }: RecordedFailover, setup: CaseSetup, seed: number): Scenario {
+export function scenarioOf({ variant, input }: RecordedFailover, setup: CaseSetup, seed: number): Scenario {
   const zero = faultTimeOf(setup)
   const { tickTime = defaultFailover.tickTime, ...settings } = input.settings
   const cluster = {
@@ -197,7 +197,8 @@ function phasesOf(
   zero: number,
 ): Phases {
   const shifted = (at: number | undefined, otherwise: number): number => (at === undefined ? otherwise : zero + at)
-  const [failsAt = 0] = input.world.find(([, action, who]) => who === broker && ['kill', 'stop'].includes(action)) ?? []
+  const [failsAt = 0] =
+    input.world.find(([, action, who]) => who === broker && ['kill', 'stop', 'silent'].includes(action)) ?? []
   const contact = given.lastContact[broker]
   return {
     heartbeat: shifted(
@@ -213,7 +214,7 @@ const USUAL_DELAY_MS = 50
 const MAX_DELAY_MS = 400
 
 /** A processing delay in ms. Short ones are more likely. */
-function delayOf(seed: number, name: string, nth: number): number {
+export function delayOf(seed: number, name: string, nth: number): number {
   const roll = uniform(seed, 'replay', name, nth)
   return seed === 0 ? USUAL_DELAY_MS : Math.floor(roll * roll * MAX_DELAY_MS)
 }

@@ -34,7 +34,7 @@ import {
 
 type SessionEvent = readonly [at: number, what: string, broker: string]
 type State = readonly [at: number, leader: string | null, isr: string, ...elr: string[]]
-type Gap = readonly [from: number, to: number | null]
+export type Gap = readonly [from: number, to: number | null]
 
 type Seen = {
   readonly states?: readonly State[]
@@ -50,16 +50,19 @@ export type FailoverRecording = RecordedFailover & {
   readonly cases: readonly (CaseSetup & { readonly seen: Seen })[]
 }
 
-const SEEDS = 20
+export const SEEDS = 20
 const SHORTEST_STATE_MS = 500
 const SHORTEST_GAP_MS = 1000
 const COMPARED_GAP_MS = 3000
 
-const brokers = satisfying((each) => typeof each === 'string' && /^[ABC]*$/.test(each), 'brokers from A, B and C')
+export const brokerNames = satisfying(
+  (each) => typeof each === 'string' && /^[ABC]*$/.test(each),
+  'brokers from A, B and C',
+)
 const broker = oneOf([...BROKERS])
 const count = optional(integerAtLeast(0))
 
-const shape = object({
+export const failoverShape = object({
   variant: satisfying((each) => /^kafka-[234]\.\d+\.\d+$/.test(String(each)), 'a release such as kafka-4.4.0'),
   input: object({
     mode: oneOf(['kraft', 'zookeeper']),
@@ -78,18 +81,18 @@ const shape = object({
   seen: listOf(tuple(number, text, broker)),
   cases: listOf(
     object({
-      replicas: brokers,
+      replicas: brokerNames,
       minIsr: integerAtLeast(1),
       producer: fieldsOf(value),
       given: object({
         firstSend: number,
         metadataAt: number,
-        connected: brokers,
-        bootstrap: brokers,
+        connected: brokerNames,
+        bootstrap: brokerNames,
         rejoins: optional(listOf(tuple(number, broker))),
       }),
       seen: object({
-        states: optional(listOf(tuple(number, orNull(broker), brokers))),
+        states: optional(listOf(tuple(number, orNull(broker), brokerNames))),
         gaps: optional(listOf(tuple(number, orNull(number)))),
         failed: optional(fieldsOf(tuple(number, number))),
         lost: count,
@@ -101,7 +104,7 @@ const shape = object({
 })
 
 export const failoverLayer: Layer = {
-  unreadable: (recording) => shape(recording, ''),
+  unreadable: (recording) => failoverShape(recording, ''),
   replay(unchecked) {
     const recording = unchecked as unknown as FailoverRecording
     const results = recording.cases.map((setup) => ({ setup, ...replayCase(recording, setup) }))
@@ -189,10 +192,10 @@ function observe(trace: Trace, input: FailoverInput, zero: number): Seen & { ses
 }
 
 /** Whether a recorded time is at most `early` ms before the simulated one, and at most `late` ms after it. */
-const isNear = (recorded: number, simulated: number, early: number, late: number): boolean =>
+export const isNear = (recorded: number, simulated: number, early: number, late: number): boolean =>
   recorded - simulated >= -early && recorded - simulated <= late
 
-const mismatch = (what: string, recorded: unknown, simulated: unknown): string =>
+export const mismatch = (what: string, recorded: unknown, simulated: unknown): string =>
   `${what}: expected ${JSON.stringify(recorded)}, got ${JSON.stringify(simulated)}`
 
 /** Compares 2 lists of entries that start with a time. */

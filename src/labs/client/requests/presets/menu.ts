@@ -6,7 +6,7 @@ import { DELIVERY, produceWorkload, produceWorld, REQUEST } from './parts.ts'
 export const requestQuestion: Preset = questionPreset({
   lab: 'requests',
   id: 'no-response',
-  place: 5,
+  place: 6,
   title: 'A broker does not respond',
   question: 'When does send() fail? Are there duplicates?',
   inputs: ['fault.1.length', 'call.1.count', 'call.1.every', DELIVERY, REQUEST, 'enable.idempotence'],

@@ -11,6 +11,8 @@ export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE' | 'INIT_PRODU
 export type ProducePayload = {
   readonly batches: readonly number[]
   readonly partitions: readonly number[]
+  /** The number of records in each batch. */
+  readonly sizes: readonly number[]
   /** Empty without idempotence. */
   readonly sequences: readonly Sequence[]
   readonly acknowledged: boolean

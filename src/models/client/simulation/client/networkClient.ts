@@ -33,6 +33,7 @@ import {
 import type { Metadata } from './metadata.ts'
 import { MetadataUpdater } from './metadataUpdater.ts'
 import {
+  type Alarm,
   type Caller,
   type Completion,
   type FinalConnectionState,
@@ -63,8 +64,9 @@ export class NetworkClient extends PollingClient {
     engine: Engine,
     tracing: TraceContext,
     random: RandomSource,
+    alarm?: Alarm,
   ) {
-    super(world, engine, tracing, random)
+    super(world, engine, tracing, random, alarm)
     this.connections = new Connections(this, behavior)
     this.updater = new MetadataUpdater(this)
   }

@@ -105,6 +105,9 @@ export type FinalMetadataState = {
   readonly requested: boolean
 }
 
+/** What ends a select. The engine does that for one client, and each further client of a run needs its own. */
+export type Alarm = Pick<Engine, 'onWake' | 'wakeBy'>
+
 export abstract class PollingClient {
   readonly inFlight = new JavaHashMap<InFlightRequest[]>()
   readonly network: Selector
@@ -134,9 +137,10 @@ export abstract class PollingClient {
     readonly engine: Engine,
     readonly tracing: TraceContext,
     readonly random: RandomSource,
+    private readonly alarm: Alarm = engine,
   ) {
     this.network = new Selector(world, engine, tracing, () => this.wakeSelect())
-    engine.onWake = () => {
+    alarm.onWake = () => {
       this.selecting = false
       this.network.endSelect()
       this.caller?.written?.(this.network.written)
@@ -247,7 +251,7 @@ export abstract class PollingClient {
     if (this.sleeping) this.network.idleAt = this.engine.now
     if (this.sleeping || this.wokenAt === this.engine.now) return
     this.wokenAt = this.engine.now
-    this.engine.wakeBy(this.engine.now)
+    this.alarm.wakeBy(this.engine.now)
   }
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
@@ -269,7 +273,7 @@ export abstract class PollingClient {
     this.selectAt = now
     this.wokenAt = -1
     this.selecting = true
-    engine.wakeBy(wakesAt)
+    this.alarm.wakeBy(wakesAt)
   }
 
   /** Allocates the next correlation id. */

@@ -24,5 +24,7 @@ export type Brokers = {
   /** Fills in the leaders of a METADATA response that is about to be sent. It may also change the list of brokers. */
   metadata(answer: BrokerResponse): void
   /** A broker handles a PRODUCE, even if its client has left. It reads nothing more from the connection until `respond`. */
-  produce(answer: BrokerResponse, respond: Respond): void
+  produce?(answer: BrokerResponse, respond: Respond): void
+  /** The same for a request of the client's caller. Without it, such a request takes its service time. */
+  serve?(answer: BrokerResponse, respond: () => void): void
 }

@@ -28,7 +28,7 @@ export class Exchange {
   /** The broker-side state of the producer's topic. */
   brokers: Brokers | undefined
   private readonly broker: Broker
-  private readonly onProduce: number
+  private readonly onHandle: number
 
   private readonly responses: BrokerResponse[] = []
   private readonly transport: Transport
@@ -49,9 +49,9 @@ export class Exchange {
       if (answer.channel.open) selector.arrived(answer)
       else selector.idle()
     })
-    this.onProduce = engine.on((index) => this.produce(this.responses[index]))
+    this.onHandle = engine.on((index) => this.handle(this.responses[index]))
     const broker = new Broker(hosts, engine, tracing, this.responses, {
-      process: (at, answer) => this.scheduleProduce(at, answer),
+      process: (at, answer) => this.scheduleHandling(at, answer),
       canWait: ({ produce }) => produce !== undefined && this.brokers?.canWait === true,
       respond: (answer) => this.sendResponse(answer),
     })
@@ -97,7 +97,7 @@ export class Exchange {
     else if (channel.silent || !respondsTo(condition, request))
       channel.silent = expectsResponse(request) || channel.silent
     else {
-      this.scheduleProduce(engine.now, answer)
+      this.scheduleHandling(engine.now, answer)
       this.addMetadata(answer)
       if (expectsResponse(request))
         this.scheduleResponse(
@@ -114,15 +114,16 @@ export class Exchange {
     this.selector.idle()
   }
 
-  private scheduleProduce(at: Instant, answer: BrokerResponse): void {
-    if (!answer.request.produce) return
-    if (at <= this.engine.now) this.produce(answer)
-    else this.engine.schedule(at, RANK_NETWORK, this.onProduce, answer.index, 0, answer.row)
+  private scheduleHandling(at: Instant, answer: BrokerResponse): void {
+    if (!answer.request.produce && !(answer.request.api === 'USER' && this.brokers?.serve)) return
+    if (at <= this.engine.now) this.handle(answer)
+    else this.engine.schedule(at, RANK_NETWORK, this.onHandle, answer.index, 0, answer.row)
   }
 
-  private produce(answer: BrokerResponse): void {
+  private handle(answer: BrokerResponse): void {
     answer.channel.pending = answer
-    this.brokers?.produce(answer, (codes, cause = answer.request.row) => {
+    if (!answer.request.produce) return this.brokers?.serve?.(answer, () => this.broker.complete(answer))
+    this.brokers?.produce?.(answer, (codes, cause = answer.request.row) => {
       answer.codes = codes
       answer.request.row = cause
       this.broker.complete(answer)

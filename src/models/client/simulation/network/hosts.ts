@@ -46,9 +46,9 @@ export class Hosts {
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
   ) {
-    world.hosts.forEach(({ boot, broker }, host) => {
+    world.hosts.forEach(({ boot, broker, coordinator }, host) => {
       if (broker !== undefined) this.brokers.push(broker)
-      for (const node of [boot, broker]) if (node !== undefined) this.byNode.set(node, host)
+      for (const node of [boot, broker, coordinator]) if (node !== undefined) this.byNode.set(node, host)
     })
     this.resets = world.hosts.map(({ resets }) => [...resets])
     this.scheduleFaults()

@@ -215,6 +215,7 @@ export class Sender {
     const produce = {
       batches: batches.map(({ number }) => number),
       partitions: batches.map(({ partition }) => partition),
+      sizes: batches.map(({ records }) => records.length),
       sequences: batches.map(({ sequence }) => sequence).filter((sequence) => sequence !== undefined),
       acknowledged: this.producer.config.acknowledged,
     }

@@ -13,6 +13,7 @@ import {
   SESSION_LIMITS,
 } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
+import { isRetriable } from '../messages.ts'
 import { autoCommitNow, commitFirst, restartAutoCommit } from './commits.ts'
 import { becomeStable } from './heartbeats.ts'
 import { assign, dropMembership, endsMembership, releaseAll, retryJoin, revokeOthers } from './membership.ts'
@@ -65,7 +66,7 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
   if (error === 'NONE' || error === 'MEMBER_ID_REQUIRED') self.member = response.member
   if (endsMembership(error)) dropMembership(self, error, row)
   else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at, remains: false }
-  else if (error === 'NOT_COORDINATOR') retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
+  else if (isRetriable(error)) retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
   else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
   else if (response.request.api === 'JoinGroup') {
     self.generation = response.generation

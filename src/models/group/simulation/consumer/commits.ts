@@ -7,10 +7,19 @@ import { word } from '../../../../base/core/trace/words.ts'
 import { COMMIT_FAILED, REQUEST } from '../../trace/events.ts'
 import { COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../../trace/rules.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
+import { isRetriable } from '../messages.ts'
 import { dropMembership, endsMembership } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse, writeStep } from './output.ts'
 import type { Task } from './process.ts'
-import { isClassic, isInCommitSync, NOTABLE_MS, type Process } from './process.ts'
+import {
+  isBlocked,
+  isClassic,
+  isInCommitSync,
+  NOTABLE_MS,
+  type Process,
+  roundTripOf,
+  sendsOneAtATime,
+} from './process.ts'
 
 /** Commits all that earlier polls returned. Outside a stable membership, it fails without a request. */
 function commit(self: Process, row = -1): GroupRequest | undefined {
@@ -63,7 +72,11 @@ export function restartAutoCommit(self: Process): void {
 
 /** When the next periodic commit is due, or Infinity. */
 export const nextAutoCommitAt = (self: Process): number =>
-  self.commitsSync || self.awaitedCommit || self.state !== 'STABLE' || self.owned.length === 0
+  self.commitsSync ||
+  self.awaitedCommit ||
+  self.state !== 'STABLE' ||
+  self.owned.length === 0 ||
+  (self.commitsInFlight > 0 && sendsOneAtATime(self))
     ? Infinity
     : Math.max(self.autoCommitAt, self.lookupEndsAt)
 
@@ -71,21 +84,21 @@ export const nextAutoCommitAt = (self: Process): number =>
 export function autoCommitIfDue(self: Process): boolean {
   if (self.context.now < nextAutoCommitAt(self)) return false
   restartAutoCommit(self)
-  if (self.commitsInFlight === 0 || !self.context.isBlocked(self.host.index)) commit(self)
+  if (self.commitsInFlight === 0 || !isBlocked(self)) commit(self)
   return true
 }
 
 /** Reports the start and the end of a commitSync() that waits for a moving coordinator or a slow link. */
 export function reportStall(self: Process): void {
-  const { context, host, stalledBy } = self
+  const { host, stalledBy } = self
   if (!isInCommitSync(self)) {
     if (!stalledBy) return
     self.stalledBy = undefined
     const rule = stalledBy.fault === 'slow link' ? SLOW_COMMIT : LATENCY
     reportActivity(self, rule, Math.max(stalledBy.row, host.moveRow, host.healedRow))
   } else if (!stalledBy && !host.cutOff) {
-    if (context.isBlocked(host.index)) stall(self, { fault: 'move coordinator', row: host.moveRow }, INJECTED_FAULT)
-    else if (host.slowLinkRow >= 0 && context.roundTrip(host.index) >= NOTABLE_MS)
+    if (isBlocked(self)) stall(self, { fault: 'move coordinator', row: host.moveRow }, INJECTED_FAULT)
+    else if (host.slowLinkRow >= 0 && roundTripOf(self) >= NOTABLE_MS)
       stall(self, { fault: 'slow link', row: host.slowLinkRow }, SLOW_COMMIT)
   }
 }
@@ -102,6 +115,11 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
   self.commitsInFlight--
   // Nobody waits for the response to a commitSync() that has timed out.
   if (self.commitsSync && !isAwaited) return
+  // A cluster's client repeats an awaited commit itself.
+  if (isRetriable(error)) {
+    self.autoCommitAt = self.context.now + Math.max(1, self.context.world.config.retryBackoff)
+    return
+  }
   if (isAwaited) self.awaitedCommit = undefined
   if (isAwaited && !self.commitsSync) {
     const task = writeResponse(self, response, LATENCY)

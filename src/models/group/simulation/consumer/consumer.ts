@@ -7,11 +7,24 @@ import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay } fro
 import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
-import { createProcess, drawUpTo, type Host, isBusy, isInCommitSync, isSettled, type Process } from './process.ts'
+import {
+  type ClusterClient,
+  createProcess,
+  drawUpTo,
+  type Host,
+  isBlocked,
+  isBusy,
+  isInCommitSync,
+  isSettled,
+  type Process,
+} from './process.ts'
 import { abandonBatch, doneInBatch, usualBacklogOf } from './records.ts'
 
+/** Connects a new process to a cluster. `run` lets the process do what is due. */
+type Connect = (self: Process, run: () => void) => ClusterClient
+
 /** The consumer at `index` of the world. It is down until it is started. */
-export function createConsumer(context: GroupContext, index: number): Consumer {
+export function createConsumer(context: GroupContext, index: number, connect?: Connect): Consumer {
   const host: Host = {
     index,
     incarnation: 0,
@@ -33,6 +46,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
   const wake = (): void => timer.set(context.now)
 
   function crash(cause: number): void {
+    self?.cluster?.stop()
     if (!self?.running) return
     if (self.batchSize > 0) abandonBatch(self)
     self.running = false
@@ -47,6 +61,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       self = createProcess(context, host)
       if (membership) startAsMember(self, membership, cause)
       else self.join = { row: cause, at: context.now, rule: JOIN }
+      self.cluster = connect?.(self, run)
       reportActivity(self, INJECTED_FAULT, cause)
       wake()
     },
@@ -56,6 +71,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
     },
     setPaused(paused, cause) {
       host.paused = paused
+      if (!paused) self?.cluster?.resume()
       if (!self?.running) return
       if (!paused) {
         host.healedRow = cause
@@ -139,8 +155,8 @@ function isSteady(self: Process): boolean {
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer
   if (self.longBatchRow >= 0) return false
   // Each commitSync() that times out is followed by a poll.
-  if (isInCommitSync(self) && self.commitDeadline < Infinity && context.isBlocked(host.index)) return false
-  if (context.isBlocked(host.index)) return context.now - self.confirmedAt > longestTimer
+  if (isInCommitSync(self) && self.commitDeadline < Infinity && isBlocked(self)) return false
+  if (isBlocked(self)) return context.now - self.confirmedAt > longestTimer
   if (!isSettled(self)) return false
   // After a backlog, the batches take a while to shrink.
   const hasCaughtUp = self.keepsUp && self.batchSize <= owned.length * usualBacklogOf(context.world)

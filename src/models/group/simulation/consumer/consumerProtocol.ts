@@ -2,6 +2,7 @@
 // Kafka       AbstractMembershipManager.maybeReconcile, AsyncKafkaConsumer.poll, KIP-848.
 // Leaves out  topic IDs and metadata; commits with a stale member epoch.
 
+import { isEqual } from '../../../../base/core/isEqual.ts'
 import { LATENCY } from '../../../../base/core/trace/rules.ts'
 import {
   ACKNOWLEDGE,
@@ -42,6 +43,7 @@ export function handleGroupHeartbeatResponse(self: Process, response: GroupRespo
   self.member = response.member
   self.generation = response.generation
   if (!assignment) return
+  if (request.isFull && isEqual(assignment, (self.assignment ?? self.reconciliation)?.partitions ?? self.owned)) return
   const { row, at } = writeResponse(self, response, request.row < 0 ? HEARTBEAT_INTERVAL : LATENCY)
   self.assignment = { row, at: at + delayOf(self, 'handover'), partitions: assignment }
 }

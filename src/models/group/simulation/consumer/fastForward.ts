@@ -1,14 +1,15 @@
 // Does the routine polls of a consumer in one step, up to the first instant at which anything else can affect it. A
 // routine poll returns 1 record per partition and writes no row, so the trace is the same as with single polls.
 
+import type { SimpleNetwork } from '../context.ts'
 import { nextAutoCommitAt } from './commits.ts'
 import { nextHeartbeatAt } from './heartbeats.ts'
-import { isBusy, isSettled, NOTABLE_MS, type Process } from './process.ts'
+import { isBlocked, isBusy, isSettled, NOTABLE_MS, type Process, roundTripOf } from './process.ts'
 import { arrivalOf, logEndAt, logEndOffset, nextRecordAt } from './records.ts'
 
 /** Whether it has read all records, and waits only for the next ones or for a routine response. */
 const isIdle = (self: Process): boolean =>
-  !isBusy(self) && isSettled(self) && self.keepsUp && !self.host.slowBatch && !self.context.isBlocked(self.host.index)
+  !isBusy(self) && isSettled(self) && self.keepsUp && !self.host.slowBatch && !isBlocked(self)
 
 /** The last log end offset whose poll needs no step of its own. A poll with its batch and commit takes `cycle` ms. */
 function lastRoutineOffset(self: Process, cycle: number, until: number): number {
@@ -19,30 +20,31 @@ function lastRoutineOffset(self: Process, cycle: number, until: number): number 
 
 /** Skips the routine polls of a consumer. Returns true if it then has no work before its next response arrives. */
 export function fastForward(self: Process): boolean {
-  if (!isIdle(self)) return false
+  const { network } = self.context
+  if (!network || !isIdle(self)) return false
   const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self))
   if (self.heartbeatsInFlight + self.commitsInFlight === 0) {
-    skipPolls(self, ownWorkAt)
+    skipPolls(self, network, ownWorkAt)
     return false
   }
-  const responseAt = self.context.nextResponseAt(self.host.index)
+  const responseAt = network.nextResponseAt(self.host.index)
   // A commitSync() would share the connection with the request in flight.
-  if (!self.commitsSync && nextRecordAt(self) < responseAt) skipPolls(self, Math.min(ownWorkAt, responseAt))
+  if (!self.commitsSync && nextRecordAt(self) < responseAt) skipPolls(self, network, Math.min(ownWorkAt, responseAt))
   return responseAt <= Math.min(ownWorkAt, nextRecordAt(self))
 }
 
 /** Advances the offsets past the routine polls that end before `until`. */
-function skipPolls(self: Process, until: number): void {
+function skipPolls(self: Process, network: SimpleNetwork, until: number): void {
   const { context, owned, position } = self
   const { config, recordEvery, timePerRecord } = context.world
   if (owned.length === 0 || owned.length > Math.min(config.maxPollRecords, self.largestBacklog)) return
   const takes = owned.length * timePerRecord
-  const cycle = takes + (self.commitsSync ? context.roundTrip(self.host.index) : 0)
+  const cycle = takes + (self.commitsSync ? roundTripOf(self) : 0)
   if (cycle >= Math.min(recordEvery, NOTABLE_MS)) return
 
   const end = logEndOffset(self)
   if (lastRoutineOffset(self, cycle, until) <= end) return
-  const last = lastRoutineOffset(self, cycle, Math.min(until, context.undisturbedUntil(self)))
+  const last = lastRoutineOffset(self, cycle, Math.min(until, network.undisturbedUntil(self)))
   if (last <= end) return
 
   const { delivered, processed } = context.offsets

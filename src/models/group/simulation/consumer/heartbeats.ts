@@ -1,18 +1,19 @@
 // Models      periodic heartbeats, the poll timer, and the consumer's own view of its session.
 // Kafka       AbstractCoordinator.HeartbeatThread (HeartbeatTask before KIP-62), AbstractHeartbeatRequestManager.poll.
-// Leaves out  FindCoordinator requests; request timeouts.
+// Leaves out  FindCoordinator requests and request timeouts, which a cluster's client adds.
 
 import { LATENCY } from '../../../../base/core/trace/rules.ts'
 import type { GroupWorld } from '../../scenario/world.ts'
 import { POLL_TIMEOUT } from '../../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL, NO_COORDINATOR, SKIPPED_POLL_EVENT } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
+import { isRetriable } from '../messages.ts'
 import { dropMembership, endsMembership, leave } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse } from './output.ts'
-import { drawUpTo, isBusy, isClassic, type Process } from './process.ts'
+import { drawUpTo, isBlocked, isBusy, isClassic, type Process, roundTripOf, sendsOneAtATime } from './process.ts'
 
 /** ConsumerNetworkThread.MAX_POLL_TIMEOUT_MS. */
-const MAX_NETWORK_WAIT_MS = 5000
+export const MAX_NETWORK_WAIT_MS = 5000
 
 export function restartHeartbeatInterval(self: Process): void {
   const { now, world } = self.context
@@ -33,7 +34,7 @@ export function becomeStable(self: Process): void {
 
 /** When the next heartbeat is due, or Infinity. */
 export function nextHeartbeatAt(self: Process): number {
-  if (self.state !== 'STABLE') return Infinity
+  if (self.state !== 'STABLE' || (self.heartbeatsInFlight > 0 && sendsOneAtATime(self))) return Infinity
   const isLate = self.context.world.behavior.lateHeartbeats || isBusy(self)
   return Math.max(self.heartbeatAt + (isLate ? self.heartbeatDelay : 0), self.lookupEndsAt)
 }
@@ -41,11 +42,11 @@ export function nextHeartbeatAt(self: Process): number {
 export function heartbeatIfDue(self: Process): void {
   if (self.context.now < nextHeartbeatAt(self)) return
   restartHeartbeatInterval(self)
-  if (self.heartbeatsInFlight > 0 && self.context.isBlocked(self.host.index)) return
+  if (self.heartbeatsInFlight > 0 && isBlocked(self)) return
   const request = requestOf(self, isClassic(self) ? 'Heartbeat' : 'ConsumerGroupHeartbeat')
   if (self.doubt) self.doubt.probe ??= request
   self.heartbeatsInFlight++
-  self.context.send(request)
+  self.context.send(self.failedHeartbeats > 0 ? { isFull: true, ...request } : request)
 }
 
 /**
@@ -95,10 +96,10 @@ export function checkPollTimer(self: Process): void {
 /** `row` ends a time without heartbeats. If its session has expired, the consumer asks whether it is still a member. */
 export function checkSession(self: Process, row: number, { prefetched }: { readonly prefetched: boolean }): void {
   const { now, world } = self.context
-  if (self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
+  if (self.cluster || self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
   // A fetch takes 1 round trip, like a heartbeat. A new connection to the coordinator takes several.
   const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator
-  const backlogAt = reconnects ? now + Math.max(1, self.context.roundTrip(self.host.index)) : Infinity
+  const backlogAt = reconnects ? now + Math.max(1, roundTripOf(self)) : Infinity
   self.doubt = { row, prefetched: prefetched || reconnects, backlogAt }
   self.heartbeatAt = now
   self.heartbeatDelay = 0
@@ -108,10 +109,11 @@ export function checkSession(self: Process, row: number, { prefetched }: { reado
 }
 
 /** From when poll() returns nothing because the coordinator moves, or Infinity (ConsumerCoordinator.poll, KAFKA-8421). */
-export function coordinatorDeadline({ context, host, state, confirmedAt }: Process): number {
+export function coordinatorDeadline(self: Process): number {
+  const { context, host, state, confirmedAt } = self
   const { behavior, config } = context.world
   const blocks = !behavior.nonBlockingPoll && config.protocol !== 'consumer' && state === 'STABLE'
-  return blocks && context.isBlocked(host.index) && !host.cutOff ? confirmedAt + config.sessionTimeout : Infinity
+  return blocks && isBlocked(self) && !host.cutOff ? confirmedAt + config.sessionTimeout : Infinity
 }
 
 export function checkCoordinator(self: Process): void {
@@ -129,6 +131,11 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
     dropMembership(self, error, writeResponse(self, response, HEARTBEAT_INTERVAL).row)
     return
   }
+  if (self.cluster && isRetriable(error)) {
+    self.heartbeatAt = self.context.now + self.cluster.retryBackoff(self.failedHeartbeats++)
+    return
+  }
+  self.failedHeartbeats = 0
   self.confirmedAt = self.context.now
   if (self.doubt?.probe === request) {
     const { row } = self.doubt

@@ -13,7 +13,10 @@ import { isClassic, isInCommitSync, NO_PARTITIONS, type Process, type Task } fro
 /** Takes over `partitions`, which include those that it owns. It reads the added ones from their committed offsets. */
 export function assign(self: Process, partitions: readonly number[], rule: number, task: Task): Task {
   const added = without(partitions, self.owned)
-  for (const partition of added) self.position[partition] = self.context.offsets.committed[partition] as number
+  for (const partition of added) {
+    self.position[partition] = self.context.offsets.committed[partition]
+    self.fetchedTo[partition] = self.position[partition]
+  }
   const next = writeStep(self, ASSIGNED, rule, task, [self.generation, ...added])
   self.owned = partitions
   self.assignedRow = next.row

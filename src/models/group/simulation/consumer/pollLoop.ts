@@ -104,6 +104,7 @@ function poll(self: Process): void {
   // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
   const takesTime = world.timePerRecord > 0 || self.commitsSync || self.host.slowBatch
   const records = takeRecords(self, takesTime ? world.config.maxPollRecords : Infinity)
+  self.cluster?.sendFetches()
   if (records > 0) startBatch(self, records)
   self.hasPollEvent = world.behavior.skipsPollEvent && !isClassic(self) && !skipsEvent && isBusy(self)
 }

@@ -49,11 +49,25 @@ type Doubt = {
   probe?: GroupRequest
 }
 
+/** A process's connections to the brokers of a cluster. It keeps `fetchedTo` and `lookupEndsAt` up to date. */
+export type ClusterClient = {
+  /** A poll returns records of a partition. It is called before `offsets` changes. */
+  delivered(partition: number, from: number, to: number): void
+  /** Called in each poll, after it has taken its records. */
+  sendFetches(): void
+  /** In ms, with jitter. */
+  retryBackoff(failures: number): number
+  resume(): void
+  /** The process ends without a close(). */
+  stop(): void
+}
+
 export type Process = {
   readonly context: GroupContext
   readonly host: Host
   readonly commitsSync: boolean
   readonly isStatic: boolean
+  cluster: ClusterClient | undefined
   running: boolean
   /** Responses that no thread has handled yet. */
   readonly inbox: Queue<GroupResponse>
@@ -89,6 +103,8 @@ export type Process = {
   /** How late the heartbeat thread sends it, unless a poll wakes the thread. */
   heartbeatDelay: number
   heartbeatsInFlight: number
+  /** In a row. */
+  failedHeartbeats: number
   /** The latest sign that the coordinator knows this member. */
   confirmedAt: number
   /** When it last handled a response. */
@@ -120,6 +136,8 @@ export type Process = {
   readonly batchStart: number[]
   readonly batchEnd: number[]
   readonly position: number[]
+  /** In a cluster, by partition: the end of the records that it has fetched. */
+  readonly fetchedTo: number[]
   /** The index in `owned` at which the next poll starts. */
   rotation: number
   /** Since the latest assignment. */
@@ -149,6 +167,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     host,
     commitsSync: setup?.commitsSync === true,
     isStatic: setup?.instance !== undefined,
+    cluster: undefined,
     running: true,
     inbox: new Queue(),
     inboxWaited: false,
@@ -171,6 +190,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     heartbeatAt: now,
     heartbeatDelay: 0,
     heartbeatsInFlight: 0,
+    failedHeartbeats: 0,
     confirmedAt: now,
     responseAt: now,
     doubt: undefined,
@@ -188,6 +208,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     batchStart: Array(world.partitions).fill(0),
     batchEnd: Array(world.partitions).fill(0),
     position: Array(world.partitions).fill(0),
+    fetchedTo: Array(world.partitions).fill(0),
     rotation: 0,
     largestBacklog: 0,
     keepsUp: true,
@@ -203,6 +224,14 @@ export function createProcess(context: GroupContext, host: Host): Process {
 
 export const isClassic = ({ context }: Process): boolean => context.world.config.protocol !== 'consumer'
 
+export const isBlocked = ({ context, host }: Process): boolean => context.network?.isBlocked(host.index) === true
+
+/** In ms. It is not known in a cluster, and counts as 0. */
+export const roundTripOf = ({ context, host }: Process): number => context.network?.roundTrip(host.index) ?? 0
+
+/** In the consumer protocol, a heartbeat or an auto-commit waits for the previous one (RequestState.canSendRequest). */
+export const sendsOneAtATime = (self: Process): boolean => self.cluster !== undefined && !isClassic(self)
+
 export const isInCommitSync = (self: Process): boolean => self.commitsSync && self.awaitedCommit !== undefined
 
 /** Whether the application is outside poll(): it processes a batch or waits in commitSync(). */
@@ -217,8 +246,10 @@ export const drawUpTo = ({ context, host }: Process, name: string, most: number)
   context.draw(host.index, name, most + 1)
 
 /** The partitions that a poll can return records of. */
-export function readable({ owned, revoking, standing, lacksCoordinator, host }: Process): readonly number[] {
-  if (standing === 'waiting' || lacksCoordinator || host.cutOff) return NO_PARTITIONS
+export const readable = (self: Process): readonly number[] => (self.host.cutOff ? NO_PARTITIONS : fetchable(self))
+
+export function fetchable({ owned, revoking, standing, lacksCoordinator }: Process): readonly number[] {
+  if (standing === 'waiting' || lacksCoordinator) return NO_PARTITIONS
   return revoking.length > 0 ? without(owned, revoking) : owned
 }
 

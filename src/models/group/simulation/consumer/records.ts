@@ -1,6 +1,6 @@
 // Models      which records a poll returns, and which of them an application has seen before.
 // Kafka       max.poll.records (KIP-41).
-// Leaves out  fetch requests, their duration and their size limits.
+// Leaves out  the size limits of fetches. Only a cluster's client has fetch requests.
 
 import type { GroupWorld } from '../../scenario/world.ts'
 import { REPEATED } from '../../trace/events.ts'
@@ -23,11 +23,15 @@ const canFetch = (self: Process): boolean =>
 
 /** Whether a poll would return records at once. */
 export const hasRecords = (self: Process): boolean =>
-  canFetch(self) && readable(self).some((partition) => self.position[partition] < logEndOffset(self))
+  canFetch(self) &&
+  readable(self).some(
+    (partition) => self.position[partition] < (self.cluster ? self.fetchedTo[partition] : logEndOffset(self)),
+  )
 
 /** When a consumer that has read everything gets its next record, or Infinity. */
 export function nextRecordAt(self: Process): number {
   const { doubt, context } = self
+  if (self.cluster) return hasRecords(self) ? context.now : Infinity
   if (doubt && doubt.backlogAt > context.now) return doubt.backlogAt
   return canFetch(self) ? arrivalOf(context.world, Math.max(logEndOffset(self), self.readTo) + 1) : Infinity
 }
@@ -45,16 +49,17 @@ export function takeRecords(self: Process, limit: number): number {
     const index = (rotation + n) % owned.length
     const partition = owned[index] as number
     const from = position[partition] as number
-    const count = Math.min(end - from, limit - taken, doubt?.prefetched ? 1 : Infinity)
+    const available = (self.cluster ? self.fetchedTo[partition] : end) - from
+    const count = Math.min(available, limit - taken, doubt?.prefetched ? 1 : Infinity)
     self.batchStart[partition] = from
     self.batchEnd[partition] = from + count
     position[partition] = from + count
     if (count > 0) self.rotation = index + 1
     taken += count
-    backlog += end - from
+    backlog += available
   }
   self.batchPartitions = owned
-  self.readTo = taken === backlog && owned === self.owned ? end : -1
+  self.readTo = taken === backlog && owned === self.owned && !self.cluster ? end : -1
   self.keepsUp = backlog - taken <= owned.length && backlog <= self.largestBacklog
   self.largestBacklog = Math.max(self.largestBacklog, backlog)
   if (doubt) doubt.prefetched = false
@@ -70,6 +75,7 @@ function markDelivered(self: Process): void {
     const to = self.position[partition] as number
     const seenTo = Math.min(to, delivered[partition] as number)
     const count = seenTo - Math.max(self.batchStart[partition] as number, repeated[partition] as number)
+    if (to > self.batchStart[partition]) self.cluster?.delivered(partition, self.batchStart[partition], to)
     raise(delivered, partition, to)
     if (count <= 0) continue
     repeated[partition] = seenTo

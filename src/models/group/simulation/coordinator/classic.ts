@@ -108,8 +108,8 @@ export class ClassicCoordinator implements Coordinator {
     return generation === this.generation ? this.members.get(member)?.sessionStartedAt : undefined
   }
 
-  oldestSessionStart(): number {
-    return Math.min(...this.members.all.map(({ sessionStartedAt }) => sessionStartedAt))
+  sessions(): readonly Member[] {
+    return this.members.all
   }
 
   isIdle(): boolean {

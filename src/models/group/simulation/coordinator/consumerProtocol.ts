@@ -28,6 +28,8 @@ const API = 'ConsumerGroupHeartbeat'
 
 type ReconcilingMember = Member & {
   epoch: number
+  /** Of the request with which it joined, or -1. */
+  incarnation: number
   target: readonly number[]
   /** The partitions that it was told to give up and has not confirmed, and the TARGET row that moved them. */
   revoking: readonly number[]
@@ -61,6 +63,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   private extend(base: Member): ReconcilingMember {
     const member: ReconcilingMember = {
       epoch: JOIN_EPOCH,
+      incarnation: -1,
       target: [],
       revoking: [],
       revokingRow: -1,
@@ -114,8 +117,8 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     return generation === this.epoch ? this.members.get(member)?.sessionStartedAt : undefined
   }
 
-  oldestSessionStart(): number {
-    return Math.min(...this.members.all.map(({ sessionStartedAt }) => sessionStartedAt))
+  sessions(): readonly Member[] {
+    return this.members.all
   }
 
   isIdle(): boolean {
@@ -126,7 +129,12 @@ export class ConsumerProtocolCoordinator implements Coordinator {
 
   private join(request: GroupRequest): void {
     const former = this.members.staticMemberOf(request.consumer)
-    if (former?.hasLeft) {
+    // A consumer chooses its own member ID (KIP-1082), so a repeated join finds the member of the first.
+    const same = this.members.all.find(
+      ({ consumer, incarnation }) => consumer === request.consumer && incarnation === request.incarnation,
+    )
+    if (same) this.heartbeat(same, request, request.row)
+    else if (former?.hasLeft) {
       former.hasLeft = false
       this.heartbeat(former, request, this.members.replace(former, request))
     } else if (former) former.successor = request
@@ -148,6 +156,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   private heartbeat(member: ReconcilingMember, request: GroupRequest, addedRow = -1): void {
     const before = member.assignment
     let cause = addedRow
+    if (addedRow >= 0) member.incarnation = request.incarnation
     this.members.restartSession(member, API)
     if (this.state === 'Reconciling') {
       this.updateTargetIfDue()
@@ -159,7 +168,9 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     }
     const { id, epoch, assignment } = member
     const response = { request, error: 'NONE' as const, member: id, generation: epoch, cause }
-    this.context.respond(addedRow >= 0 || assignment !== before ? { ...response, assignment } : response)
+    this.context.respond(
+      addedRow >= 0 || request.isFull || assignment !== before ? { ...response, assignment } : response,
+    )
   }
 
   // Members.

@@ -2,24 +2,23 @@
 
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
-import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
-import { exceededSessionLimit } from '../../../models/group/scenario/compile.ts'
-import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
-import type { GroupConfig } from '../../../models/group/scenario/world.ts'
-import { groupWorldOf } from '../scenario/compile.ts'
+import type { Configured } from '../../../base/kafka/settings/types.ts'
+import { compileMembers, exceededSessionLimit } from './compile.ts'
+import { settingKeys as keys } from './settingKeys.ts'
+import type { GroupConfig } from './world.ts'
 
 const NOT_USED = 'not used'
 const OUT_OF_RANGE = 'outside broker limits'
 
 /** The notes on a variant's settings. By default, the run uses a value even if a broker would reject it. */
-export function settingMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
-  const { config, consumers } = groupWorldOf(scenario, variant)
+export function groupSettingMarks(variant: Configured): readonly SettingMark[] {
+  const { config, consumers } = compileMembers(variant, 1)
   const marks =
     config.protocol === 'consumer'
       ? consumerProtocolMarks(config)
       : [
           ...unused([keys.brokerSessionTimeout, keys.brokerHeartbeatInterval], 'group.protocol=consumer'),
-          ...sessionTimeoutMarks(scenario.variants[variant], config.sessionTimeout),
+          ...sessionTimeoutMarks(variant, config.sessionTimeout),
         ]
   return consumers[0].commitsSync
     ? [...marks, ...unused([keys.autoCommitInterval], 'enable.auto.commit=true')]
@@ -30,7 +29,7 @@ const unused = (settings: readonly string[], needs: string): SettingMark[] =>
   settings.map((key) => ({ key, label: NOT_USED, text: `This setting applies only with ${needs}.`, isUnused: true }))
 
 /** A mark if a session timeout in ms is outside the limits of a variant's broker. */
-function sessionTimeoutMarks(variant: Variant, timeout: number): SettingMark[] {
+function sessionTimeoutMarks(variant: Configured, timeout: number): SettingMark[] {
   const setting = effectiveSettings(variant, 'group')
   const key = exceededSessionLimit(setting, timeout)
   if (key === undefined) return []

@@ -1,0 +1,117 @@
+import type { Lesson, Scene } from '../lesson.ts'
+
+const SESSION = 'session.timeout.ms'
+const REQUEST = 'request.timeout.ms'
+const CONSUMER_REQUEST = 'consumer.request.timeout.ms'
+
+const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): Scene => ({
+  scenario: {
+    lab: 'failover',
+    until,
+    world: { faults, workload: { recordEvery: 500, zones: 3, activeController: 2, consumers: 2, coordinator: 2 } },
+    variants,
+  },
+  moments: {
+    fault: 'FAULT',
+    elected: 'ROLE, broker 2',
+    found: 'LEADER_FOUND',
+    read: 'DELIVERED, after elected',
+    removed: 'REMOVED',
+  },
+})
+const fault = (kind: string): object => ({ kind, node: 0, at: '5 s' })
+
+const healthy = sceneOf('5 s', [], {})
+const killed = sceneOf('22 s', [fault('kill')], { name: 'a killed leader' })
+const quickProducer = { name: 'a default consumer', config: { [REQUEST]: '15 s' } }
+const frozen = sceneOf('42 s', [fault('pause')], quickProducer)
+const both = sceneOf('42 s', [fault('pause')], quickProducer, {
+  name: 'a 15 s consumer timeout',
+  config: { [REQUEST]: '15 s', [CONSUMER_REQUEST]: '15 s' },
+})
+const zone = sceneOf('60 s', [fault('stop zone')], { name: 'a failed zone' })
+const task = sceneOf('60 s', [fault('stop zone'), { ...fault('pause consumer'), until: '15 s', on: false }], {
+  name: 'a failed zone',
+})
+
+export const endToEnd: Lesson = {
+  id: 'end-to-end',
+  title: 'From producer to consumer: each client has its own timers',
+  settings: [REQUEST, SESSION],
+  steps: [
+    {
+      scene: healthy,
+      at: '4 s',
+      text: 'Broker 1 is the [leader|leads]. The consumers fetch from it, and get a record when all in-sync replicas have it.',
+      shows: ['reading'],
+    },
+    {
+      scene: killed,
+      at: 'read',
+      text: 'Broker 1 is [killed|fault]. The closed connection makes the consumer ask for metadata. Reads stop for {v1.readGap}, without a rebalance.',
+      expected: ['v1.rebalances = 0', 'v1.readGap < 13 s'],
+    },
+    {
+      scene: frozen,
+      at: 'fault + 2 s',
+      text: 'Now the leader [freezes|fault]. The producer gives up after {v1.request.timeout.ms}.',
+      prediction: {
+        prompt: 'When does the consumer get records again?',
+        showsAt: 'read',
+        choices: [
+          {
+            label: 'As soon as writes resume',
+            when: 'v1.unread < 2 s',
+            why: 'Nothing tells the consumer what the producer has learned.',
+          },
+          {
+            label: 'After its own timeout',
+            when: 'v1.unread > 2 s',
+            why: 'Its fetch waits at the frozen broker. Acknowledged records stay unread for {v1.unread}.',
+          },
+        ],
+      },
+    },
+    {
+      scene: frozen,
+      at: 'found - 5 s',
+      text: 'Broker 2 has the new records. The consumer still waits for its own [`request.timeout.ms`|setting].',
+      timers: [`consumer 1: ${REQUEST}`],
+      shows: ['no records'],
+    },
+    {
+      scene: both,
+      at: 'found - 5 s',
+      text: 'With the same timeout in both clients, reads stop for {v2.readGap} instead of {v1.readGap}.',
+      expected: ['v2.readGap < v1.readGap - 10 s'],
+    },
+    {
+      scene: zone,
+      at: 'removed - 10 s',
+      text: 'A whole zone [fails|fault], with a consumer in it. That one keeps its partition until [`session.timeout.ms`|setting] expires.',
+      timers: [`consumer 1: ${SESSION}`],
+      expected: ['v1.readGap > v1.outage + 20 s'],
+    },
+    {
+      scene: task,
+      text: 'Your turn. The zone fails. Let the other consumer take over sooner.',
+      task: {
+        inputs: [SESSION],
+        checks: [
+          ['Reads stop for at most 30 s', 'readGap <= 30 s with fault 1'],
+          ['A consumer that pauses for 10 s stays a member', 'rebalances = 0 with fault 2'],
+        ],
+        solution: { [SESSION]: '20 s' },
+      },
+    },
+    {
+      scene: zone,
+      text: '',
+      summary: [
+        'Each client finds a new leader alone.',
+        'A frozen broker costs each its `request.timeout.ms`.',
+        'A failed consumer costs a whole session.',
+      ],
+    },
+  ],
+}

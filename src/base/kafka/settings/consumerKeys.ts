@@ -1,0 +1,24 @@
+// A cluster has a producer and consumers. As in Kafka Connect, a prefix marks the consumers' value of a setting that both have.
+
+export const CONSUMER_PREFIX = 'consumer.'
+
+export const prefixedKeys: readonly string[] = [
+  'request.timeout.ms',
+  'metadata.max.age.ms',
+  'socket.connection.setup.timeout.ms',
+  'socket.connection.setup.timeout.max.ms',
+  'retry.backoff.ms',
+  'retry.backoff.max.ms',
+  'reconnect.backoff.ms',
+  'reconnect.backoff.max.ms',
+  'connections.max.idle.ms',
+  'metadata.recovery.strategy',
+  'metadata.recovery.rebootstrap.trigger.ms',
+]
+
+/** The key of a consumer's setting among those of a cluster. */
+export const consumerKey = (key: string): string => (prefixedKeys.includes(key) ? CONSUMER_PREFIX + key : key)
+
+/** The name in Kafka. */
+export const withoutPrefix = (key: string): string =>
+  key.startsWith(CONSUMER_PREFIX) ? key.slice(CONSUMER_PREFIX.length) : key

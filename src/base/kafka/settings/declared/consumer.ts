@@ -1,0 +1,29 @@
+// The settings that only the consumers of a cluster have.
+
+import { consumerKey, prefixedKeys } from '../consumerKeys.ts'
+import { clientSettings } from './client.ts'
+import { MINUTE, type Setting, type Settings } from './setting.ts'
+
+const main = ['request.timeout.ms', 'metadata.max.age.ms']
+
+export const consumerSettings: Settings = {
+  ...Object.fromEntries(
+    prefixedKeys.map((key): [string, Setting] => [
+      consumerKey(key),
+      {
+        ...clientSettings[key],
+        label: `Consumer ${clientSettings[key].label.toLowerCase()}`,
+        labs: { failover: main.includes(key) ? 'main' : 'advanced' },
+        isOfGroup: true,
+      },
+    ]),
+  ),
+  'offsets.commit.timeout.ms': {
+    label: 'Commit timeout',
+    labs: { failover: 'advanced' },
+    isOfGroup: true,
+    owners: ['broker'],
+    unit: 'ms',
+    slider: [100, MINUTE],
+  },
+}

@@ -1,0 +1,148 @@
+// Replays the recordings of real clusters with consumer groups. docs/labs.md has the pass marks.
+
+import { runToEnd } from '../../../../base/core/engine/simulation.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { failoverRun } from '../../../../labs/failover/results/failoverRun.ts'
+import { simulateFailover } from '../../../../labs/failover/simulation/simulation.ts'
+import { SESSION } from '../../../../labs/failover/trace/events.ts'
+import { BROKERS, type CaseSetup, faultTimeOf } from '../failover/input.ts'
+import { brokerNames, failoverShape, isNear, SEEDS } from '../failover/layer.ts'
+import type { Layer, Recording, Share } from '../recording.ts'
+import {
+  fieldsOf,
+  integerAtLeast,
+  isObject,
+  listOf,
+  number,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  type Shape,
+  text,
+  tuple,
+  value,
+} from '../shape.ts'
+import { groupProblem } from './compare.ts'
+import { clusterInputOf, type EndToEndRecording, runGroup } from './run.ts'
+
+const time = optional(number)
+const groupsShape = (cases: number): Shape =>
+  object({
+    input: object({ activeController: optional(oneOf([...BROKERS])) }),
+    given: object({ firstCommit: time }),
+    groups: listOf(
+      object({
+        reads: oneOf([...Array(cases).keys()]),
+        offsets: brokerNames,
+        commit: oneOf(['auto', 'sync']),
+        consumer: fieldsOf(value),
+        group: optional(fieldsOf(value)),
+        members: listOf(object({ heartbeatAt: time, commitAt: time, metadataAt: time, connected: brokerNames })),
+        seen: object({
+          gaps: optional(listOf(tuple(number, orNull(number)))),
+          coordinator: optional(listOf(orNull(tuple(number, time)))),
+          removed: optional(listOf(number)),
+          rebalances: optional(listOf(tuple(number, text))),
+          commitFailed: optional(fieldsOf(tuple(number, number))),
+          twice: optional(integerAtLeast(0)),
+        }),
+      }),
+    ),
+  })
+
+/** These recordings have no restarts or lag checks. The cast holds once `unreadable` has passed. */
+const completed = (recording: Recording): EndToEndRecording =>
+  ({
+    ...recording,
+    given: {
+      lastContact: {},
+      lagCheck: {},
+      restarts: [],
+      ...('given' in recording && isObject(recording.given) && recording.given),
+    },
+  }) as unknown as EndToEndRecording
+
+const seeds = [...Array(SEEDS).keys()]
+
+const share = (label: string, mark: number, agreements: readonly boolean[]): Share => ({
+  label,
+  mark,
+  agree: agreements.filter(Boolean).length,
+  of: agreements.length,
+})
+
+export const endToEndLayer: Layer = {
+  unreadable(unchecked) {
+    const recording = completed(unchecked)
+    return failoverShape(recording, '') ?? groupsShape(recording.cases.length)(recording, '')
+  },
+  replay(unchecked) {
+    const recording = completed(unchecked)
+    const results = recording.groups.map((group) => {
+      const problemWith = (seed: number): string | undefined =>
+        groupProblem(group, runGroup(recording, group, seed), recording.input.until)
+      const problem = problemWith(0)
+      const isDefault = !group.group && Object.keys(group.consumer).every((key) => key === 'group.protocol')
+      return { problem, isDefault, agrees: !problem || seeds.slice(1).some((seed) => !problemWith(seed)) }
+    })
+    const agreementsOf = (ofDefaults: boolean): boolean[] =>
+      results.flatMap(({ isDefault, agrees }) => (isDefault === ofDefaults ? agrees : []))
+    return {
+      what: 'cases',
+      // Some recordings have only 2 groups.
+      own: share(
+        'groups',
+        0.5,
+        results.map(({ agrees }) => agrees),
+      ),
+      misses: results.flatMap(({ agrees, problem }, n) => (agrees ? [] : `group ${n + 1}: ${problem}`)),
+      shares: [
+        share('groups with default settings', 0.95, agreementsOf(true)),
+        share('groups with other settings', 0.88, agreementsOf(false)),
+        share(
+          'groups on the first seed',
+          0.7,
+          results.map(({ problem }) => !problem),
+        ),
+        ...clusterShares(recording),
+      ],
+    }
+  },
+}
+
+function clusterShares(recording: EndToEndRecording): Share[] {
+  const {
+    cases,
+    seen,
+    input: { until, activeController },
+  } = recording
+  const timesOf = (setup: CaseSetup, seed: number): { fenced: number; resumed: number } => {
+    const input = clusterInputOf(recording, setup, seed)
+    const { trace } = runToEnd(simulateFailover(input, input.world.until))
+    const row = rowsOfKind(trace, SESSION).find((each) => wordAt(trace, each, 'state') === 'fenced')
+    const zero = faultTimeOf(setup)
+    return {
+      fenced: row === undefined ? until : timeOfRow(trace, row) - zero,
+      resumed: (failoverRun(trace, input).longest?.to ?? 0) - zero,
+    }
+  }
+  const [fencedAt] = seen.find(([, what]) => what === 'fenced') ?? [until]
+  const producers = cases.filter(
+    (setup) => activeController && Object.keys(setup.producer).length === 0 && setup.seen.gaps,
+  )
+  return [
+    share(
+      'times of fencing',
+      0.9,
+      cases.slice(0, 1).map((setup) => seeds.some((seed) => isNear(fencedAt, timesOf(setup, seed).fenced, 100, 300))),
+    ),
+    share(
+      'default producers on combined nodes',
+      0.9,
+      producers.map((setup) =>
+        seeds.some((seed) => isNear(setup.seen.gaps?.[0][1] ?? until, timesOf(setup, seed).resumed, 500, 1200)),
+      ),
+    ),
+  ]
+}

@@ -1,0 +1,143 @@
+// Runs one group of a recorded failover. Its records arrive when those of the recorded producer did.
+
+import { runToEnd } from '../../../../base/core/engine/simulation.ts'
+import { instant } from '../../../../base/core/time.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
+import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import type { Value } from '../../../../base/kafka/settings/types.ts'
+import { withWorld } from '../../../../base/scenario/scenario.ts'
+import { compileWithGroup } from '../../../../labs/failover/consumers/compile.ts'
+import type { ConsumerClient } from '../../../../labs/failover/consumers/simulation/client.ts'
+import { type ClusterGroup, simulateWithGroup } from '../../../../labs/failover/consumers/simulation/group.ts'
+import { failoverOf } from '../../../../labs/failover/scenario/types.ts'
+import type { FailoverInput } from '../../../../labs/failover/scenario/world.ts'
+import type { Cluster } from '../../../../labs/failover/simulation/cluster.ts'
+import { nodeId } from '../../../../labs/failover/simulation/cluster.ts'
+import { nextTick } from '../../../../labs/failover/simulation/context.ts'
+import { BROKERS, type CaseSetup, delayOf, failoverInputOf, indexesOf, scenarioOf } from '../failover/input.ts'
+import type { FailoverRecording, Gap } from '../failover/layer.ts'
+
+type Settings = { readonly [key: string]: Value }
+
+/** Times are in ms since the fault. */
+export type GroupSeen = {
+  readonly gaps?: readonly Gap[]
+  readonly coordinator?: readonly (readonly [lostAt: number | undefined, foundAt: number | null | undefined] | null)[]
+  readonly removed?: readonly number[]
+  readonly rebalances?: readonly (readonly [at: number, what: string])[]
+  readonly commitFailed?: { readonly [exception: string]: readonly [count: number, firstAt: number] | undefined }
+  readonly twice?: number
+  readonly skipped?: number
+  readonly truncated?: number
+}
+
+type RecordedMember = {
+  readonly heartbeatAt?: number
+  readonly commitAt?: number
+  readonly metadataAt?: number
+  readonly connected: string
+}
+
+export type RecordedGroup = {
+  readonly reads: number
+  readonly offsets: string
+  readonly commit: 'auto' | 'sync'
+  readonly consumer: Settings
+  readonly group?: Settings
+  readonly members: readonly RecordedMember[]
+  readonly seen: GroupSeen
+}
+
+export type EndToEndRecording = FailoverRecording & {
+  readonly input: { readonly activeController?: string }
+  readonly given: { readonly firstCommit?: number }
+  readonly groups: readonly RecordedGroup[]
+}
+
+/** The time of the fault in the run of a group. It is longer than an auto-commit interval. */
+export const FAULT_AT = 6000
+const LONGEST_ROUND_TRIP_MS = 50
+const LEADER_RETRY_MS = 100
+
+/** The cluster and one of its producers. The recording gives the time of an election. */
+export function clusterInputOf(recording: EndToEndRecording, setup: CaseSetup, seed: number): FailoverInput {
+  const input = failoverInputOf(recording, setup, seed)
+  const { activeController } = recording.input
+  if (!activeController) return input
+  const [electionTime] = recording.seen.find(([, what]) => what === 'controller') ?? [1]
+  return {
+    ...input,
+    workload: { ...input.workload, combinedNodes: true, electionTime, electionSpread: 0 },
+    controllers: { count: BROKERS.length, active: BROKERS.indexOf(activeController), outages: [] },
+  }
+}
+
+export function runGroup(recording: EndToEndRecording, group: RecordedGroup, seed: number): Trace {
+  const read = recording.cases[group.reads]
+  const settings = [
+    ...Object.entries(group.consumer).map(([key, value]) => [consumerKey(key), value]),
+    ...Object.entries(group.group ?? {}).map(([key, value]) => [`group.${key}`, value]),
+    ['enable.auto.commit', String(group.commit === 'auto')],
+  ]
+  const setup = {
+    ...read,
+    producer: { ...read.producer, ...Object.fromEntries(settings) },
+    given: { ...read.given, metadataAt: -FAULT_AT },
+  }
+  const scenario = scenarioOf(recording, setup, seed)
+  const compiled = compileWithGroup(
+    withWorld(scenario, { workload: { ...failoverOf(scenario), consumers: group.members.length } }),
+    0,
+  )
+  const base = clusterInputOf(recording, setup, seed)
+  const { until } = base.world
+  const input = {
+    ...base,
+    world: compiled.world,
+    firstRecordAt: until + 1,
+    workload: { ...base.workload, loadTime: 3 * delayOf(seed, 'loading', 0) },
+    group: { ...compiled.group, offsetsReplicas: indexesOf(group.offsets) },
+  }
+  const prepare = ({ cluster, clients, offsetsPartition }: ClusterGroup): void => {
+    const { context } = cluster
+    const { firstCommit = Infinity } = recording.given
+    context.at(0, () => clients.forEach((client, index) => setPhases(client, group.members[index])))
+    // Another group commits to the same partition.
+    if (group.offsets.indexOf('A') > 0) context.at(FAULT_AT + Math.max(0, firstCommit), () => offsetsPartition.write())
+    // Behind a failed follower, the simulated high watermark holds the records back.
+    feed(
+      cluster,
+      base.firstRecordAt + (seed % 2) * delayOf(seed, 'records', 0),
+      read.replicas[0] === 'A' ? (read.seen.gaps ?? []) : [],
+    )
+  }
+  return runToEnd(simulateWithGroup(input, until, prepare)).trace
+}
+
+function setPhases(
+  { self, network }: ConsumerClient,
+  { heartbeatAt = 0, commitAt = 0, metadataAt = 0, connected }: RecordedMember,
+): void {
+  const { heartbeatInterval, autoCommitInterval } = self.context.world.config
+  const { metadata } = network.updater
+  // A response that was recorded just after the fault was sent before it.
+  self.heartbeatAt = nextTick(0, FAULT_AT + Math.min(heartbeatAt, -LONGEST_ROUND_TRIP_MS), heartbeatInterval)
+  self.autoCommitAt = nextTick(0, FAULT_AT + commitAt, autoCommitInterval)
+  metadata.lastSuccessAt = instant(FAULT_AT + metadataAt)
+  for (const broker of indexesOf(connected)) network.ready(nodeId(broker), 0)
+}
+
+function feed({ context, replicas: [replicas], controller }: Cluster, firstAt: number, gaps: readonly Gap[]): void {
+  const append = (batch: number): void => {
+    const leader = replicas.find(
+      ({ isLeader, process }) =>
+        isLeader && process.isWorking && process.id === controller.metadata.partitions[0].leader,
+    )
+    if (leader) leader.produce(batch, 1, undefined, 0, () => {})
+    else context.at(context.now + LEADER_RETRY_MS, () => append(batch))
+  }
+  for (let at = firstAt; at < context.engine.until; at += context.input.workload.recordEvery) {
+    const gap = gaps.find(([from, to]) => at - FAULT_AT > from && at - FAULT_AT < (to ?? Infinity))
+    context.at(gap ? FAULT_AT + (gap[1] ?? Infinity) : at, () => append(at))
+  }
+}

@@ -1,0 +1,62 @@
+// The faults of the consumers. They are those of Consumer groups, under another name where a broker's fault has theirs.
+
+import type { FaultKindRecord, FaultKinds, FaultWording } from '../../base/scenario/faultKind.ts'
+import type { ValuesOf } from '../../base/scenario/fields/field.ts'
+import { count } from '../../base/scenario/fields/scalars.ts'
+import { type GroupFaultKind, groupFaults } from '../../models/group/faults.ts'
+import { MAX_CONSUMERS } from './scenario/types.ts'
+
+const fields = {
+  consumer: count({
+    name: 'The consumer of a fault',
+    label: 'Consumer',
+    help: 'The first consumer is 1.',
+    min: 1,
+    max: MAX_CONSUMERS,
+    usual: 1,
+  }),
+}
+
+declare module '../../base/scenario/faults.ts' {
+  interface FaultValues extends ValuesOf<typeof fields> {}
+}
+
+export const groupKinds = new Map<string, GroupFaultKind>([
+  ['crash', 'crash'],
+  ['close', 'close'],
+  ['close without leaving', 'close without leaving'],
+  ['start', 'start'],
+  ['slow batch', 'slow batch'],
+  ['pause consumer', 'pause'],
+  ['cut consumer', 'cut link'],
+  ['slow consumer', 'slow link'],
+  ['restart consumers', 'rolling restart'],
+])
+
+export const isConsumerFault = (kind: string): boolean => groupKinds.has(kind)
+
+const ownHelp: { readonly [kind in GroupFaultKind]?: string } = {
+  'cut link': 'All packets between the consumer and the brokers are dropped.',
+  'slow link': 'Messages between the consumer and the brokers have extra latency.',
+}
+
+function declare(kind: GroupFaultKind): FaultKindRecord {
+  // The parts of a fault are by broker.
+  const { parts, ...record } = groupFaults[kind]
+  if (parts) return record
+  const { label, wording, isMomentary, details } = record
+  const phrase: FaultWording['phrase'] = (fault, format) =>
+    `${label}${details ? ` (${details(fault)})` : ''} ${isMomentary ? 'at' : 'from'} ${format(fault.at)}${fault.until === undefined ? '' : ` to ${format(fault.until)}`}`
+  return {
+    ...record,
+    label: `consumer ${label}`,
+    help: ownHelp[kind] ?? record.help,
+    fields: { ...fields, ...record.fields },
+    details: ({ consumer = 1 }) => `consumer ${consumer}`,
+    wording: { end: 'End', phrase, ...wording, target: 'consumer', numberedBy: 'consumer' },
+  }
+}
+
+export const consumerFaults: FaultKinds = Object.fromEntries(
+  [...groupKinds].map(([name, kind]) => [name, declare(kind)]),
+)

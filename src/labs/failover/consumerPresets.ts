@@ -1,0 +1,75 @@
+// The presets that have consumers.
+
+import { defaultBrokerNode } from '../../base/scenario/declared/nodes.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
+import type { World } from '../../base/scenario/scenario.ts'
+import { failoverPreset, fault, variant, worldWith } from './presets.ts'
+import { keys, REQUEST_KEY } from './scenario/settingKeys.ts'
+
+const SESSION = 'session.timeout.ms'
+const AUTO_COMMIT = 'enable.auto.commit'
+const REQUEST = 'request.timeout.ms'
+
+/** 6 brokers and 3 consumers in 3 zones. */
+export const zonedWorld = (faults: readonly Fault[]): World => ({
+  ...worldWith(faults, { partitions: 3, recordEvery: 1000, zones: 3, consumers: 3, coordinator: 2 }),
+  nodes: [1, 2, 3, 4, 5, 6].map(defaultBrokerNode),
+})
+
+/** The last of 4 brokers is the coordinator, and has no replica of the topic. */
+const frozenCoordinator: World = {
+  ...worldWith([fault('pause', 3)], { recordEvery: 500, consumers: 1, coordinator: 4 }),
+  nodes: [1, 2, 3, 4].map(defaultBrokerNode),
+}
+
+export const consumerPresets: readonly Preset[] = [
+  failoverPreset({
+    id: 'consumers-frozen-leader',
+    link: 'reads-frozen',
+    title: 'The producer has moved on, but the consumer waits',
+    question: 'The leader freezes, and the producer has a short request timeout. When do the records arrive?',
+    inputs: [REQUEST_KEY, REQUEST, keys.session, 'consumers'],
+    until: 42_000,
+    world: worldWith([fault('pause', 0)], { recordEvery: 500, consumers: 1, coordinator: 2 }),
+    variants: [
+      variant('a 30 s consumer timeout', { [REQUEST]: 15_000 }),
+      variant('a 15 s consumer timeout', { [REQUEST]: 15_000 }, { [REQUEST_KEY]: 15_000 }),
+    ],
+  }),
+  failoverPreset({
+    id: 'coordinator-freezes',
+    link: 'commit-blocks',
+    title: 'The coordinator freezes, and commitSync() blocks',
+    question: 'The failed broker has no replica of the topic. Why does the consumer stop?',
+    inputs: [AUTO_COMMIT, REQUEST_KEY, 'default.api.timeout.ms', 'coordinator'],
+    until: 48_000,
+    world: frozenCoordinator,
+    variants: [variant('commitSync()', {}, { [AUTO_COMMIT]: 'false' }), variant('auto-commit')],
+  }),
+  failoverPreset({
+    id: 'healthy-consumer-removed',
+    link: 'healthy-removed',
+    title: 'A frozen broker removes a healthy consumer',
+    question:
+      'The session of the consumer protocol is shorter than the request timeout. What happens if the coordinator freezes?',
+    measure: 'processedTwice',
+    inputs: ['group.consumer.session.timeout.ms', REQUEST_KEY, 'group.protocol'],
+    until: 55_000,
+    world: frozenCoordinator,
+    variants: [
+      variant('a 15 s session', {}, { 'group.protocol': 'consumer', 'group.consumer.session.timeout.ms': 15_000 }),
+      variant('a 45 s session', {}, { 'group.protocol': 'consumer' }),
+    ],
+  }),
+  failoverPreset({
+    id: 'zone-with-consumers',
+    link: 'zone-reads',
+    title: 'A zone takes a consumer with it',
+    question: 'The leaders have moved, and writes go on. When is every partition read again?',
+    inputs: ['zones', 'nodes', 'consumers', SESSION, 'coordinator'],
+    until: 60_000,
+    world: zonedWorld([fault('stop zone', 0)]),
+    variants: [variant('a 45 s session'), variant('a 20 s session', {}, { [SESSION]: 20_000 })],
+  }),
+]

@@ -1,0 +1,100 @@
+// The consumers in the cluster view.
+
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
+import type {
+  Cluster,
+  ClusterLink,
+  ClusterNode,
+  ClusterSource,
+  ClusterTimer,
+} from '../../../drawing/cluster/cluster.ts'
+import { marked } from '../../../drawing/cluster/cluster.ts'
+import { FaultTarget } from '../../../drawing/cluster/faults.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
+import { brokerName } from '../trace/rows.ts'
+import { compileWithGroup } from './compile.ts'
+import { consumerName, isConsumerPart, type ReadPart, readPeriodsOf } from './results/parts.ts'
+import { type ReadRun, readRun } from './results/readRun.ts'
+import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
+
+const NAME = 'consumers'
+
+/** The group is 1 node, with a link to each broker that it reads from or waits for. */
+export function withConsumers(cluster: Cluster, source: ClusterSource): Cluster {
+  const { trace, scenario, variant } = source
+  const run = readRun(trace, compileWithGroup(scenario, variant))
+  const periodsAt = (at: number): ReadPart[] =>
+    readPeriodsOf(run).flatMap((periods) => periods[countUpTo(periods, at, ({ from }) => from) - 1] ?? [])
+  const linkTo = (broker: number): ClusterLink => ({
+    ends: [NAME, brokerName(trace, broker)],
+    stateAt(at) {
+      const periods = periodsAt(at)
+      if (
+        periods.some(
+          (part) => part.broker === broker && (isConsumerPart(part) ? part.timer : part.kind === 'leader failed'),
+        )
+      )
+        return { state: 'no response', tone: 'failed', isDashed: true }
+      const leads = (partition: number): boolean =>
+        run.periods[partition].findLast(({ from }) => from <= at)?.leader === broker
+      return periods.some((part, partition) => (part.kind === 'reading' || !isConsumerPart(part)) && leads(partition))
+        ? { state: 'fetching', tone: 'healthy' }
+        : undefined
+    },
+  })
+  const timers = readPeriodsOf(run)
+    .flat()
+    .flatMap((part) =>
+      isConsumerPart(part) && part.timer
+        ? {
+            ...part.timer,
+            name: `${consumerName(part.consumer)}: ${withoutPrefix(part.timer.key)}`,
+            row: part.startRow,
+          }
+        : [],
+    )
+  const timersAt = (at: number): ClusterTimer[] => {
+    const running = timers.filter(({ armedAt, deadline, to }) => armedAt <= at && at < Math.min(to, deadline))
+    return [
+      ...new Map(running.map(({ to: _, ...timer }) => [timer.name, { ...timer, owner: 'setting' as const }])).values(),
+    ]
+  }
+  return {
+    ...cluster,
+    nodes: cluster.nodes.toSpliced(1, 0, groupNode(source, run)),
+    links: [...cluster.links, ...run.input.brokers.map(linkTo)],
+    timersAt: (at) => [...timersAt(at), ...(cluster.timersAt?.(at) ?? [])],
+  }
+}
+
+function groupNode(source: ClusterSource, run: ReadRun): ClusterNode {
+  const coordinator = coordinatorStatesOf(run)
+  const consumers = run.input.group.world.consumers.map((_, consumer) => consumerStatesOf(run, consumer))
+  const faults = new FaultTarget(source, ({ kind }) => isConsumerFault(kind), [
+    { label: 'Crash consumer 1', kind: 'crash', node: 0 },
+    { label: 'Close consumer 1', kind: 'close', node: 0 },
+    { label: 'Pause consumer 1', kind: 'pause consumer', node: 0 },
+  ])
+  const stateAt: ClusterNode['stateAt'] = (at) => {
+    const [group, ...members] = [coordinator, ...consumers].map(
+      (states) => states[Math.max(0, countUpTo(states, at, (each) => each.at) - 1)],
+    )
+    const stopped = run.gaps.filter(
+      ({ from, to, row }) => from + run.input.workload.recordEvery < at && (at < to || row < 0),
+    )
+    const out = members.filter(({ tone }) => tone === 'fault' || tone === 'failed').length
+    return {
+      state: stopped.length > 0 ? 'no records' : 'reading',
+      tone: stopped.length > 0 ? 'failed' : 'healthy',
+      row:
+        readPeriodsOf(run)[stopped[0]?.partition ?? run.partition].findLast(({ from }) => from <= at)?.startRow ?? -1,
+      facts: [
+        `coordinator: ${group.label.replace(/ · .*/, '')}`,
+        ...members.map(({ label }, consumer) => `${consumerName(consumer)}: ${label}`),
+      ],
+      items: marked(out, `${out} of ${members.length} out`),
+    }
+  }
+  return { name: NAME, isHub: true, stateAt, actionsAt: faults.actionsAt }
+}

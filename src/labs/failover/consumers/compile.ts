@@ -1,0 +1,123 @@
+// Compiles a variant that has consumers.
+
+import { arrayOf } from '../../../base/core/arrays.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { ms } from '../../../base/core/time.ts'
+import { prefixedKeys } from '../../../base/kafka/settings/consumerKeys.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
+import type { Configured } from '../../../base/kafka/settings/types.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { clientConfig } from '../../../models/client/compile/client.ts'
+import { compileHostFaults, faultsOfNode, healthyCondition } from '../../../models/client/compile/hostConditions.ts'
+import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { groupFaults } from '../../../models/group/faults.ts'
+import { compileMembers, groupFaultOf } from '../../../models/group/scenario/compile.ts'
+import type { GroupFault } from '../../../models/group/scenario/world.ts'
+import { groupKinds } from '../consumerFaults.ts'
+import { compile } from '../scenario/compile.ts'
+import type { Failover } from '../scenario/types.ts'
+import type { FailoverInput, GroupInput } from '../scenario/world.ts'
+import { assignmentsOf, membersOf } from '../scenario/zones.ts'
+import { coordinatorNode } from './requests.ts'
+
+/** The default of offsets.topic.replication.factor. */
+const OFFSETS_REPLICAS = 3
+
+const zoneKinds = new Map([
+  ['stop zone', 'crash'],
+  ['cut zone', 'cut link'],
+])
+
+export type GroupedInput = FailoverInput & { readonly group: GroupInput }
+
+export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?: number): GroupedInput {
+  const input = compile(scenario, variant, rowLimit)
+  const { workload, seed, latency, brokers } = input
+  const { partitions, recordEvery, timePerRecord, consumers, coordinator } = workload
+  const spec = variantOf(scenario, variant)
+  const faults = groupFaultsOf(worldOf(scenario, variant).faults, workload)
+  const ofGroup = groupSpecOf(spec)
+  const { until } = input.world
+  const setting = effectiveSettings(spec, 'cluster')
+  const config = clientConfig(effectiveSettings(ofGroup, 'consumer'), 'consumer')
+  const group: GroupInput = {
+    world: {
+      seed,
+      until,
+      rowLimit: input.world.rowLimit,
+      latency,
+      partitions,
+      recordEvery,
+      timePerRecord,
+      backlog: 0,
+      hasListener: true,
+      faults,
+      ...compileMembers(ofGroup, consumers),
+    },
+    clients: arrayOf(consumers, (index) => ({
+      ...input.world,
+      config,
+      faults: [],
+      hosts: hostsSeenWith(
+        input,
+        faults.filter(({ consumer }) => consumer === index),
+      ),
+    })),
+    offsetsReplicas: assignmentsOf(
+      { ...workload, partitions: coordinator, replicas: OFFSETS_REPLICAS },
+      brokers.length,
+    )[coordinator - 1],
+    fetchMaxWait: Number(setting('fetch.max.wait.ms')),
+    writeTimeout: Number(setting('offsets.commit.timeout.ms')),
+  }
+  const nodes = ['coordinator', ...arrayOf(consumers, (index) => `consumer ${index + 1}`)]
+  return { group, ...input, world: { ...input.world, cluster: { lab: scenario.lab, nodes } } }
+}
+
+export const groupSpecOf = memoize(({ kafka, config }: Variant): Configured => {
+  const group = groupSettingsIn(config)
+
+  const consumer = Object.fromEntries(Object.entries(group).filter(([key]) => prefixedKeys.includes(key)))
+  return { kafka, config: { group, consumer } }
+})
+
+function groupFaultsOf(faults: readonly Fault[], { consumers, zones }: Required<Failover>): GroupFault[] {
+  const partsOf = ({ consumer = 1, ...fault }: Fault): readonly Fault[] => {
+    const [ofZone, kind] = [zoneKinds.get(fault.kind), groupKinds.get(fault.kind)]
+    if (ofZone) return membersOf(fault, consumers, zones).map((node) => ({ ...fault, kind: ofZone, node }))
+    if (!kind || consumer > consumers) return []
+    return groupFaults[kind].parts?.(fault, consumers) ?? [{ ...fault, kind, node: consumer - 1 }]
+  }
+  return faults
+    .flatMap((fault, index) => (fault.on ? partsOf(fault).map((part) => groupFaultOf(part, index)) : []))
+    .sort((a, b) => a.at - b.at)
+}
+
+/** A consumer sees the faults of the cluster and those of its own link, but not those of the producer's links. */
+function hostsSeenWith({ world, faults, latency }: FailoverInput, own: readonly GroupFault[]): ClientWorld['hosts'] {
+  const ofLink = own.filter(({ kind }) => kind === 'cut link' || kind === 'slow link')
+  return world.hosts.map(({ name, boot, broker, conditions }, host) => {
+    const seen = [...faults.filter((fault) => fault.broker === host), ...ofLink].map(
+      ({ kind, at, until, slower = 0 }): Fault => ({
+        kind,
+        at,
+        ...(until < Infinity && { until }),
+        slower,
+        node: 0,
+        on: true,
+      }),
+    )
+    const well = healthyCondition(ms(latency), conditions[0][0].service)
+    return {
+      name,
+      boot,
+      broker,
+      coordinator: coordinatorNode(host),
+      addresses: 1,
+      ...compileHostFaults(faultsOfNode(seen, 0, world.until), 1, world.until, well),
+    }
+  })
+}

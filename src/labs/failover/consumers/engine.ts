@@ -1,0 +1,24 @@
+// The engine for a cluster with consumers.
+
+import type { LabEngine } from '../../../base/runs/labEngine.ts'
+import { initialViewOf } from '../lanes.ts'
+import { readingsOf } from '../results/readings.ts'
+import type { GroupedInput } from './compile.ts'
+import { lanesWithGroup } from './lanes.ts'
+import { groupProgressOf, groupReadingsOf } from './results/readings.ts'
+import { readRun } from './results/readRun.ts'
+import { simulateWithGroup } from './simulation/group.ts'
+
+export const consumersEngine: LabEngine = {
+  begin: (input: GroupedInput, until) => simulateWithGroup(input, until),
+  measure(trace, input: GroupedInput) {
+    const run = readRun(trace, input)
+    return { ...readingsOf(run), ...groupReadingsOf(run) }
+  },
+  progress: (trace, input: GroupedInput, faultsEndAt) => groupProgressOf(readRun(trace, input), faultsEndAt),
+  lanes(trace, input: GroupedInput) {
+    const run = readRun(trace, input)
+    const opens = initialViewOf(run, run.gaps)
+    return { builder: { advance: () => true, finish: () => lanesWithGroup(run) }, ...(opens && { opens }) }
+  },
+}

@@ -1,0 +1,99 @@
+// Explains the events of a run with consumers.
+
+import type { LabEvents } from '../../../../analysis/results/labModel.ts'
+import type { CauseLink } from '../../../../analysis/results/result.ts'
+import type { Sequence } from '../../../../analysis/results/sequence.ts'
+import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
+import { hasKind, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { addRuleTexts, clientRuleText } from '../../../../models/client/trace/ruleTexts.ts'
+import { causesWith } from '../../../../models/group/explain/causes.ts'
+import { timeoutBehind } from '../../../../models/group/explain/membershipEnd.ts'
+import { keyInForce } from '../../../../models/group/scenario/settingKeys.ts'
+import { ASSIGNED, COMMIT_FAILED, REMOVED, REQUEST, RESPONSE } from '../../../../models/group/trace/events.ts'
+import { groupRuleTexts } from '../../../../models/group/trace/ruleTexts.ts'
+import { decidingFactorOf, events } from '../../explain/events.ts'
+import { sequence } from '../../explain/sequence.ts'
+import { ROLE } from '../../trace/events.ts'
+import { compileWithGroup } from '../compile.ts'
+import { COORDINATOR_MOVED, GAVE_UP, LEADER_FOUND, READS } from '../events.ts'
+import type { TraceModel } from '../parts.ts'
+import { type ReadPart, readPartsOf } from '../results/parts.ts'
+import { readRun } from '../results/readRun.ts'
+import { consumerRuleTexts } from './ruleTexts.ts'
+import { isGroupEvent, textOfEvent } from './sentences.ts'
+
+addRuleTexts({ ...groupRuleTexts, ...consumerRuleTexts })
+
+const chainOf = causesWith(textOfEvent, clientRuleText)
+
+/** A longer chain keeps its latest links and its origin. */
+const MAX_LINKS = 12
+
+/** The end of a gap is explained by the events that end its parts. */
+const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
+  if (!isGroupEvent(trace, row)) return events.causes(trace, row, scenario, variant)
+  const run = readRun(trace, compileWithGroup(scenario, variant))
+  const gap = run.gaps.find((each) => each.row === row)
+  const chain = chainOf(trace, row)
+  if (!gap) return chain
+  const linksOf = ({ kind, startRow, endRow }: ReadPart): readonly CauseLink[] => {
+    if (kind === 'reading' || kind === 'request' || kind === 'backoff' || endRow < 0) return []
+    return kind === 'producer waits'
+      ? chainOf(trace, endRow).slice(0, 1)
+      : [...chainOf(trace, endRow), ...chainOf(trace, startRow)]
+  }
+  const byRow = new Map(
+    readPartsOf(run, gap)
+      .flatMap(linksOf)
+      .map((link) => [link.row, link]),
+  )
+  const links = [...byRow.values()]
+    .filter((link) => link.row > 0 && link.row < row && ![READS, ROLE].includes(kindOf(trace, link.row)))
+    .sort((a, b) => b.row - a.row)
+  const origin = links.findLast((link) => hasKind(trace, link.row, FAULT)) ?? chain[chain.length - 1]
+  return [chain[0], ...links.filter((link) => link.row > origin.row).slice(0, MAX_LINKS), origin]
+}
+
+const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
+  if (!isGroupEvent(trace, row)) return events.decided(trace, row, scenario, variant)
+  const timeout = timeoutBehind(trace, row)
+  const rule = ruleOf(trace, timeout < 0 ? row : timeout)
+  const { world } = compileWithGroup(scenario, variant).group
+  return decidingFactorOf(
+    rule.setting ? { ...rule, setting: consumerKey(keyInForce(rule.setting, world)) } : rule,
+    scenario,
+    variant,
+  )
+}
+
+const notedKinds = new Set([GAVE_UP, LEADER_FOUND, COORDINATOR_MOVED, REMOVED, ASSIGNED, COMMIT_FAILED])
+
+function groupSequence(trace: Trace): Sequence {
+  const ofCluster = sequence(trace)
+  const [messages, notes] = [[...ofCluster.messages], [...ofCluster.notes]]
+  const coordinator = trace.subjects.findIndex(({ kind }) => kind === 'node')
+  for (let row = 0; row < trace.rows; row++) {
+    const [kind, subject, at] = [kindOf(trace, row), subjectOf(trace, row), timeOfRow(trace, row)]
+    if (kind === REQUEST) messages.push({ at, row, from: subject, to: coordinator, text: wordAt(trace, row, 'api') })
+    else if (kind === RESPONSE)
+      messages.push({
+        at,
+        row,
+        from: coordinator,
+        to: subject,
+        text: `${wordAt(trace, row, 'api')} response`,
+        isResponse: true,
+      })
+    else if (notedKinds.has(kind) && at > 0) notes.push({ row, over: subject })
+  }
+  for (const list of [messages, notes]) list.sort((a, b) => a.row - b.row)
+  return { ...ofCluster, messages, notes }
+}
+
+export const groupEvents: TraceModel['events'] = {
+  sentence: (trace, row) => textOfEvent(trace, row).filter(Boolean).join(' '),
+  causes,
+  decided,
+  sequence: groupSequence,
+}

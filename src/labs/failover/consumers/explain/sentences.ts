@@ -1,0 +1,98 @@
+// One sentence for each event of a run with consumers.
+
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
+import { fieldOf, kindOf, subjectAt, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { type EventDescriber, subjectDoes } from '../../../../models/group/explain/rows.ts'
+import { eventText } from '../../../../models/group/explain/sentences.ts'
+import { sentence, writeStateText } from '../../explain/sentences.ts'
+import { brokerName } from '../../trace/rows.ts'
+import * as own from '../events.ts'
+import { consumerName } from '../results/parts.ts'
+
+const brokerAt = (trace: Trace, row: number): string => brokerName(trace, fieldOf(trace, row, 'broker'))
+
+const lossReasons: { readonly [error: string]: string } = {
+  session: 'It has had no heartbeat response for a whole session.',
+  disconnected: 'The connection is closed.',
+  NOT_COORDINATOR: 'The broker no longer has the group.',
+  COORDINATOR_NOT_AVAILABLE: 'The broker cannot replicate a write to the offsets partition.',
+}
+
+const describeReads: EventDescriber = (trace, row) => {
+  const [who, broker, state] = [
+    consumerName(fieldOf(trace, row, 'consumer')),
+    brokerAt(trace, row),
+    wordAt(trace, row, 'state'),
+  ]
+  const texts: { readonly [state: string]: string | undefined } = {
+    reading: `can be read by ${who}`,
+    session: `is not read while the failed ${who} is still a member`,
+    rebalance: 'is not read until the rebalance ends',
+    'no consumer': 'is not read, because no consumer works',
+    'no coordinator': 'needs a new owner, but the group has no working coordinator',
+    processing: `is not read while ${who} processes a batch`,
+    committing: `is not read while ${who} waits in commitSync()`,
+    response: `has a leader, but ${who} waits for a response from ${broker}`,
+    setup: `has a leader, but ${who} waits for a connection to ${broker}`,
+    metadata: `has a leader that ${who} does not know yet`,
+  } satisfies Record<own.ConsumerState, string>
+  return [`Partition ${fieldOf(trace, row, 'partition')} ${texts[state] ?? writeStateText(trace, row)}.`]
+}
+
+const describeGivingUp: EventDescriber = (trace, row) => {
+  const [api, waited] = [wordAt(trace, row, 'api'), formatDuration(fieldOf(trace, row, 'waited'))]
+  const action =
+    api === 'setup'
+      ? `gives up connecting to ${brokerAt(trace, row)} after ${waited}`
+      : `disconnects from ${brokerAt(trace, row)} after ${waited} without a response to its ${api}`
+  return [subjectDoes(trace, row, action)]
+}
+
+const describers = new Map<number, EventDescriber>([
+  [
+    own.DELIVERED,
+    (trace, row) => [
+      subjectDoes(
+        trace,
+        row,
+        `gets ${formatCount(fieldOf(trace, row, 'to') - fieldOf(trace, row, 'from'), 'record')} of partition ${fieldOf(trace, row, 'partition')}`,
+      ),
+    ],
+  ],
+  [own.GAVE_UP, describeGivingUp],
+  [
+    own.LEADER_FOUND,
+    (trace, row) => [
+      subjectDoes(
+        trace,
+        row,
+        `learns that ${brokerAt(trace, row)} leads partition ${fieldOf(trace, row, 'partition')}`,
+      ),
+    ],
+  ],
+  [
+    own.COORDINATOR_FOUND,
+    (trace, row) => [subjectDoes(trace, row, `is told that ${brokerAt(trace, row)} is its coordinator`)],
+  ],
+  [
+    own.COORDINATOR_LOST,
+    (trace, row) => [
+      subjectDoes(trace, row, `gives up ${brokerAt(trace, row)} as its coordinator`),
+      lossReasons[wordAt(trace, row, 'error')],
+    ],
+  ],
+  [
+    own.COORDINATOR_MOVED,
+    (trace, row) => [
+      `${capitalize(brokerAt(trace, row))} becomes the coordinator.`,
+      'When it has loaded the group, all sessions start again.',
+    ],
+  ],
+  [own.READS, describeReads],
+])
+
+export const isGroupEvent = (trace: Trace, row: number): boolean => subjectAt(trace, row).kind === 'node'
+
+export const textOfEvent: EventDescriber = (trace, row) =>
+  isGroupEvent(trace, row) ? (describers.get(kindOf(trace, row)) ?? eventText)(trace, row) : [sentence(trace, row)]

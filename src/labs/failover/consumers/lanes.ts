@@ -1,0 +1,106 @@
+// Adds the lanes of the consumers to those of the cluster.
+
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasKind, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
+import { failoverLanes, lane, statesLane } from '../lanes.ts'
+import { formatLength } from '../results/periods.ts'
+import { zoneOf } from '../scenario/zones.ts'
+import { READS } from './events.ts'
+import type { ReadRun } from './results/readRun.ts'
+import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
+
+export function lanesWithGroup(run: ReadRun): LaneGroup {
+  const {
+    input: { assignments, workload, group },
+    longestGap,
+    gaps,
+  } = run
+  const shown = gaps.length > 0 ? longestGap.partition : run.partition
+  const {
+    lanes: [writes, ...ofCluster],
+    ...rest
+  } = failoverLanes(run)
+  const others = [...assignments.keys()].filter((partition) => partition !== shown)
+  const coordinator = coordinatorStatesOf(run)
+  const consumers = group.world.consumers.map((_, consumer) =>
+    statesLane(
+      run,
+      {
+        id: `consumer ${consumer + 1}`,
+        name: `Consumer ${consumer + 1}`,
+        about: workload.zones > 1 ? `zone ${zoneOf(consumer, workload.zones)}` : '',
+        role: group.world.faults.some((fault) => fault.consumer === consumer) ? 'minor' : 'detail',
+      },
+      consumerStatesOf(run, consumer),
+    ),
+  )
+  return {
+    ...rest,
+    lanes: [
+      readsLane(run, shown, {
+        id: 'reads',
+        name: 'Reads',
+        about: others.length > 0 ? `partition ${shown}` : '',
+        role: 'summary',
+        measures: ['readGap', 'unread'],
+      }),
+      writes,
+      ...ofCluster
+        .filter(({ role }) => !role)
+        .map((each): Lane => (each.id === 'controller' ? { ...each, role: 'minor' } : each)),
+      statesLane(
+        run,
+        {
+          id: 'group',
+          name: 'Coordinator',
+          measures: ['rebalances'],
+          role: coordinator.length > 1 ? 'minor' : 'detail',
+        },
+        coordinator,
+      ),
+      commitsLane(run),
+      ...consumers,
+      ...ofCluster.filter(({ role }) => role),
+      ...others.map((other) =>
+        readsLane(run, other, { id: `reads ${other}`, name: 'Reads', about: `partition ${other}`, role: 'detail' }),
+      ),
+    ],
+  }
+}
+
+const readsLane = (run: ReadRun, shown: number, about: Parameters<typeof lane>[1]): Lane =>
+  lane(run, about, ({ spans }) => {
+    const { trace } = run
+    const lastState = rowsOfKind(trace, READS).findLast((each) => fieldOf(trace, each, 'partition') === shown) ?? 0
+    let [at, row] = [0, 0]
+    for (const gap of run.gaps.filter(({ partition }) => partition === shown)) {
+      if (gap.from > at) spans.push(at, gap.from, 'healthy', 'read', row)
+      row = gap.row < 0 ? lastState : gap.row
+      spans.push(gap.from, gap.to, 'failed', `${gap.row < 0 ? '' : `${formatLength(gap)} · `}no records`, row)
+      at = gap.to
+    }
+    if (at < trace.until) spans.push(at, trace.until, 'healthy', 'read', row)
+  })
+
+function commitsLane({ trace }: ReadRun): Lane {
+  const labels = new Labels()
+  const dots = new TrackColumns('dot', labels)
+  for (const row of rowsOfKind(trace, REPEATED, COMMIT_FAILED)) {
+    const at = timeOfRow(trace, row)
+    if (hasKind(trace, row, REPEATED))
+      dots.push(at, at, 'collateral', `${formatCount(fieldOf(trace, row, 'records'), 'record')} again`, row)
+    else dots.push(at, at, 'failed', 'commit fails', row)
+  }
+  return {
+    id: 'commits',
+    name: 'Offsets',
+    about: '',
+    measures: ['processedTwice', 'failedCommits'],
+    ...(dots.length > 0 ? { role: 'minor' } : { role: 'detail', placeholder: 'no failed commit, nothing read twice' }),
+    labels: labels.texts,
+    tracks: finishTracks([dots], trace.until),
+  }
+}

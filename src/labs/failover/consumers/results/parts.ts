@@ -1,0 +1,188 @@
+// Splits a time without reads into what the group waits for.
+
+import type { Timer, Wait, WaitPart } from '../../../../analysis/results/wait.ts'
+import { groupBy } from '../../../../base/core/groupBy.ts'
+import { memoize } from '../../../../base/core/memoize.ts'
+import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
+import type { Rule } from '../../../../base/core/trace/rules.ts'
+import {
+  fieldOf,
+  firstRowFrom,
+  hasFieldNamed,
+  hasKind,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
+import { keyInForce, settingKeys } from '../../../../models/group/scenario/settingKeys.ts'
+import {
+  ASSIGNED,
+  BATCH_DONE,
+  COMMIT_FAILED,
+  POLL_TIMEOUT,
+  REMOVED,
+  STATE,
+} from '../../../../models/group/trace/events.ts'
+import type { Part } from '../../results/outages.ts'
+import { lengthOf } from '../../results/periods.ts'
+import { named } from '../../results/waits.ts'
+import { REQUEST_KEY, SETUP_KEY } from '../../scenario/settingKeys.ts'
+import { PARTITION, QUORUM, ROLE } from '../../trace/events.ts'
+import { brokerName } from '../../trace/rows.ts'
+import {
+  COORDINATOR_FOUND,
+  COORDINATOR_LOST,
+  type ConsumerState,
+  GAVE_UP,
+  LEADER_FOUND,
+  READS,
+  type ReadState,
+} from '../events.ts'
+import type { ReadGap, ReadRun } from './readRun.ts'
+
+export type ConsumerPart = Omit<Part, 'kind' | 'wait'> & {
+  readonly kind: ConsumerState
+  readonly consumer: number
+  readonly timer: Timer | undefined
+}
+/** The others are those of the cluster and of the producer. */
+export type ReadPart = ConsumerPart | Part
+
+/** The label, and the events that can end the state, the most telling first. */
+const states: { readonly [state in ConsumerState]: readonly [label: string, ...ends: number[]] } = {
+  reading: ['the next record'],
+  session: ['the session of @', REMOVED, HEALED],
+  rebalance: ['the rebalance', ASSIGNED],
+  'no consumer': ['a consumer', HEALED, FAULT],
+  'no coordinator': ['a coordinator', GAVE_UP, COORDINATOR_LOST, STATE],
+  processing: ['the batch of @', POLL_TIMEOUT, BATCH_DONE],
+  committing: ['commitSync()', GAVE_UP, COMMIT_FAILED, COORDINATOR_LOST, COORDINATOR_FOUND],
+  response: ['a response from #', GAVE_UP, LEADER_FOUND, HEALED],
+  setup: ['a connection to #', GAVE_UP, LEADER_FOUND, HEALED],
+  metadata: ['metadata', LEADER_FOUND],
+}
+
+const isConsumerState = (state: string): state is ConsumerState => state in states
+export const isConsumerPart = (part: ReadPart): part is ConsumerPart => isConsumerState(part.kind)
+
+export const consumerName = (consumer: number): string => `consumer ${consumer + 1}`
+
+/** The event of the same instant that explains a READS row, or else that row. */
+function eventBehind(trace: Trace, row: number, kinds: readonly number[], consumer: number): number {
+  const first = firstRowFrom(trace, timeOfRow(trace, row))
+  const isRelated = (each: number): boolean => {
+    const { name } = subjectAt(trace, each)
+    if (hasFieldNamed(trace, each, 'partition'))
+      return fieldOf(trace, each, 'partition') === fieldOf(trace, row, 'partition')
+    return (
+      !name.startsWith('consumer ') || name === consumerName(consumer < 0 ? fieldOf(trace, row, 'consumer') : consumer)
+    )
+  }
+  for (const kind of kinds)
+    for (let each = row - 1; each >= first; each--) if (hasKind(trace, each, kind) && isRelated(each)) return each
+  return row
+}
+
+/** By partition, in order of time. */
+export const readPeriodsOf = memoize(({ trace, input }: ReadRun): ReadPart[][] => {
+  const byPartition = groupBy(rowsOfKind(trace, READS), (row) => fieldOf(trace, row, 'partition'))
+  const periodOf = (startRow: number, next = -1): ReadPart => {
+    const [consumer, broker, armedAt, deadline] = ['consumer', 'broker', 'armedAt', 'deadline'].map((name) =>
+      fieldOf(trace, startRow, name),
+    )
+    // The simulation writes no other word.
+    const kind = wordAt(trace, startRow, 'state') as ReadState
+    const [, ...ends] = isConsumerState(kind) ? states[kind] : ['']
+    const endRow = next < 0 ? -1 : eventBehind(trace, next, [...ends, PARTITION, QUORUM, ROLE], consumer)
+    const range = {
+      broker,
+      from: timeOfRow(trace, startRow),
+      to: next < 0 ? trace.until : timeOfRow(trace, next),
+      startRow,
+      endRow,
+    }
+    if (!isConsumerState(kind)) return { kind, ...range }
+    const key =
+      kind === 'session'
+        ? keyInForce(settingKeys.sessionTimeout, input.group.world)
+        : kind === 'setup'
+          ? SETUP_KEY
+          : REQUEST_KEY
+    return {
+      kind,
+      consumer,
+      timer: deadline < Infinity ? { key, armedAt, deadline, to: range.to } : undefined,
+      ...range,
+    }
+  }
+  return input.assignments.map((_, partition) =>
+    (byPartition.get(partition) ?? []).map((row, n, rows) => periodOf(row, rows[n + 1])),
+  )
+})
+
+const within = <Each extends ReadPart>(parts: readonly Each[], { from, to }: Pick<Part, 'from' | 'to'>): Each[] =>
+  parts
+    .filter((part) => part.to > from && part.from < to && lengthOf(part) > 0)
+    .map((part) => ({ ...part, from: Math.max(part.from, from), to: Math.min(part.to, to) }))
+
+/** The parts are adjacent. A consumer that is ready waits for whatever the producer waits for. */
+export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
+  const outages = run.outages.filter(
+    ({ partition, from, to }) => partition === gap.partition && to > gap.from && from < gap.to,
+  )
+  const ofProducer = outages.flatMap(run.partsOf)
+  const parts: ReadPart[] = []
+  for (const period of within(readPeriodsOf(run)[gap.partition], gap)) {
+    let { from } = period
+    for (const part of period.kind === 'reading' ? within(ofProducer, period) : []) {
+      if (part.from > from) parts.push({ ...period, from, to: part.from })
+      parts.push(part)
+      from = part.to
+    }
+    if (from < period.to) parts.push({ ...period, from })
+  }
+  return parts
+}
+
+function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
+  if (!isConsumerPart(part)) {
+    const own = named(run, part)
+    return ['producer waits', 'backoff', 'request'].includes(part.kind) ? { ...own, label: 'the producer' } : own
+  }
+  const { kind, from, to, timer, startRow, endRow } = part
+  const label = states[kind][0]
+    .replace('#', brokerName(run.trace, part.broker))
+    .replace('@', consumerName(part.consumer))
+  const rule: Rule =
+    timer && (timer.to >= timer.deadline || endRow < 0)
+      ? { id: kind, owner: 'setting', setting: timer.key }
+      : { id: kind, owner: 'world' }
+  const end = kind === 'reading' ? gap.row : endRow
+  return {
+    label,
+    from,
+    to,
+    row: end < 0 ? startRow : end,
+    rule,
+    timer,
+    tone: kind === 'rebalance' ? 'seeks' : undefined,
+  }
+}
+
+/** For each measure, the longest first. */
+export function readWaitsOf(run: ReadRun): Wait[] {
+  const { gaps, longestGap, longestUnread, usualDelay } = run
+  const waitOf = (measure: string, gap: ReadGap): Wait => ({
+    measure,
+    parts: readPartsOf(run, gap).map((part) => waitPartOf(run, part, gap)),
+  })
+  const shown = gaps
+    .filter(({ partition }) => partition === longestGap.partition)
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+  return [
+    ...shown.map((gap) => waitOf('readGap', gap)),
+    ...(longestUnread && lengthOf(longestUnread) > usualDelay ? [waitOf('unread', longestUnread)] : []),
+  ]
+}

@@ -1,0 +1,152 @@
+// What a run shows about the cause of each measure of the consumers.
+
+import { type Statement, statement } from '../../../../analysis/results/analysis.ts'
+import { linkedNumber } from '../../../../base/core/text/richText.ts'
+import {
+  hasKind,
+  hasRule,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
+import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
+import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED } from '../../../../models/group/trace/events.ts'
+import { SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
+import { formatLength } from '../../results/periods.ts'
+import { type Described, describedOf, partStatement, statements } from '../../results/statements.ts'
+import { REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
+import { compileWithGroup } from '../compile.ts'
+import { COORDINATOR_MOVED } from '../events.ts'
+import { type ConsumerPart, consumerName, isConsumerPart, type ReadPart, readPartsOf } from './parts.ts'
+import { type ReadRun, readRun } from './readRun.ts'
+
+type Run = Described & ReadRun
+
+/** The most important first. The scenario has 1 variant. */
+export function groupStatements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
+  const read = readRun(trace, compileWithGroup(scenario, 0))
+  const run = { ...describedOf(trace, scenario), ...read }
+  if (['processedTwice', 'rebalances', 'failedCommits'].includes(measure)) return countStatements(run, measure)
+  if (measure !== 'readGap' && measure !== 'unread') return statements(trace, scenario, measure)
+  const gap = measure === 'readGap' ? run.longestGap : run.longestUnread
+  const parts = gap ? readPartsOf(read, gap) : []
+  const ofCluster = parts.flatMap((part) => (isConsumerPart(part) ? [] : part))
+  // A timer runs during the parts before it too.
+  const influenceOf = (part: ReadPart): number =>
+    part.to - ((isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from) ?? part.from)
+  return parts
+    .toSorted((a, b) => influenceOf(b) - influenceOf(a))
+    .flatMap(
+      (part) => (isConsumerPart(part) ? consumerStatement(run, part) : partStatement(run, part, ofCluster)) ?? [],
+    )
+}
+
+function consumerStatement({ trace, input, setting, about }: Run, part: ConsumerPart): Statement | undefined {
+  const { kind, timer, broker, endRow } = part
+  const who = consumerName(part.consumer)
+  const time = linkedNumber(formatLength(part), endRow)
+  if (timer) {
+    const expires = timer.to >= timer.deadline
+    const end = expires
+      ? [' until ', setting(timer.key), ' expires']
+      : [', because ', setting(timer.key), ' has not passed']
+    const others = expires ? [] : ['faults']
+    const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
+    if (kind !== 'session')
+      return about(broker, (name) => statement([`${who} ${waits} for ${name}`, ...end], ...others))
+    const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
+      (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
+    )
+    return statement(
+      [
+        isRenewed
+          ? `a new coordinator starts the session of the failed ${who} again, and waits`
+          : `the group waits for the failed ${who}`,
+        ...end,
+      ],
+      ...others,
+    )
+  }
+  const session = sessionKeyOf(input.behavior)
+  switch (kind) {
+    case 'committing':
+      return statement(
+        [`${who} waits in commitSync() until it has a coordinator that can write the offsets`],
+        session,
+        REQUEST_KEY,
+        'loadTime',
+        keys.apiTimeout,
+      )
+    case 'no coordinator':
+      return statement(
+        ['the group cannot rebalance for ', time, ', because it has no working coordinator'],
+        session,
+        'loadTime',
+      )
+    case 'rebalance':
+      return statement(
+        ['the rebalance takes ', time],
+        keyInForce(keys.heartbeatInterval, input.group.world),
+        keys.initialRebalanceDelay,
+      )
+    case 'processing':
+      return statement(
+        [`${who} processes a batch for `, time],
+        keys.maxPollInterval,
+        keys.maxPollRecords,
+        'timePerRecord',
+        'faults',
+      )
+    case 'no consumer':
+      return statement(['no consumer works for ', time], 'faults')
+    case 'metadata':
+      return statement(
+        [`${who} backs off for `, time, ' before it finds the leader'],
+        consumerKey('retry.backoff.max.ms'),
+      )
+    default:
+      return undefined
+  }
+}
+
+function countStatements(
+  {
+    trace,
+    input: {
+      group: { world },
+    },
+    setting,
+  }: Run,
+  measure: string,
+): Statement[] {
+  const timedOut = rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
+  if (measure === 'failedCommits' && timedOut)
+    return [statement(['no coordinator accepts the commit within ', setting(keys.apiTimeout)], REQUEST_KEY)]
+  const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).find(
+    (each) => hasKind(trace, each, POLL_TIMEOUT) || hasRule(trace, each, SESSION_TIMEOUT),
+  )
+  const sinceCommit =
+    measure === 'processedTwice' && !world.consumers[0].commitsSync
+      ? [
+          statement([
+            'the next owner starts at the last commit, which is sent every ',
+            setting(keys.autoCommitInterval),
+          ]),
+        ]
+      : []
+  if (row === undefined) return sinceCommit
+  const { name } = subjectAt(trace, row)
+  if (hasKind(trace, row, POLL_TIMEOUT))
+    return [statement([`${name} does not poll within `, setting(keys.maxPollInterval)]), ...sinceCommit]
+  const session = setting(keyInForce(keys.sessionTimeout, world))
+  if (world.faults.some(({ consumer }) => consumerName(consumer) === name))
+    return [...sinceCommit, statement([`${name} is removed after `, session], 'faults')]
+  return [
+    statement([`${name} works, but does not reach its coordinator within `, session, ' and is removed'], REQUEST_KEY),
+    ...sinceCommit,
+  ]
+}

@@ -1,0 +1,160 @@
+// Models      the loop that polls a consumer's network client, and how long each poll can block.
+// Kafka       ClassicKafkaConsumer.pollForFetches, ConsumerNetworkClient.poll; ConsumerNetworkThread.runOnce.
+// Leaves out  outside commitSync(), a timeout is noticed at once, and not up to a poll() later.
+
+import { type Instant, ms, NEVER } from '../../../../base/core/time.ts'
+import { NO_RULE } from '../../../../base/core/trace/rules.ts'
+import type { Caller, Completion, Wait } from '../../../../models/client/simulation/client/pollingClient.ts'
+import { MAX_NETWORK_WAIT_MS } from '../../../../models/group/simulation/consumer/heartbeats.ts'
+import { write } from '../../../../models/group/simulation/consumer/output.ts'
+import {
+  type ClusterClient,
+  drawUpTo,
+  isBusy,
+  isClassic,
+  isInCommitSync,
+  type Process,
+} from '../../../../models/group/simulation/consumer/process.ts'
+import { hasRecords } from '../../../../models/group/simulation/consumer/records.ts'
+import type { GroupRequest } from '../../../../models/group/simulation/messages.ts'
+import { DELIVERED } from '../events.ts'
+import { coordinatorNode } from '../requests.ts'
+import { FETCHED } from '../rules.ts'
+import type { ClusterGroupContext } from './context.ts'
+import { CoordinatorClient, POLL_TIMEOUT_MS } from './coordinatorClient.ts'
+import { Fetcher } from './fetcher.ts'
+import { ConsumerNetworkClient, ProcessAlarm } from './network.ts'
+
+export class ConsumerClient implements ClusterClient, Caller {
+  readonly network: ConsumerNetworkClient
+  readonly coordinator: CoordinatorClient
+  private readonly fetcher: Fetcher
+  private readonly alarm: ProcessAlarm
+  private isInTurn = false
+  private pollEndsAt = 0
+  private knownCoordinator: number | undefined
+
+  constructor(
+    private readonly group: ClusterGroupContext,
+    readonly self: Process,
+    private readonly run: () => void,
+  ) {
+    this.alarm = new ProcessAlarm(self)
+    this.network = new ConsumerNetworkClient(group, self, this.alarm)
+    this.coordinator = new CoordinatorClient(group, self, this.network)
+    this.fetcher = new Fetcher(group, self, this.network)
+    this.network.onMetadataUpdate = () => {
+      this.fetcher.noteLeaders()
+      this.network.gaveUpRow = -1
+    }
+    this.knownCoordinator = this.coordinator.broker
+    if (this.knownCoordinator !== undefined) this.network.ready(coordinatorNode(this.knownCoordinator), 0)
+    this.network.start(this, 0)
+  }
+
+  // The calls of the process.
+
+  send(request: GroupRequest): void {
+    this.coordinator.send(request)
+    // The heartbeat thread waits for the lock that a select of commitSync() holds.
+    if (!this.isInTurn && !(request.api === 'Heartbeat' && isInCommitSync(this.self))) this.network.wakeup()
+  }
+
+  sendFetches(): void {
+    const before = this.network.unsent.length
+    this.fetch()
+    if (!this.isInTurn && (this.network.unsent.length > before || this.fetcher.isWaiting)) this.network.wakeup()
+  }
+
+  delivered(partition: number, from: number, to: number): void {
+    const newFrom = Math.min(to, Math.max(from, this.group.offsets.delivered[partition]))
+    write(this.self, DELIVERED, FETCHED, this.self.assignedRow, [partition, from, newFrom, to])
+  }
+
+  retryBackoff(failures: number): number {
+    return this.network.retryBackoff(failures)
+  }
+
+  resume(): void {
+    this.alarm.wakeBy(this.group.now)
+  }
+
+  stop(): void {
+    this.alarm.isStopped = true
+    this.network.closeAll()
+  }
+
+  // The calls of the network client.
+
+  turn(): Wait | undefined {
+    const { self, network, coordinator } = this
+    this.isInTurn = true
+    network.failUnsent()
+    coordinator.check()
+    if (this.updatesFirst()) network.updater.maybeUpdate()
+    if (self.inbox.first || coordinator.broker !== this.knownCoordinator || (self.cluster && hasRecords(self)))
+      this.run()
+    this.knownCoordinator = coordinator.broker
+    if (!self.running && !coordinator.hasRequests) return void this.stop()
+    coordinator.sendRequests()
+    network.trySend()
+    if (self.running && !isBusy(self)) this.fetch()
+    network.trySend()
+    this.isInTurn = false
+    this.group.noteStep()
+    return { wait: ms(Math.max(1, this.pollTimeout())), rule: NO_RULE, armedBy: -1 }
+  }
+
+  nextCallAt(): Instant {
+    return NEVER
+  }
+
+  completed(completion: Completion): void {
+    this.network.completed(completion)
+  }
+
+  /** Two threads race. If the fetcher reconnects first, a metadata update waits for that connection. */
+  private updatesFirst(): boolean {
+    const { network, fetcher, self } = this
+    return (
+      fetcher.isWaiting && network.updater.isUpdateDue(network.engine.now) && drawUpTo(self, 'update first', 1) === 1
+    )
+  }
+
+  private pollTimeout(): number {
+    const {
+      self,
+      network,
+      coordinator,
+      group: { now, world },
+    } = this
+    const retries =
+      network.unsent.length > 0 || network.connections.hasConnecting() || (this.fetcher.isWaiting && !isBusy(self))
+    const isBlocked =
+      isInCommitSync(self) && isClassic(self) && network.inFlight.values().some(({ length }) => length > 0)
+    const own = Math.min(
+      coordinator.nextAt - now,
+      retries && !isBlocked ? world.config.retryBackoff : MAX_NETWORK_WAIT_MS,
+    )
+    if (isBlocked) return Math.min(own, self.commitDeadline - now, world.config.heartbeatInterval)
+    // With an overdue heartbeat, the network thread does not block (HeartbeatRequestState.timeToNextHeartbeatMs).
+    if (isInCommitSync(self) && !isClassic(self) && self.heartbeatAt > now) return Math.min(own, self.heartbeatAt - now)
+    return Math.min(
+      own,
+      network.expiresAt - now,
+      coordinator.sessionEndsAt - now,
+      this.isInLookup ? this.pollEndsAt - now : Infinity,
+    )
+  }
+
+  /** Without a coordinator, a classic poll() spends its timeout on the lookup before it fetches. */
+  private get isInLookup(): boolean {
+    return isClassic(this.self) && this.coordinator.broker === undefined && this.group.now < this.pollEndsAt
+  }
+
+  private fetch(): void {
+    if (this.isInLookup) return
+    this.pollEndsAt = this.group.now + POLL_TIMEOUT_MS
+    this.fetcher.sendFetches()
+  }
+}

@@ -1,0 +1,16 @@
+// What the consumers of a cluster and the brokers that serve them share.
+
+import type { GroupContext } from '../../../../models/group/simulation/context.ts'
+import type { GroupInput } from '../../scenario/world.ts'
+import type { Cluster } from '../../simulation/cluster.ts'
+import type { BrokerProcess } from '../../simulation/process.ts'
+import type { ConsumerCall } from '../requests.ts'
+
+export type ClusterGroupContext = GroupContext & {
+  readonly cluster: Cluster
+  readonly input: GroupInput
+  /** A running broker handles a request, and calls `respond` when it has filled in the response. */
+  serve(call: ConsumerCall, broker: BrokerProcess, respond: () => void): void
+  /** A client has had its turn. */
+  noteStep(): void
+}

@@ -1,0 +1,174 @@
+// Runs a consumer group on the brokers of a cluster.
+
+import { RANK_CALLER, RANK_WORLD } from '../../../../base/core/engine/engine.ts'
+import type { Simulation } from '../../../../base/core/engine/simulation.ts'
+import type { GroupWorld } from '../../../../models/group/scenario/world.ts'
+import { createConsumer } from '../../../../models/group/simulation/consumer/consumer.ts'
+import { isSettled } from '../../../../models/group/simulation/consumer/process.ts'
+import type { Consumer, Coordinator, Offsets, Timer } from '../../../../models/group/simulation/context.ts'
+import type { GroupRequest } from '../../../../models/group/simulation/messages.ts'
+import { emptyOffsets, seededDraws, startGroup } from '../../../../models/group/simulation/setup.ts'
+import { Timers } from '../../../../models/group/simulation/timers.ts'
+import { COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
+import type { GroupInput } from '../../scenario/world.ts'
+import type { Cluster } from '../../simulation/cluster.ts'
+import type { BrokerProcess } from '../../simulation/process.ts'
+import { simulateFailover } from '../../simulation/simulation.ts'
+import type { GroupedInput } from '../compile.ts'
+import { READS } from '../events.ts'
+import type { ConsumerCall } from '../requests.ts'
+import { ConsumerClient } from './client.ts'
+import type { ClusterGroupContext } from './context.ts'
+import { OffsetsPartition } from './offsetsPartition.ts'
+import { ReadStates } from './readState.ts'
+import { TopicReads } from './topicReads.ts'
+
+/** Empty fetches write no rows, but take time and memory. So a run has also reached its row limit after this many turns. */
+const MAX_TURNS = 1_500_000
+
+export class ClusterGroup implements ClusterGroupContext {
+  readonly world: GroupWorld
+  readonly offsets: Offsets
+  readonly troubleRows: Int32Array
+  readonly draw: ClusterGroupContext['draw']
+  readonly offsetsPartition: OffsetsPartition
+  readonly coordinator: Coordinator
+  readonly consumers: readonly Consumer[]
+  /** The latest process of each consumer that has started. */
+  readonly clients = new Map<number, ConsumerClient>()
+  private readonly timers: Timers
+  private readonly topic: TopicReads
+  private readonly review: Timer
+  /** What a subject of the group's model is short of that in the cluster's trace. */
+  private readonly subjectShift: number
+  private turns = 0
+
+  constructor(
+    readonly cluster: Cluster,
+    readonly input: GroupInput,
+  ) {
+    const { engine, tracing } = cluster.context
+    const { world } = input
+    const draw = seededDraws(world)
+    this.world = world
+    this.offsets = emptyOffsets(world)
+    this.troubleRows = new Int32Array(world.consumers.length)
+    // A member ID starts with the client ID, which orders the members.
+    this.draw = (consumer, name, bound) => (name === 'member ID' ? consumer : draw(consumer, name, bound))
+    this.subjectShift = tracing.writer.subjects.findIndex(({ kind }) => kind === 'node') - COORDINATOR_SUBJECT
+    this.timers = new Timers(engine)
+    this.topic = new TopicReads(this, (partition, offset) => this.truncate(partition, offset))
+    this.offsetsPartition = new OffsetsPartition(this)
+    this.coordinator = this.offsetsPartition.coordinator
+    this.consumers = world.consumers.map((_, index) =>
+      createConsumer(this, index, (self, run) => {
+        const client = new ConsumerClient(this, self, run)
+        this.clients.set(index, client)
+        return client
+      }),
+    )
+    const states = new ReadStates(this, this.clients, this.offsetsPartition)
+    this.review = this.timers.create(() => states.review(), RANK_CALLER)
+    cluster.onReview = () => {
+      this.offsetsPartition.review()
+      states.noteClusterChange()
+      this.review.set(this.now)
+    }
+    cluster.context.at(0, () => startGroup(this, 0))
+  }
+
+  get now(): number {
+    return this.cluster.context.now
+  }
+
+  /** Whether a timer of the group can still change who reads. */
+  get isChanging(): boolean {
+    const { coordinator, offsetsPartition, world, cluster } = this
+    const faultsEndAt = Math.max(
+      0,
+      ...[...world.faults, ...cluster.context.input.faults].map(({ at, until }) => (until < Infinity ? until : at)),
+    )
+    const changedAt = Math.max(faultsEndAt, offsetsPartition.loadedAt) + world.latency
+    const isPending = ({ self, coordinator: { broker } }: ConsumerClient): boolean =>
+      self.running &&
+      !self.host.paused &&
+      !self.host.cutOff &&
+      (self.batchEndsAt < Infinity
+        ? !isSettled(self) ||
+          broker !== offsetsPartition.leader.process.id ||
+          coordinator.sessionStartOf(self) === undefined
+        : self.state === 'STABLE')
+    return (
+      !offsetsPartition.isWorking ||
+      !coordinator.isSteady() ||
+      coordinator.sessions().some(({ sessionStartedAt }) => sessionStartedAt <= changedAt) ||
+      [...this.clients.values()].some(isPending)
+    )
+  }
+
+  timer(expire: () => void): Timer {
+    return this.timers.create(expire)
+  }
+
+  faultTimer(expire: () => void): Timer {
+    return this.timers.create(expire, RANK_WORLD)
+  }
+
+  write(
+    subject: number,
+    kind: number,
+    rule: number,
+    cause: number,
+    fields: readonly number[] = [],
+    armedBy = -1,
+  ): number {
+    if (kind !== READS) this.review.set(this.now)
+    return this.cluster.context.record(subject + this.subjectShift, kind, rule, cause, fields, armedBy)
+  }
+
+  routine(subject: number, kind: number, rule: number, first: number, second: number): void {
+    this.write(subject, kind, rule, 0, [first, second])
+  }
+
+  send(request: GroupRequest): void {
+    this.clients.get(request.consumer)?.send(request)
+  }
+
+  serve(call: ConsumerCall, broker: BrokerProcess, respond: () => void): void {
+    if (call.api === 'Fetch') return this.topic.fetch(call, broker, respond)
+    if (call.api !== 'FindCoordinator') return this.offsetsPartition.serve(call, broker, respond)
+    call.broker = broker.metadata.partitions[this.offsetsPartition.partition].leader
+    respond()
+  }
+
+  noteStep(): void {
+    this.review.set(this.now)
+    if (++this.turns === MAX_TURNS) this.cluster.context.tracing.writer.reachLimit()
+  }
+
+  /** Each consumer continues where the logs diverge (KIP-320). */
+  private truncate(partition: number, offset: number): void {
+    const { committed, delivered, repeated, processed } = this.offsets
+    const ofProcesses = [...this.clients.values()].flatMap(({ self }) => [
+      self.position,
+      self.fetchedTo,
+      self.batchStart,
+      self.batchEnd,
+    ])
+    for (const list of [committed, delivered, repeated, processed, ...ofProcesses])
+      list[partition] = Math.min(list[partition], offset)
+    this.offsetsPartition.truncate(partition, offset)
+  }
+}
+
+/** Its trace also has `totals.isGroupChanging`. `prepare` can add to the run before it starts. */
+export const simulateWithGroup = (
+  input: GroupedInput,
+  until: number,
+  prepare?: (group: ClusterGroup) => void,
+): Simulation =>
+  simulateFailover(input, until, false, (cluster) => {
+    const group = new ClusterGroup(cluster, input.group)
+    prepare?.(group)
+    return () => ({ isGroupChanging: Number(group.isChanging) })
+  })

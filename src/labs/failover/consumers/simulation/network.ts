@@ -1,0 +1,212 @@
+// Models      a consumer's requests, from their creation until they succeed or fail, on the shared network client.
+// Kafka       ConsumerNetworkClient; NetworkClientDelegate with the consumer protocol.
+// Leaves out  its polls and packets are simulated, but are not in the trace.
+
+import { assert } from '../../../../base/core/assert.ts'
+import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
+import type { Ms } from '../../../../base/core/time.ts'
+import { NONE } from '../../../../base/core/trace/eventKinds.ts'
+import { word } from '../../../../base/core/trace/words.ts'
+import { INT_MAX } from '../../../../base/kafka/settings/settings.ts'
+import type { ClientWorld } from '../../../../models/client/compile/world.ts'
+import { type Backoff, createBackoff } from '../../../../models/client/simulation/client/backoff.ts'
+import { canConnect, isDisconnected } from '../../../../models/client/simulation/client/connection.ts'
+import { deadlineOf } from '../../../../models/client/simulation/client/inFlightRequests.ts'
+import { NetworkClient } from '../../../../models/client/simulation/client/networkClient.ts'
+import type { Alarm, Completion } from '../../../../models/client/simulation/client/pollingClient.ts'
+import { TopicMetadata } from '../../../../models/client/simulation/producer/topicMetadata.ts'
+import { withoutTrace } from '../../../../models/client/simulation/subjects.ts'
+import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT } from '../../../../models/client/trace/rules.ts'
+import { write } from '../../../../models/group/simulation/consumer/output.ts'
+import { drawUpTo, type Process } from '../../../../models/group/simulation/consumer/process.ts'
+import type { Timer } from '../../../../models/group/simulation/context.ts'
+import { GAVE_UP } from '../events.ts'
+import type { ConsumerCall } from '../requests.ts'
+import { NO_CONNECTION, NO_RESPONSE } from '../rules.ts'
+import type { ClusterGroupContext } from './context.ts'
+
+export type Outcome = 'response' | 'disconnected' | 'unsent'
+
+type Pending = {
+  readonly call: ConsumerCall
+  /** Undefined: the node that is least loaded when the request can be sent. */
+  readonly node: number | undefined
+  readonly timeout: Ms
+  readonly createdAt: number
+  readonly done: (outcome: Outcome) => void
+}
+
+/** Ends the selects of a process, unless it is paused or has ended. */
+export class ProcessAlarm implements Alarm {
+  onWake: () => void = () => {}
+  isStopped = false
+  private wakesAt = Infinity
+  private readonly timer: Timer
+
+  constructor({ context, host }: Process) {
+    this.timer = context.timer(() => {
+      this.wakesAt = Infinity
+      if (!host.paused && !this.isStopped) this.onWake()
+    })
+  }
+
+  wakeBy(at: number): void {
+    if (at >= this.wakesAt) return
+    this.wakesAt = at
+    this.timer.set(at)
+  }
+}
+
+export class ConsumerNetworkClient extends NetworkClient {
+  override readonly topic: TopicMetadata
+  unsent: Pending[] = []
+  /** Its latest GAVE_UP row, until it has new metadata. Otherwise -1. */
+  gaveUpRow = -1
+  private readonly sent = new Map<number, Pending>()
+  /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
+  private readonly unread = new Map<number, ConsumerCall>()
+  private requests = 0
+  private readonly retry: Backoff
+
+  constructor(
+    private readonly group: ClusterGroupContext,
+    private readonly self: Process,
+    alarm: Alarm,
+  ) {
+    const { cluster } = group
+    const { engine, input } = cluster.context
+    const world = worldOfProcess(group, self)
+    const { behavior, config } = world
+    assert(behavior.procedure === 'poll since 0.10.2', 'a cluster has no older releases')
+    super(
+      world,
+      behavior,
+      engine,
+      withoutTrace(),
+      seededRandomSource(drawUpTo(self, 'client', INT_MAX), input.jitter),
+      alarm,
+    )
+    this.retry = createBackoff(config.retryBackoff, config.retryBackoffMax, behavior.backoff)
+    this.topic = new TopicMetadata(this, { ...input.producer, topicKnown: self.state === 'STABLE' })
+    this.topic.added = true
+    this.network.exchange.brokers = {
+      canWait: true,
+      metadata: (answer) => cluster.metadata(answer),
+      serve: ({ channel, request: { request = -1 } }, respond) => {
+        const [call, broker] = [this.unread.get(request), cluster.processes[channel.host]]
+        this.unread.delete(request)
+        if (call && broker.isListening && channel.forgotten === undefined) group.serve(call, broker, respond)
+      },
+    }
+    for (const broker of cluster.processes) {
+      broker.clients.add(this.network)
+      if (!broker.isListening) this.network.hosts.setClosedBy(broker.id, broker.fault)
+    }
+  }
+
+  /** When a request in flight can first expire, in ms. */
+  get expiresAt(): number {
+    return this.earliestDeadline + 1
+  }
+
+  /** In ms. A real loop takes some time, so it is at least 1. */
+  retryBackoff(failures: number): number {
+    return Math.max(1, this.drawBackoff('retry', NONE, failures, this.retry))
+  }
+
+  /** NetworkClientUtils.isUnavailable: the connection has failed, and its backoff is not over. */
+  isUnavailable(node: number): boolean {
+    const connection = this.connection(node)
+    return isDisconnected(connection) && !canConnect(connection, this.engine.now)
+  }
+
+  enqueue(
+    call: ConsumerCall,
+    node: number | undefined,
+    done: Pending['done'],
+    timeout = this.world.config.requestTimeout,
+  ): void {
+    this.unsent.push({ call, node, timeout, createdAt: this.engine.now, done })
+  }
+
+  trySend(): void {
+    if (this.unsent.length === 0) return
+    this.unsent = this.unsent.filter((pending) => {
+      const node = pending.node ?? this.leastLoaded()
+      if (node === undefined || !this.ready(node, 0)) return true
+      this.sent.set(this.requests, pending)
+      this.unread.set(this.requests, pending.call)
+      this.sendUser(node, this.requests++, pending.timeout)
+      return false
+    })
+  }
+
+  /** checkDisconnects and failExpiredRequests, for the requests that waited during the last select. */
+  failUnsent(): void {
+    if (this.unsent.length === 0) return
+    for (const pending of this.unsent.splice(0)) {
+      const { node, createdAt, timeout, done } = pending
+      if (node !== undefined && this.isUnavailable(node)) done('disconnected')
+      else if (this.engine.now - createdAt > timeout) done('unsent')
+      else this.unsent.push(pending)
+    }
+  }
+
+  completed({ request, outcome }: Completion): void {
+    const pending = this.sent.get(request)
+    this.sent.delete(request)
+    pending?.done(outcome === 'response' ? outcome : 'disconnected')
+  }
+
+  /** The timer of what it waits for on a connection. Undefined if that is closed or idle. */
+  waitFor(
+    node: number,
+  ): { readonly state: 'response' | 'setup'; readonly armedAt: number; readonly deadline: number } | undefined {
+    const { state, attemptAt, setupTimeout } = this.connection(node)
+    const oldest = this.inFlight.get(node)?.[0]
+    if (oldest) return { state: 'response', armedAt: oldest.sentAt, deadline: deadlineOf(oldest) }
+    return state === 'CONNECTING'
+      ? { state: 'setup', armedAt: attemptAt, deadline: attemptAt + setupTimeout }
+      : undefined
+  }
+
+  /** The row of the fault that keeps a broker from responding to this consumer. */
+  faultRowOf(broker: number): number {
+    const { cluster, troubleRows } = this.group
+    const { host } = this.self
+    return host.cutOff
+      ? troubleRows[host.index]
+      : Math.max(cluster.processes[broker].faultRow, host.slowLinkRow, host.healedRow)
+  }
+
+  closeAll(): void {
+    for (const { node } of this.connectionEnds()) this.network.close(node)
+    for (const { clients } of this.group.cluster.processes) clients.delete(this.network)
+  }
+
+  protected override closeChannel(node: number, why: number, cause: number, armedBy: number): number {
+    const wait = (why === REQUEST_TIMED_OUT || why === SETUP_TIMED_OUT) && this.waitFor(node)
+    if (wait) {
+      const broker = this.network.hosts.hostOf(node)
+      const oldest = this.inFlight.get(node)?.[0]
+      const api = this.sent.get(oldest?.request ?? -1)?.call.api ?? oldest?.api ?? 'setup'
+      this.gaveUpRow = write(this.self, GAVE_UP, oldest ? NO_RESPONSE : NO_CONNECTION, this.faultRowOf(broker), [
+        broker,
+        word(api),
+        this.engine.now - wait.armedAt,
+      ])
+    }
+    return super.closeChannel(node, why, cause, armedBy)
+  }
+}
+
+/** A member can be anywhere between 2 metadata updates. A new process knows only its bootstrap servers. */
+function worldOfProcess({ input }: ClusterGroupContext, self: Process): ClientWorld {
+  const world = input.clients[self.host.index]
+  const { metadata, config } = world
+  if (self.state !== 'STABLE') return { ...world, metadata: { ...metadata, known: 'bootstrap', start: 'new topic' } }
+  return {
+    ...world,
+    metadata: { age: drawUpTo(self, 'metadata age', Math.min(config.metadataMaxAge, INT_MAX)), ...metadata },
+  }
+}

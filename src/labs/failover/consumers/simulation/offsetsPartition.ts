@@ -1,0 +1,178 @@
+// Models      where the coordinator runs: on the leader of the group's offsets partition, to which it writes.
+// Kafka       KafkaApis.getCoordinator; CoordinatorRuntime; GroupCoordinatorService; GroupMetadataManager.onLoaded.
+// Leaves out  other groups on the same partition. A new coordinator knows all members of the old one, and a replaced
+//             coordinator changes nothing.
+
+import { errorCodes } from '../../../../models/client/simulation/network/brokers.ts'
+import type { Coordinator, Timer } from '../../../../models/group/simulation/context.ts'
+import {
+  type GroupError,
+  type GroupRequest,
+  type GroupResponse,
+  JOIN_EPOCH,
+} from '../../../../models/group/simulation/messages.ts'
+import { createCoordinator } from '../../../../models/group/simulation/setup.ts'
+import { COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
+import type { BrokerProcess } from '../../simulation/process.ts'
+import type { Replica } from '../../simulation/replica.ts'
+import { COORDINATOR_MOVED } from '../events.ts'
+import { errorResponse, type GroupCall } from '../requests.ts'
+import { GROUP_LOADED } from '../rules.ts'
+import type { ClusterGroupContext } from './context.ts'
+
+type Open = { readonly call: GroupCall; readonly replica: Replica; readonly respond: () => void }
+
+export class OffsetsPartition {
+  readonly coordinator: Coordinator
+  readonly partition: number
+  /** The replica whose broker has the group. */
+  leader: Replica
+  /** When that broker has loaded it, in ms. Infinity while it loads. */
+  loadedAt = 0
+  private epoch = 1
+  /** The leader has resigned or stopped since it loaded the group. */
+  private isUnloaded = false
+  private movedRow = 0
+  private readonly open = new Map<GroupRequest, Open>()
+  /** The committed offsets after each write. The write with the id -1 is the first. */
+  private readonly writes: number[][] = []
+  private readonly overdue = new Set<Timer>()
+
+  constructor(private readonly group: ClusterGroupContext) {
+    const { cluster, world, offsets, troubleRows } = group
+    this.partition = world.partitions
+    this.leader = cluster.replicas[this.partition][0]
+    this.coordinator = createCoordinator({
+      world,
+      offsets,
+      troubleRows,
+      get now() {
+        return group.now
+      },
+      draw: group.draw,
+      write: (...row) => group.write(...row),
+      routine: (...row) => group.routine(...row),
+      timer: (expire) => this.timer(expire),
+      respond: (response) => this.respond(response),
+    })
+    for (const replica of cluster.replicas[this.partition]) replica.onChange = () => this.checkLeader(replica)
+  }
+
+  get isWorking(): boolean {
+    return this.leader.isLeader && this.leader.process.isWorking && this.loadedAt < Infinity
+  }
+
+  /** Call it after each change of the cluster. */
+  review(): void {
+    this.isUnloaded ||= !this.leader.isLeader
+    if (this.isWorking) for (const timer of this.overdue) timer.set(this.group.now)
+  }
+
+  serve(call: GroupCall, broker: BrokerProcess, respond: () => void): void {
+    const { request } = call
+    const replica = this.leader
+    const error = this.errorOf(request, broker)
+    const leaves = request.api === 'LeaveGroup' || request.generation < JOIN_EPOCH
+    if (error || leaves) {
+      call.response = errorResponse(request, error ?? 'NONE', this.movedRow)
+      respond()
+    } else this.open.set(request, { call, replica, respond })
+    if (!error) this.coordinator.receive(request)
+  }
+
+  /** Appends the present offsets. */
+  write(): void {
+    const { committed, delivered } = this.group.offsets
+    // A commit that was sent before a truncation names offsets of the former log.
+    for (const [partition, offset] of delivered.entries()) committed[partition] = Math.min(committed[partition], offset)
+    this.leader.appendOwn(-this.writes.push([...committed]))
+  }
+
+  truncate(partition: number, offset: number): void {
+    for (const committed of this.writes) committed[partition] = Math.min(committed[partition], offset)
+  }
+
+  private get lacksReplicas(): boolean {
+    return (this.leader.state?.isr.length ?? 0) < this.leader.minIsr
+  }
+
+  /** The response to a request that does not reach the group. */
+  private errorOf({ api }: GroupRequest, broker: BrokerProcess): GroupError | undefined {
+    if (broker !== this.leader.process || !this.leader.isLeader) return 'NOT_COORDINATOR'
+    if (this.loadedAt === Infinity) return api === 'Heartbeat' ? 'NONE' : 'COORDINATOR_LOAD_IN_PROGRESS'
+    return api === 'OffsetCommit' && this.lacksReplicas ? 'COORDINATOR_NOT_AVAILABLE' : undefined
+  }
+
+  private respond(response: GroupResponse): void {
+    const { request, error, assignment } = response
+    const open = this.open.get(request)
+    if (!open) return
+    const { replica } = open
+    const { cluster, now, input } = this.group
+    const fail = (reason: GroupError): void => this.complete(open, errorResponse(request, reason, this.movedRow))
+    const isWrite =
+      error === 'NONE' && (request.api === 'OffsetCommit' || (assignment !== undefined && !request.isFull))
+    if (replica !== this.leader) return fail('NOT_COORDINATOR')
+    if (isWrite && this.lacksReplicas) return fail('COORDINATOR_NOT_AVAILABLE')
+    const waits =
+      error === 'NONE' && request.api !== 'JoinGroup' && cluster.context.input.behavior.heartbeatsWaitForCommits
+    if (isWrite) this.write()
+    else if (!waits) return this.complete(open, response)
+    replica.awaitReplication((code) => {
+      if (code === errorCodes.NONE) this.complete(open, response)
+      else fail(code === errorCodes.NOT_LEADER_OR_FOLLOWER ? 'NOT_COORDINATOR' : 'COORDINATOR_NOT_AVAILABLE')
+    })
+    if (!open.call.response) replica.process.at(now + input.writeTimeout, () => fail('COORDINATOR_NOT_AVAILABLE'))
+  }
+
+  private complete(open: Open, response: GroupResponse): void {
+    const {
+      call,
+      replica: { process },
+      respond,
+    } = open
+    if (call.response) return
+    call.response = response
+    if (this.open.get(call.request) === open) this.open.delete(call.request)
+    if (process.faults.silent > 0) process.at(this.group.now, respond)
+    else if (process.isListening) respond()
+  }
+
+  private checkLeader(replica: Replica): void {
+    const { group } = this
+    if (!replica.state || !replica.isLeader || replica.state.leaderEpoch < this.epoch) return
+    this.epoch = replica.state.leaderEpoch
+    if (replica === this.leader && !this.isUnloaded) return
+    const row = group.write(COORDINATOR_SUBJECT, COORDINATOR_MOVED, GROUP_LOADED, replica.roleRow, [replica.process.id])
+    for (const open of this.open.values()) this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', row))
+    this.leader = replica
+    this.isUnloaded = false
+    this.movedRow = row
+    this.loadedAt = Infinity
+    this.coordinator.setLoading(true, row)
+    replica.process.at(
+      group.now + group.cluster.context.input.workload.loadTime,
+      () => row === this.movedRow && this.load(),
+    )
+  }
+
+  private load(): void {
+    const { offsets, now } = this.group
+    const last = this.leader.log.at(-1)
+    offsets.committed.fill(0).set(last ? this.writes[-last.batch - 1] : [])
+    this.loadedAt = now
+    this.coordinator.setLoading(false, this.movedRow)
+  }
+
+  /** The timers of the group wait while its broker does not work. */
+  private timer(expire: () => void): Timer {
+    const inner = this.group.timer(() => (this.isWorking ? expire() : this.overdue.add(timer)))
+    const timer: Timer = {
+      set: (at) => {
+        this.overdue.delete(timer)
+        inner.set(at)
+      },
+    }
+    return timer
+  }
+}

@@ -1,0 +1,162 @@
+// Finds what keeps the group from reading a partition. No real component knows all of this.
+
+import { NO_RULE } from '../../../../base/core/trace/rules.ts'
+import { word } from '../../../../base/core/trace/words.ts'
+import { isInCommitSync, NOTABLE_MS } from '../../../../models/group/simulation/consumer/process.ts'
+import { COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
+import { nodeId } from '../../simulation/cluster.ts'
+import { type Writes, writesOf } from '../../simulation/writeState.ts'
+import { NO_LEADER } from '../../trace/events.ts'
+import { READS, type ReadState } from '../events.ts'
+import { coordinatorNode } from '../requests.ts'
+import type { ConsumerClient } from './client.ts'
+import type { ClusterGroupContext } from './context.ts'
+import type { OffsetsPartition } from './offsetsPartition.ts'
+
+/** The fields of a READS row. */
+type Reads = {
+  readonly state: ReadState
+  readonly consumer: number
+  readonly broker: number
+  readonly armedAt: number
+  readonly deadline: number
+}
+
+const reads = (state: ReadState, consumer = -1, broker = NO_LEADER, { armedAt, deadline } = NO_TIMER): Reads => ({
+  state,
+  consumer,
+  broker,
+  armedAt,
+  deadline,
+})
+const NO_TIMER = { armedAt: 0, deadline: Infinity }
+
+export class ReadStates {
+  private readonly latest: (Reads | undefined)[] = []
+  /** By partition, with the offsets partition last: what holds up the high watermark. */
+  private writes: readonly Writes[] = []
+  /** By partition: its last reader. */
+  private readonly owners: (number | undefined)[] = []
+
+  /** @param clients the latest process of each consumer that has started */
+  constructor(
+    private readonly group: ClusterGroupContext,
+    private readonly clients: ReadonlyMap<number, ConsumerClient>,
+    private readonly offsets: OffsetsPartition,
+  ) {}
+
+  noteClusterChange(): void {
+    this.writes = []
+  }
+
+  /** Records each change. */
+  review(): void {
+    const { cluster, world, troubleRows } = this.group
+    if (this.writes.length === 0)
+      this.writes = cluster.controller.metadata.partitions.map((state, partition) =>
+        writesOf(state, cluster.replicas[partition], true),
+      )
+    for (let partition = 0; partition < world.partitions; partition++) {
+      const [before, after] = [this.latest[partition], this.readsOf(partition)]
+      const { state, consumer, broker, armedAt, deadline } = after
+      if (
+        before?.state === state &&
+        before.consumer === consumer &&
+        before.broker === broker &&
+        before.armedAt === armedAt
+      )
+        continue
+      this.latest[partition] = after
+      const cause =
+        state === 'reading'
+          ? 0
+          : broker === NO_LEADER
+            ? (troubleRows[consumer] ?? 0)
+            : cluster.processes[broker].faultRow
+      this.group.write(COORDINATOR_SUBJECT, READS, NO_RULE, cause, [
+        partition,
+        word(state),
+        consumer,
+        broker,
+        armedAt,
+        deadline,
+      ])
+    }
+  }
+
+  private readsOf(partition: number): Reads {
+    let newest: ConsumerClient | undefined
+    // A removed member reads on until it learns of that.
+    for (const client of this.clients.values())
+      if (client.self.reading.includes(partition) && client.self.assignedRow > (newest?.self.assignedRow ?? -1))
+        newest = client
+    if (!newest) return this.withoutReader(partition)
+    this.owners[partition] = newest.self.host.index
+    return this.stalledCommit(newest) ?? this.ofReader(newest, partition)
+  }
+
+  private withoutReader(partition: number): Reads {
+    const { coordinator, isWorking, leader } = this.offsets
+    const { sessionTimeout } = this.group.world.config
+    const processes = [...this.clients.values()].map(({ self }) => self)
+    const owner = this.owners[partition]
+    if (
+      processes.some(
+        ({ host, activity, state }) => host.index === owner && activity === 'processing' && state === 'STABLE',
+      )
+    )
+      return reads('processing', owner)
+    // A rebalance waits for a failed member too.
+    const failed = coordinator
+      .sessions()
+      .filter(
+        ({ id }) =>
+          !processes.some(({ member, running, host }) => member === id && running && !host.paused && !host.cutOff),
+      )
+    const awaited = failed.find(({ consumer }) => consumer === owner) ?? failed.at(0)
+    if (!isWorking) return reads('no coordinator', owner, leader.process.id)
+    if (awaited)
+      return reads('session', awaited.consumer, NO_LEADER, {
+        armedAt: awaited.sessionStartedAt,
+        deadline: awaited.sessionStartedAt + sessionTimeout,
+      })
+    const working = [...this.clients.values()].filter(
+      ({ self }) => self.running && !self.host.paused && !self.host.cutOff,
+    )
+    return (
+      working.map((client) => this.hangingCoordinator(client, 'no coordinator')).find(Boolean) ??
+      reads(working.length > 0 ? 'rebalance' : 'no consumer')
+    )
+  }
+
+  private hangingCoordinator(
+    { self, coordinator: { broker }, network }: ConsumerClient,
+    state: ReadState,
+  ): Reads | undefined {
+    if (broker === undefined || this.group.cluster.processes[broker].faults.silent === 0) return undefined
+    const wait = network.waitFor(coordinatorNode(broker))
+    return reads(state, self.host.index, broker, wait?.state === 'response' ? wait : undefined)
+  }
+
+  private stalledCommit(client: ConsumerClient): Reads | undefined {
+    const { self, coordinator } = client
+    if (!isInCommitSync(self)) return undefined
+    const { state, broker, leader } = this.writes[this.offsets.partition]
+    if (state === 'writable' && coordinator.broker === leader && this.offsets.isWorking) return undefined
+    return this.hangingCoordinator(client, 'committing') ?? reads('committing', self.host.index, broker)
+  }
+
+  private ofReader({ self, network }: ConsumerClient, partition: number): Reads {
+    const { state, broker, leader } = this.writes[partition]
+    const { index } = self.host
+    if (state !== 'writable') return reads(state, index, broker)
+    const node = network.topic.leader(partition)
+    if (node === nodeId(leader))
+      return reads(self.batchEndsAt - self.polledAt >= NOTABLE_MS ? 'processing' : 'reading', index)
+    const hanging = this.group.cluster.processes.find(
+      ({ id, faults }) => faults.silent > 0 && network.waitFor(nodeId(id)),
+    )
+    const wait = hanging && network.waitFor(nodeId(hanging.id))
+    return wait ? reads(wait.state, index, hanging.id, wait) : reads('metadata', index)
+  }
+}
