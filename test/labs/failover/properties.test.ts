@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import { uniform } from '../../../src/base/core/random.ts'
 import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { model } from '../../../src/labs/failover/model.ts'
@@ -10,70 +9,8 @@ import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts
 import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/labs/failover/trace/events.ts'
 import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../src/models/client/trace/producerEvents.ts'
+import { dice, randomSetup, seeds } from './random.ts'
 import { fault, run } from './run.ts'
-
-const seeds = (count) => Array.from({ length: count }, (_, n) => n + 1)
-
-function dice(seed) {
-  let draws = 0
-  const below = (bound) => Math.floor(uniform(seed, 'test', 'failover', draws++) * bound)
-  return { below, pick: (values) => values[below(values.length)] }
-}
-
-const clusters = [
-  { kafka: '2.5' },
-  { kafka: '2.8' },
-  { kafka: '3.5' },
-  { kafka: '3.9', knobs: { mode: 'ZooKeeper' } },
-  { kafka: '3.9' },
-  { kafka: '4.4' },
-]
-const kinds = [
-  'kill',
-  'shut down',
-  'pause',
-  'black hole',
-  'cut replication',
-  'restart',
-  'rolling restart',
-  'cut link',
-  'mute',
-]
-
-function randomSetup(seed) {
-  const { below, pick } = dice(seed)
-  const nodes = 1 + below(5)
-  const acks = pick(['all', 'all', '1', '0'])
-  return {
-    ...pick(clusters),
-    seed,
-    nodes,
-    latency: pick([0, 1, 30]),
-    workload: {
-      partitions: 1 + below(3),
-      replicas: 1 + below(nodes),
-      recordEvery: pick([150, 700]),
-      metadataDelay: pick([0, 100, 900]),
-    },
-    config: {
-      acks,
-      'enable.idempotence': acks === 'all' && pick([true, false]),
-      'min.insync.replicas': 1 + below(3),
-      'unclean.leader.election.enable': pick([true, false]),
-      'request.timeout.ms': pick([2000, 10_000]),
-      'delivery.timeout.ms': pick([12_000, 120_000]),
-      'replica.lag.time.max.ms': pick([4000, 30_000]),
-    },
-    faults: seeds(below(5)).map(() => {
-      const [kind, at] = [pick(kinds), below(30_000)]
-      const hasEnd = !kind.includes('restart') && below(4) > 0
-      return {
-        ...fault(kind, below(nodes), at, hasEnd && at + 1 + below(25_000)),
-        ...(kind === 'rolling restart' && { node: undefined }),
-      }
-    }),
-  }
-}
 
 /** The rows of a kind for a partition. */
 const rowsIn = (trace, partition, ...of) =>

@@ -2,8 +2,8 @@ import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
 import { rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
+import { model } from '../../../src/labs/failover/model.ts'
 import { failoverRun } from '../../../src/labs/failover/results/failoverRun.ts'
-import { compile } from '../../../src/labs/failover/scenario/compile.ts'
 import { SESSION } from '../../../src/labs/failover/trace/events.ts'
 
 export const fault = (kind, node, at, until) => ({ kind, node, at, ...(until && { until }) })
@@ -15,7 +15,7 @@ export const read = ({ until = 60_000, seed = 1, kafka = '4.4', config = {}, kno
 export function run(setup) {
   const { scenario, problems } = read(setup)
   if (!scenario) throw new Error(JSON.stringify(problems))
-  const input = compile(scenario, 0)
+  const input = model.compile(scenario, 0)
   const { trace } = runToEnd(engine.begin(input, scenario.until))
   const readings = engine.measure(trace, input)
   const values = Object.fromEntries(Object.entries(readings).map(([id, { value }]) => [id, value]))

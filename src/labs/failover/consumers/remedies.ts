@@ -10,16 +10,20 @@ import { compileWithGroup } from './compile.ts'
 export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
   const {
     faults,
+    assignments,
     group: { world },
   } = compileWithGroup(scenario, 0)
   const { sessionTimeout: session, heartbeatInterval: heartbeat } = keys
   const reduces = ['readGap', 'unread']
-  const hangs = faults.some(({ kind }) => kind === 'pause' || kind === 'black hole')
+  const hanging = faults.filter(({ kind }) => kind === 'pause' || kind === 'black hole')
+  const hangs = hanging.length > 0
   const isGone = world.faults.some(({ kind, at, until }) => /crash|leaving|pause|cut/.test(kind) && until - at > 20_000)
   const short = now(session) > 60_000 ? 45_000 : 20_000
   // A request that times out before the election goes to the same broker again.
   const request = 15_000
-  const sooner = atMost(now, 'request.timeout.ms', request)
+  const sooner = hanging.some(({ broker }) => assignments.some(([leader]) => leader === broker))
+    ? atMost(now, 'request.timeout.ms', request)
+    : {}
   const withSession = {
     ...atMost(now, heartbeat, 3000),
     ...(hangs && { ...atMost(now, REQUEST_KEY, request), ...sooner }),

@@ -152,7 +152,7 @@ function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
     return ['producer waits', 'backoff', 'request'].includes(part.kind) ? { ...own, label: 'the producer' } : own
   }
   const { kind, from, to, timer, startRow, endRow } = part
-  const label = states[kind][0]
+  const label = (kind === 'committing' && !timer ? 'a commit' : states[kind][0])
     .replace('#', brokerName(run.trace, part.broker))
     .replace('@', consumerName(part.consumer))
   const rule: Rule =

@@ -1,0 +1,107 @@
+// What holds for any scenario with consumers. CONSUMER_CASES=3000 tries more of them.
+
+import { expect, test } from 'vitest'
+import { groupBy } from '../../../src/base/core/groupBy.ts'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
+import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { groupKinds } from '../../../src/labs/failover/consumerFaults.ts'
+import { DELIVERED } from '../../../src/labs/failover/consumers/events.ts'
+import { readRun } from '../../../src/labs/failover/consumers/results/readRun.ts'
+import { engine } from '../../../src/labs/failover/engine.ts'
+import { model } from '../../../src/labs/failover/model.ts'
+import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts'
+import { HIGH_WATERMARK } from '../../../src/labs/failover/trace/events.ts'
+import { dice, randomSetup, seeds } from './random.ts'
+import { run } from './run.ts'
+
+const UNTIL = 260_000
+
+/** All faults end, and the cluster has enough replicas for min.insync.replicas. */
+function setupOf(seed) {
+  const setup = randomSetup(seed)
+  const { below, pick } = dice(-seed)
+  const consumers = 1 + below(4)
+  const isClassic = setup.kafka !== '4.4' || below(3) === 0
+  const faults = seeds(below(4)).map(() => ({
+    kind: pick([...groupKinds.keys(), 'stop zone', 'cut zone']),
+    at: below(30_000),
+    node: below(consumers),
+  }))
+  return {
+    ...setup,
+    until: UNTIL,
+    workload: {
+      ...setup.workload,
+      recordEvery: 2000,
+      consumers,
+      zones: 1 + below(3),
+      coordinator: 1 + below(setup.nodes),
+      timePerRecord: pick([0, 20]),
+      loadTime: pick([0, 100, 8000]),
+    },
+    config: {
+      ...setup.config,
+      'min.insync.replicas': Math.min(setup.config['min.insync.replicas'], setup.workload.replicas),
+      consumer: {
+        'enable.auto.commit': pick([true, false]),
+        'request.timeout.ms': pick([4000, 30_000]),
+        'metadata.max.age.ms': pick([4000, 300_000]),
+        'default.api.timeout.ms': pick([4000, 60_000]),
+        'max.poll.interval.ms': pick([15_000, 60_000]),
+        'group.instance.id': pick(['none', 'none', 'per-consumer']),
+        ...(isClassic
+          ? {
+              'session.timeout.ms': pick([6000, 45_000]),
+              'partition.assignment.strategy': pick(['RangeAssignor', 'CooperativeStickyAssignor']),
+            }
+          : { 'group.protocol': 'consumer' }),
+      },
+      ...(!isClassic && { 'group.consumer.session.timeout.ms': pick([8000, 45_000]) }),
+    },
+    faults: [...setup.faults, ...faults].map((each) =>
+      each.kind.includes('start') ? each : { until: each.at + 1 + below(30_000), ...each },
+    ),
+  }
+}
+
+function deliveriesAboveHighWatermark({ trace, records, input }) {
+  const batches = groupBy(records, ({ batch }) => batch)
+  const logs = input.assignments.map((_, partition) => indexLogs(trace, partition))
+  const highest = logs.map(() => 0)
+  return rowsOfKind(trace, HIGH_WATERMARK, DELIVERED).filter((row) => {
+    const partition = fieldOf(trace, row, 'partition')
+    if (kindOf(trace, row) === DELIVERED) return fieldOf(trace, row, 'to') > highest[partition]
+    const log = batchesOf(logs[partition]?.(subjectAt(trace, row).host, timeOfRow(trace, row)))
+    highest[partition] = Math.max(
+      highest[partition],
+      log.slice(0, fieldOf(trace, row, 'offset')).flatMap((batch) => batches.get(batch)).length,
+    )
+    return false
+  })
+}
+
+test.each(seeds(Number(process.env.CONSUMER_CASES ?? 60)))('scenario %d with consumers', (seed) => {
+  const { trace, input, scenario, readings } = run(setupOf(seed))
+  const read = readRun(trace, input)
+  expect(trace.ended).toBe('until')
+  expect(deliveriesAboveHighWatermark(read)).toEqual([])
+  const unread = read.stored
+    .flat()
+    .filter(({ record, row }) => row < 0 && timeOfRow(trace, record.ended) < UNTIL - 5000)
+  expect(unread.length, JSON.stringify(scenario)).toBe(0)
+  expect(trace.totals.isGroupChanging, JSON.stringify(scenario)).toBe(0)
+
+  const wait = model.waits(trace, scenario, 0).find(({ measure }) => measure === 'readGap')
+  if (wait) expect(wait.parts.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(readings.readGap.value)
+  const texts = [
+    ...[...Array(trace.rows).keys()]
+      .filter((row) => subjectAt(trace, row).kind === 'node')
+      .map((row) => model.events.sentence(trace, row) || 'undefined'),
+    ...Object.entries(readings).map(([id, { row }]) => [
+      model.statements(trace, scenario, id),
+      row > 0 && model.events.causes(trace, row, scenario, 0),
+    ]),
+    buildLanes(engine.lanes(trace, input).builder).lanes.map(({ labels }) => labels),
+  ]
+  expect(JSON.stringify(texts).match(/.{0,80}(undefined|NaN|consumer 0|Infinity)/)?.[0]).toBeUndefined()
+})
