@@ -45,6 +45,11 @@ function scriptNames(modules: Modules): Map<string, string> {
       worker: importsOf(modules, WORKER_ENTRY, fileOf(lab, partFiles.engine)),
     }
   })
+  const ofConsumers = importsOf(
+    modules,
+    fileOf('failover', partFiles.consumersModel),
+    fileOf('failover', partFiles.consumersEngine),
+  )
   const all = new Set(screens.flatMap(({ page, worker }) => [...page, ...worker]))
   // WebKit runs a worker's entry a second time if a later script imports from it. So the entries stay alone.
   for (const entry of [PAGE_ENTRY, WORKER_ENTRY]) all.delete(normalizePath(entry))
@@ -52,7 +57,9 @@ function scriptNames(modules: Modules): Map<string, string> {
     const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
     const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), forWorkers.has(id)]
     const labs = start.has(id) ? 'start' : users.length >= MOST_LABS ? 'all' : users.map(({ lab }) => lab).join('-')
-    return `${inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'}-${labs}`
+    // A failover with consumers shares some modules with another lab, and must not load the rest of it.
+    const isBorrowed = ofConsumers.has(id) && users.length < MOST_LABS && users.every(({ lab }) => lab !== 'failover')
+    return `${inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'}-${labs}${isBorrowed ? '-consumers' : ''}`
   }
   return new Map([...all].map((id) => [id, nameOf(id)]))
 }

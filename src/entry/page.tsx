@@ -1,5 +1,7 @@
 // Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
 
+import { loadModel } from '../app/state/loadPage.ts'
+import { appState } from '../app/state/state.ts'
 import '../labs/forPage.ts'
 import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -37,7 +39,7 @@ async function firstScreen(): Promise<ReactNode> {
   initLetterShortcuts()
   const isEmbedded = new URLSearchParams(location.search).has('embed')
   const [embed] = await Promise.all([isEmbedded && import('../app/embed/Embed.tsx'), openInitialUrl(startWorkers)])
-  await nextTask()
+  await Promise.all([nextTask(), loadModel(appState().draft.scenario)])
   runCurrentScenario()
   if (!embed) {
     startUrlSync()

@@ -14,8 +14,13 @@ test.describe(() => {
     'c1.enough.1',
     'c1.k1555-1.1',
     'c1.slow-batch.2',
-  ])
-    test(`#${link} takes at most 350 kB of script until its table is complete, workers included`, async ({ page }) => {
+    'c1.zone-fails.1',
+  ]) {
+    // A failover with consumers has its own budget.
+    const budget = link.includes('zone') ? 400 : 350
+    test(`#${link} takes at most ${budget} kB of script until its table is complete, workers included`, async ({
+      page,
+    }) => {
       // The page requests the script for What to set as it completes the table.
       await page.route('**/analyze-*.js', () => undefined)
       // All workers load the same scripts, and the browser downloads them once.
@@ -31,8 +36,9 @@ test.describe(() => {
       await page.locator('.answer-table[data-complete]').waitFor()
       const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
       console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
-      expect(total).toBeLessThanOrEqual(350_000)
+      expect(total).toBeLessThanOrEqual(1000 * budget)
     })
+  }
 })
 
 for (const [link, ownPanel] of [

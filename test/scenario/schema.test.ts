@@ -117,7 +117,7 @@ describe('docs/scenario.md', () => {
       [
         "The client waits 20 s for metadata with Defaults, and 2.3 s with Short timeout",
         "The producer fails 4 records (TimeoutException) with Fail fast, and fails no records with Defaults",
-        "Writes stop for 12 s with Defaults, and for 4.6 s with Short timeouts",
+        "Reads stop for 12 s with Defaults, and for 6.3 s with Short timeouts",
         "The quorum holds 2 elections with Defaults, and none with Long timeout",
         "The partition loses 1 acknowledged record with acks=1, and none with acks=all",
         "Nobody reads 2 partitions for 47 s with Defaults, and for 11 s with Short session",

@@ -6,6 +6,8 @@ export type Measure = {
   readonly column: string
   /** From 1, if the table always has it. */
   readonly place?: number | undefined
+  /** The id of a measure that takes that place in the runs that have it. */
+  readonly yieldsTo?: string
   /** Its milliseconds matter. */
   readonly isExact?: true
   /** It is 1 or 0, for yes or no. */

@@ -68,6 +68,7 @@ export const consumerPresets: readonly Preset[] = [
     title: 'A zone takes a consumer with it',
     question: 'The leaders have moved, and writes go on. When is every partition read again?',
     inputs: ['zones', 'nodes', 'consumers', SESSION, 'coordinator'],
+    seed: 2,
     until: 60_000,
     world: zonedWorld([fault('stop zone', 0)]),
     variants: [variant('a 45 s session'), variant('a 20 s session', {}, { [SESSION]: 20_000 })],

@@ -23,6 +23,7 @@ export const failoverMeasures = {
     label: 'Extra copies of records in the log',
     column: 'Duplicated',
     place: 4,
+    yieldsTo: 'processedTwice',
     unit: 'count',
     better: 'less',
   },

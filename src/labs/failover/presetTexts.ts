@@ -16,6 +16,12 @@ export const presetTexts: PresetTexts = {
     background:
       'The controller elects new leaders when the session of the broker has ended. The producer retries until then, for at most delivery.timeout.ms.',
   },
+  'zone-fails': {
+    problem: QUESTIONS,
+    keywords: ['availability zone', 'AZ outage', 'data center'],
+    background:
+      'The zone has 2 brokers, the active controller and a consumer. Writes resume when a new controller has fenced the brokers. The consumer’s partitions wait for its session. If the zone is cut off instead, each client also waits for its request timeout.',
+  },
   'broker-roll': {
     problem: QUESTIONS,
     keywords: ['rolling restart', 'broker upgrade', 'maintenance', 'patching'],

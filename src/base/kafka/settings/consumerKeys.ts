@@ -1,6 +1,6 @@
 // A cluster has a producer and consumers. As in Kafka Connect, a prefix marks the consumers' value of a setting that both have.
 
-export const CONSUMER_PREFIX = 'consumer.'
+const CONSUMER_PREFIX = 'consumer.'
 
 export const prefixedKeys: readonly string[] = [
   'request.timeout.ms',

@@ -1,7 +1,6 @@
 // The inputs for Kafka settings.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
-import { withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
@@ -48,7 +47,7 @@ export function settingInput(
 
   // With more than a client and its broker, it matters where a setting belongs.
   const note =
-    unit === 'bytes' ? unit : component === 'cluster' && key === withoutPrefix(key) && ownersOf(component, key)[0]
+    unit === 'bytes' ? unit : component === 'cluster' && !/^Consumer |\(/.test(label) && ownersOf(component, key)[0]
   return {
     id: key,
     label,

@@ -8,7 +8,7 @@ import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
 import { failoverLanes, lane, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
 import { zoneOf } from '../scenario/zones.ts'
-import { READS } from './events.ts'
+import { COORDINATOR_MOVED, READS } from './events.ts'
 import type { ReadRun } from './results/readRun.ts'
 import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
 
@@ -20,7 +20,7 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
   } = run
   const shown = gaps.length > 0 ? longestGap.partition : run.partition
   const {
-    lanes: [writes, ...ofCluster],
+    lanes: [{ role: _, ...writes }, ...ofCluster],
     ...rest
   } = failoverLanes(run)
   const others = [...assignments.keys()].filter((partition) => partition !== shown)
@@ -50,14 +50,14 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
       writes,
       ...ofCluster
         .filter(({ role }) => !role)
-        .map((each): Lane => (each.id === 'controller' ? { ...each, role: 'minor' } : each)),
+        .map((each): Lane => (each.id === 'controller' ? { ...each, role: 'detail' } : each)),
       statesLane(
         run,
         {
           id: 'group',
           name: 'Coordinator',
           measures: ['rebalances'],
-          role: coordinator.length > 1 ? 'minor' : 'detail',
+          role: rowsOfKind(run.trace, COORDINATOR_MOVED).length > 0 ? 'minor' : 'detail',
         },
         coordinator,
       ),

@@ -7,7 +7,7 @@ import type { Replica } from './replica.ts'
 /** The fields of a WRITES row. */
 export type Writes = { readonly state: WriteState; readonly leader: number; readonly broker: number }
 
-const serves = ({ process }: Replica): boolean => process.isWorking && process.isListening
+const leads = ({ isLeader, process }: Replica): boolean => isLeader && process.isWorking && process.isListening
 
 /** `state` is the controller's. */
 export function writesOf(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
@@ -19,9 +19,8 @@ export function writesOf(state: PartitionState, replicas: readonly Replica[], wa
 function writesOfReplicas(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
   const elected = replicas.find(({ process }) => process.id === state.leader)
   // In a controlled shutdown, the old leader serves until it learns of its successor.
-  const leader = [elected, ...replicas.filter(({ process }) => process.state === 'stopping')].find(
-    (replica) => replica?.isLeader && serves(replica),
-  )
+  const leader =
+    elected && leads(elected) ? elected : replicas.find((each) => each.process.state === 'stopping' && leads(each))
   if (leader) return writesAt(leader, state, replicas, waitsForIsr)
   if (!elected) return { state: 'no leader', leader: NO_LEADER, broker: NO_LEADER }
   const { process } = elected

@@ -23,6 +23,9 @@ import { readRun } from '../results/readRun.ts'
 import { consumerRuleTexts } from './ruleTexts.ts'
 import { isGroupEvent, textOfEvent } from './sentences.ts'
 
+// The page runs no simulation, so nothing else declares these rules in it.
+import '../rules.ts'
+
 addRuleTexts({ ...groupRuleTexts, ...consumerRuleTexts })
 
 const chainOf = causesWith(textOfEvent, clientRuleText)

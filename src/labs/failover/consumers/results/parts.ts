@@ -171,12 +171,20 @@ function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
   }
 }
 
+/** The lane has 1 row for timers. Of 2 that overlap, it shows the one that runs longer. */
+function withoutCoveredTimer(part: WaitPart, n: number, all: readonly WaitPart[]): WaitPart {
+  const isCovered = all.slice(n + 1).some(({ timer }) => timer && timer.armedAt < part.to)
+  return isCovered ? { ...part, timer: undefined } : part
+}
+
 /** For each measure, the longest first. */
 export function readWaitsOf(run: ReadRun): Wait[] {
   const { gaps, longestGap, longestUnread, usualDelay } = run
   const waitOf = (measure: string, gap: ReadGap): Wait => ({
     measure,
-    parts: readPartsOf(run, gap).map((part) => waitPartOf(run, part, gap)),
+    parts: readPartsOf(run, gap)
+      .map((part) => waitPartOf(run, part, gap))
+      .map(withoutCoveredTimer),
   })
   const shown = gaps
     .filter(({ partition }) => partition === longestGap.partition)

@@ -62,7 +62,7 @@ export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerSt
     if (facts.isRemoved) return { label: 'removed · does not know it', tone: 'failed' }
     if (!facts.hasCoordinator) return { label: 'no coordinator', tone: 'seeks' }
     return facts.partitions
-      ? { label: `owns ${facts.partitions}`, tone: 'healthy' }
+      ? { label: `partition${facts.partitions.includes(',') ? 's' : ''} ${facts.partitions}`, tone: 'healthy' }
       : { label: 'no partition', tone: 'plain' }
   }
   const states: BrokerState[] = [{ at: 0, row: 0, ...styleOf() }]

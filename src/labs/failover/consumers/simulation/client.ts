@@ -100,8 +100,10 @@ export class ConsumerClient implements ClusterClient, Caller {
     network.trySend()
     if (self.running && !isBusy(self)) this.fetch()
     network.trySend()
+    // A select that only writes would return at once, to a turn with nothing to do.
+    if (network.unsent.length === 0) network.network.beginSelect()
     this.isInTurn = false
-    this.group.noteStep()
+    this.group.noteTurn(self)
     return { wait: ms(Math.max(1, this.pollTimeout())), rule: NO_RULE, armedBy: -1 }
   }
 

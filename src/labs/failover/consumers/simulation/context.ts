@@ -1,5 +1,6 @@
 // What the consumers of a cluster and the brokers that serve them share.
 
+import type { Process } from '../../../../models/group/simulation/consumer/process.ts'
 import type { GroupContext } from '../../../../models/group/simulation/context.ts'
 import type { GroupInput } from '../../scenario/world.ts'
 import type { Cluster } from '../../simulation/cluster.ts'
@@ -12,5 +13,5 @@ export type ClusterGroupContext = GroupContext & {
   /** A running broker handles a request, and calls `respond` when it has filled in the response. */
   serve(call: ConsumerCall, broker: BrokerProcess, respond: () => void): void
   /** A client has had its turn. */
-  noteStep(): void
+  noteTurn(self: Process): void
 }

@@ -2,20 +2,20 @@
 
 import { RANK_CALLER, RANK_WORLD } from '../../../../base/core/engine/engine.ts'
 import type { Simulation } from '../../../../base/core/engine/simulation.ts'
+import { isQuiet } from '../../../../base/core/trace/eventKinds.ts'
 import type { GroupWorld } from '../../../../models/group/scenario/world.ts'
 import { createConsumer } from '../../../../models/group/simulation/consumer/consumer.ts'
-import { isSettled } from '../../../../models/group/simulation/consumer/process.ts'
+import { isSettled, type Process } from '../../../../models/group/simulation/consumer/process.ts'
 import type { Consumer, Coordinator, Offsets, Timer } from '../../../../models/group/simulation/context.ts'
 import type { GroupRequest } from '../../../../models/group/simulation/messages.ts'
 import { emptyOffsets, seededDraws, startGroup } from '../../../../models/group/simulation/setup.ts'
 import { Timers } from '../../../../models/group/simulation/timers.ts'
-import { COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
+import { ACTIVITY, COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
 import type { GroupInput } from '../../scenario/world.ts'
 import type { Cluster } from '../../simulation/cluster.ts'
 import type { BrokerProcess } from '../../simulation/process.ts'
 import { simulateFailover } from '../../simulation/simulation.ts'
 import type { GroupedInput } from '../compile.ts'
-import { READS } from '../events.ts'
 import type { ConsumerCall } from '../requests.ts'
 import { ConsumerClient } from './client.ts'
 import type { ClusterGroupContext } from './context.ts'
@@ -38,6 +38,7 @@ export class ClusterGroup implements ClusterGroupContext {
   readonly clients = new Map<number, ConsumerClient>()
   private readonly timers: Timers
   private readonly topic: TopicReads
+  private readonly states: ReadStates
   private readonly review: Timer
   /** What a subject of the group's model is short of that in the cluster's trace. */
   private readonly subjectShift: number
@@ -67,12 +68,11 @@ export class ClusterGroup implements ClusterGroupContext {
         return client
       }),
     )
-    const states = new ReadStates(this, this.clients, this.offsetsPartition)
-    this.review = this.timers.create(() => states.review(), RANK_CALLER)
+    this.states = new ReadStates(this, this.clients, this.offsetsPartition)
+    this.review = this.timers.create(() => this.states.review(), RANK_CALLER)
     cluster.onReview = () => {
       this.offsetsPartition.review()
-      states.noteClusterChange()
-      this.review.set(this.now)
+      if (this.states.noteCluster()) this.review.set(this.now)
     }
     cluster.context.at(0, () => startGroup(this, 0))
   }
@@ -122,7 +122,7 @@ export class ClusterGroup implements ClusterGroupContext {
     fields: readonly number[] = [],
     armedBy = -1,
   ): number {
-    if (kind !== READS) this.review.set(this.now)
+    if (!isQuiet(kind) || kind === ACTIVITY) this.review.set(this.now)
     return this.cluster.context.record(subject + this.subjectShift, kind, rule, cause, fields, armedBy)
   }
 
@@ -141,8 +141,8 @@ export class ClusterGroup implements ClusterGroupContext {
     respond()
   }
 
-  noteStep(): void {
-    this.review.set(this.now)
+  noteTurn({ reading }: Process): void {
+    if (this.states.mayHaveChanged(reading)) this.review.set(this.now)
     if (++this.turns === MAX_TURNS) this.cluster.context.tracing.writer.reachLimit()
   }
 

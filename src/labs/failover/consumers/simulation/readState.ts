@@ -32,7 +32,8 @@ const reads = (state: ReadState, consumer = -1, broker = NO_LEADER, { armedAt, d
 const NO_TIMER = { armedAt: 0, deadline: Infinity }
 
 export class ReadStates {
-  private readonly latest: (Reads | undefined)[] = []
+  private readonly latest: Reads[] = []
+  private lastChange = -1
   /** By partition, with the offsets partition last: what holds up the high watermark. */
   private writes: readonly Writes[] = []
   /** By partition: its last reader. */
@@ -45,19 +46,29 @@ export class ReadStates {
     private readonly offsets: OffsetsPartition,
   ) {}
 
-  noteClusterChange(): void {
-    this.writes = []
+  /** Call it after each timer of the cluster. Returns whether a review is needed. */
+  noteCluster(): boolean {
+    const { controller, replicas, context } = this.group.cluster
+    if (this.isHealthy && context.lastChange === this.lastChange) return false
+    this.lastChange = context.lastChange
+    this.writes = controller.metadata.partitions.map((state, partition) => writesOf(state, replicas[partition], true))
+    return true
+  }
+
+  /** Whether a turn of the consumer of these partitions needs a review. */
+  mayHaveChanged(partitions: readonly number[]): boolean {
+    return !this.isHealthy || partitions.some((partition) => this.readsOf(partition).state !== 'reading')
+  }
+
+  private get isHealthy(): boolean {
+    return this.latest.every(({ state }) => state === 'reading') && this.writes.at(-1)?.state === 'writable'
   }
 
   /** Records each change. */
   review(): void {
     const { cluster, world, troubleRows } = this.group
-    if (this.writes.length === 0)
-      this.writes = cluster.controller.metadata.partitions.map((state, partition) =>
-        writesOf(state, cluster.replicas[partition], true),
-      )
     for (let partition = 0; partition < world.partitions; partition++) {
-      const [before, after] = [this.latest[partition], this.readsOf(partition)]
+      const [before, after] = [this.latest.at(partition), this.readsOf(partition)]
       const { state, consumer, broker, armedAt, deadline } = after
       if (
         before?.state === state &&
