@@ -1,28 +1,40 @@
 // What to set and the configuration check must not contradict each other.
 
 import { expect, test } from 'vitest'
+import { withoutPrefix } from '../../src/base/kafka/settings/consumerKeys.ts'
+import { declaredSetting } from '../../src/base/kafka/settings/form.ts'
 import { definitionOf } from '../../src/base/kafka/verdicts/definitions.ts'
 import { verdictOf } from '../../src/base/kafka/verdicts/verdict.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { componentOf } from '../../src/base/scenario/labs.ts'
 import { configOf, examine } from '../support/doctor.ts'
 import { doctors } from '../support/labParts.ts'
-import { labs } from '../support/labs.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
 
 const checks = new Set(doctors.flatMap((doctor) => doctor.checks.map(({ id }) => id)))
-const processes = { producer: ['producer'], consumer: ['consumer'], admin: ['admin'], group: ['consumer', 'broker'] }
+const processes = {
+  producer: ['producer'],
+  consumer: ['consumer'],
+  admin: ['admin'],
+  group: ['consumer', 'broker'],
+  cluster: ['producer', 'consumer', 'broker'],
+}
 
 /** The broken and risky findings in the files that have one of the keys. */
 async function objectionsTo({ world, variants }, variant, keys) {
   const { kafka, config } = variants[variant]
   const found = []
   for (const process of processes[componentOf(world.workload)] ?? ['producer', 'broker']) {
-    const has = (key) => definitionOf(process, kafka, key)
+    const isOfCluster = process === 'consumer' && config.cluster
+    const has = (key) =>
+      isOfCluster
+        ? key in config.cluster && declaredSetting(key).isOfGroup && definitionOf(process, kafka, withoutPrefix(key))
+        : definitionOf(process, kafka, key)
     if (!keys.some(has)) continue
     const given = Object.values(config)
       .flatMap(Object.entries)
       .filter(([key]) => has(key))
+      .map(([key, value]) => [withoutPrefix(key), value])
     const file = configOf(process, kafka, Object.fromEntries(given))
     if (verdictOf(file).verdict === 'rejected') found.push('rejected')
     else
@@ -34,24 +46,24 @@ async function objectionsTo({ world, variants }, variant, keys) {
   return found
 }
 
-test.each(labs)(
-  'no entry for a preset of $name adds a broken or risky finding',
+test.each(allPresets())(
+  'no entry for $id adds a broken or risky finding',
   { timeout: 120_000 },
-  async ({ name }) => {
+  async ({ id, scenario }) => {
     const added = []
-    for (const { id, scenario } of allPresets().filter((preset) => preset.scenario.lab === name))
-      for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())
-        for (const { apply, settings, label } of changes) {
-          const keys = settings.map((setting) => setting.id)
-          const after = await objectionsTo(apply(scenario, variant), variant, keys)
-          if (after.length === 0) continue
-          // An old release is risky by default, which the check cannot show for a value that it does not simulate.
-          const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], config: {} }] }
-          const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
-          added.push(
-            ...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`),
-          )
-        }
+
+    for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())
+      for (const { apply, settings, label } of changes) {
+        const keys = settings.map((setting) => setting.id)
+        const after = await objectionsTo(apply(scenario, variant), variant, keys)
+        if (after.length === 0) continue
+        // An old release is risky by default, which the check cannot show for a value that it does not simulate.
+        const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], config: {} }] }
+        const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
+        added.push(
+          ...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`),
+        )
+      }
     expect(added).toEqual([])
   },
 )

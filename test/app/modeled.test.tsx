@@ -9,6 +9,7 @@ import { Settings } from '../../src/app/scenario/form/Settings.tsx'
 import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modeledDialog.ts'
 import { capitalize } from '../../src/base/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/base/kafka/kernel/sysctls.ts'
+import { withoutPrefix } from '../../src/base/kafka/settings/consumerKeys.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { settingTexts } from '../../src/base/kafka/settings/texts.ts'
 import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
@@ -37,7 +38,7 @@ function facts(): ReadonlyMap<string, string> {
 describe('the dialog describes', () => {
   test('every setting and how it is verified', () => {
     const said = facts()
-    for (const key of settingKeys) {
+    for (const key of settingKeys.map(withoutPrefix)) {
       expect(said.get(key)).toContain(settingTexts[key].modeled)
       expect(said.get(key)).toMatch(/Verified by: .*(recorded cases|recorded validations?|table tests)/)
     }

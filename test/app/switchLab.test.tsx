@@ -78,9 +78,9 @@ async function openAllPresets() {
   await userEvent.click(screen.getByText('All presets'))
 }
 
-test('the menu starts with 9 questions, and one opens a single variant of the newest release', async () => {
+test('the menu starts with 10 questions, and one opens a single variant of the newest release', async () => {
   await openPresetMenu()
-  expect(titles()).toHaveLength(9)
+  expect(titles()).toHaveLength(10)
   await userEvent.click(screen.getByText('I deploy my consumers'))
   await waitFor(() => expect(currentScenario()).toMatchObject({ lab: 'groups', variants: [{ kafka: '4.4' }] }))
 })

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { figure, holdTrials, OLD, openLab } from './lab.ts'
+import { figure, holdTrials, OLD, openAllSettings, openLab } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.describe(() => {
@@ -91,4 +91,13 @@ test.describe('when the script of a lab cannot be fetched', () => {
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
     await expect(figure(page, OLD)).toBeVisible()
   })
+})
+
+test('the code of the consumers loads when a scenario gets some, and explains their run', async ({ page }) => {
+  await openLab(page, 'c1.broker-dies.1')
+  const field = (await openAllSettings(page)).getByRole('textbox', { name: /^Consumers/ }).first()
+  await field.fill('2')
+  await field.press('Enter')
+  await expect(page.locator('h1')).toContainText('Reads stop')
+  await expect(page.locator('.answer-table[data-complete]')).toContainText('broker.session.timeout.ms')
 })

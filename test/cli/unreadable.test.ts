@@ -94,7 +94,7 @@ const withInput = (recording: Recording, change: object): Recording => ({
 })
 
 const layers =
-  'client-calls-real, client-network, client-producer, client-producer-caller, config, failover-real, group-long-batches, group-real, incident-real, librdkafka, librdkafka-settings, partition, partition-count, partition-cell, quorum'
+  'client-calls-real, client-network, client-producer, client-producer-caller, config, end-to-end-real, failover-real, group-long-batches, group-real, incident-real, librdkafka, librdkafka-settings, partition, partition-count, partition-cell, quorum'
 
 test.each<[what: string, recording: Recording, says: string]>([
   ['an unknown layer', { ...model, layer: 'partitions' }, `layer: expected one of ${layers}, got "partitions".`],

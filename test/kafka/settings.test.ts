@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases, releaseById } from '../../src/base/kafka/releases.ts'
+import { withoutPrefix } from '../../src/base/kafka/settings/consumerKeys.ts'
 import {
   declaredSetting,
   describeAvailability,
@@ -148,7 +149,7 @@ describe('settings by release', () => {
   test('every setting has a help text, a source, and a slider or choices', () => {
     for (const key of settingKeys) {
       const row = components.flatMap((component) => settingInAnyRelease(key, component) ?? [])[0]
-      const text = settingTexts[key]
+      const text = settingTexts[withoutPrefix(key)]
       expect([key, text?.help.endsWith('.'), text?.source !== '']).toEqual([key, true, true])
       expect([key, row?.words ? row.words.length > 1 : declaredSetting(key).slider[1] > 0]).toEqual([key, true])
     }

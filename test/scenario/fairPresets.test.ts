@@ -86,6 +86,7 @@ test('a request, delivery or poll timeout has its default in at least 1 variant'
     'sweep-max-poll-records': 'With the default, each of its thousands of runs would be 10 times as long.',
     'refused-leader': 'With the defaults, thousands of connection attempts would fill the run.',
     'recorded-crash': 'It has the settings of its recordings.',
+    'consumers-frozen-leader': 'It is about a producer with a short timeout. That of the consumer has its default.',
     'failover-duplicates': 'It has the settings of its recording. With the default, no request times out.',
   })
 })

@@ -1,17 +1,16 @@
 // The fields of a variant that its menu and the complete form share.
 
 import { describeReleaseBasis } from '../../analysis/results/releaseBasis.ts'
-import { listedRelease, releaseName } from '../../base/kafka/releases.ts'
+import { listedRelease } from '../../base/kafka/releases.ts'
 import { setKafkaRelease, setVariantName } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { sanitizeText } from '../../base/scenario/parse/reader.ts'
 import { parseKafkaVersion } from '../../base/scenario/parse/versions.ts'
 import type { Variant } from '../../base/scenario/scenario.ts'
-import { changedSwitches, switchesOf, switchNamed } from '../../base/scenario/switches.ts'
+import { Row } from '../controls/Row.tsx'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
-import { undo } from '../state/undo.ts'
 import { useReleaseNotes } from './useReleaseNotes.ts'
 import { VersionField } from './VersionField.tsx'
 
@@ -91,22 +90,16 @@ export function TypedRelease({ variant, index }: VariantProps) {
   )
 }
 
-/** Lists the overridden switches that the newly selected release does not have. Shown until the next edit. */
-export function DroppedSwitches({ variant, index }: VariantProps) {
-  const before = useAppState((state) => state.past.at(-1)?.scenario.variants)
-  const count = useAppState((state) => state.draft.scenario.variants.length)
-  const lab = useAppState((state) => state.draft.scenario.lab)
-  const was = before?.length === count ? before[index] : undefined
-  if (was === undefined || was.kafka === variant.kafka) return null
-  const gone = changedSwitches(was).filter((name) => !switchesOf({ lab }, variant.kafka).includes(name))
-  if (gone.length === 0) return null
+export default function VariantMenuFields({ variant, index }: VariantProps) {
   return (
-    <p className="gone" role="status">
-      Removed because {releaseName(variant.kafka)} does not have this behavior:{' '}
-      {gone.map((name) => switchNamed(name).label).join(', ')}.{' '}
-      <button type="button" className="link" onClick={undo}>
-        Undo
-      </button>
-    </p>
+    <div className="variant-fields">
+      <Row name="Release">
+        <ReleasePicker variant={variant} index={index} />
+      </Row>
+      <TypedRelease variant={variant} index={index} />
+      <Row name="Name">
+        <NameField variant={variant} index={index} />
+      </Row>
+    </div>
   )
 }

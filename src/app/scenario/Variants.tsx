@@ -6,21 +6,20 @@ import { addComparedRelease } from '../../base/scenario/edit/compareRelease.ts'
 import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
 import { labOf, loadAll } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { parseKafkaVersion } from '../../base/scenario/parse/versions.ts'
 import { changedSwitches } from '../../base/scenario/switches.ts'
 import { FieldError } from '../controls/Field.tsx'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
-import { Row } from '../controls/Row.tsx'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
-import { useReleaseNotes } from './useReleaseNotes.ts'
-import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
-import { VersionField } from './VersionField.tsx'
+import { DroppedSwitches } from './DroppedSwitches.tsx'
+import type { VariantProps } from './VariantFields.tsx'
 
 const Behavior = lazy(() => loadAll('modeled').then(() => import('./form/Behavior.tsx')))
+const VariantMenuFields = lazy(() => import('./VariantFields.tsx'))
+const ReleaseChoices = lazy(() => import('./ReleaseChoices.tsx'))
 const VariantWorldDialog = lazy(() => import('./form/VariantWorld.tsx'))
 
 /** The variants in the scenario panel, each with a menu. */
@@ -50,36 +49,18 @@ export function Variants() {
 /** Adds a variant with the chosen release. The newest release is first. */
 function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
   return (
-    <Menu label="Compare another release" button="Compare another release" className="link">
-      {(close) => {
-        const add = (kafka: string): void => {
-          close()
-          onAdd()
-          edit((scenario) => addComparedRelease(scenario, kafka))
-        }
-        return <ReleaseChoices add={add} />
-      }}
-    </Menu>
-  )
-}
-
-function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
-  const lab = useAppState(({ draft }) => labOf(draft.scenario))
-  const releaseNotes = useReleaseNotes()
-  return (
-    <>
-      <VersionField
-        label="Kafka version to compare"
-        example="3.9.1"
-        parse={(text) => parseKafkaVersion(text, 'variants', lab)}
-        onVersion={add}
-      />
-      {lab.releases.toReversed().map(({ id, name }) => (
-        <button key={id} type="button" title={releaseNotes[id]} onClick={() => add(id)}>
-          {name}
-        </button>
-      ))}
-    </>
+    <Lazy>
+      <Menu isLazy label="Compare another release" button="Compare another release" className="link">
+        {(close) => {
+          const add = (kafka: string): void => {
+            close()
+            onAdd()
+            edit((scenario) => addComparedRelease(scenario, kafka))
+          }
+          return <ReleaseChoices add={add} />
+        }}
+      </Menu>
+    </Lazy>
   )
 }
 
@@ -108,37 +89,31 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
           {name} {followed !== variant.kafka && <small>follows {followed} </small>}
           {name === variant.name && <OverrideHint variant={variant} />}
         </span>
-        <Menu label={`Edit variant ${index + 1}`} button={<Icon name="more" />} className="icon bare">
-          {(close) => (
-            <>
-              <div className="variant-fields">
-                <Row name="Release">
-                  <ReleasePicker variant={variant} index={index} />
-                </Row>
-                <TypedRelease variant={variant} index={index} />
-                <Row name="Name">
-                  <NameField variant={variant} index={index} />
-                </Row>
-              </div>
-              <hr />
-              {actions.map(
-                ([label, isOffered, act]) =>
-                  isOffered && (
-                    <button
-                      key={label}
-                      type="button"
-                      onClick={() => {
-                        close()
-                        act()
-                      }}
-                    >
-                      {label}
-                    </button>
-                  ),
-              )}
-            </>
-          )}
-        </Menu>
+        <Lazy>
+          <Menu isLazy label={`Edit variant ${index + 1}`} button={<Icon name="more" />} className="icon bare">
+            {(close) => (
+              <>
+                <VariantMenuFields variant={variant} index={index} />
+                <hr />
+                {actions.map(
+                  ([label, isOffered, act]) =>
+                    isOffered && (
+                      <button
+                        key={label}
+                        type="button"
+                        onClick={() => {
+                          close()
+                          act()
+                        }}
+                      >
+                        {label}
+                      </button>
+                    ),
+                )}
+              </>
+            )}
+          </Menu>
+        </Lazy>
       </div>
       <FieldError path={`variants.${index}.kafka`} />
       <DroppedSwitches variant={variant} index={index} />

@@ -19,27 +19,27 @@ export const zonedWorld = (faults: readonly Fault[]): World => ({
 
 /** The last of 4 brokers is the coordinator, and has no replica of the topic. */
 const frozenCoordinator: World = {
-  ...worldWith([fault('pause', 3)], { recordEvery: 500, consumers: 1, coordinator: 4 }),
+  ...worldWith([fault('pause', 3)], { recordEvery: 1000, consumers: 1, coordinator: 4 }),
   nodes: [1, 2, 3, 4].map(defaultBrokerNode),
 }
 
 export const consumerPresets: readonly Preset[] = [
   failoverPreset({
     id: 'consumers-frozen-leader',
-    link: 'reads-frozen',
+    link: 'reads',
     title: 'The producer has moved on, but the consumer waits',
     question: 'The leader freezes, and the producer has a short request timeout. When do the records arrive?',
     inputs: [REQUEST_KEY, REQUEST, keys.session, 'consumers'],
     until: 42_000,
     world: worldWith([fault('pause', 0)], { recordEvery: 500, consumers: 1, coordinator: 2 }),
     variants: [
-      variant('a 30 s consumer timeout', { [REQUEST]: 15_000 }),
-      variant('a 15 s consumer timeout', { [REQUEST]: 15_000 }, { [REQUEST_KEY]: 15_000 }),
+      variant('30 s consumer timeout', { [REQUEST]: 15_000 }),
+      variant('15 s consumer timeout', { [REQUEST]: 15_000 }, { [REQUEST_KEY]: 15_000 }),
     ],
   }),
   failoverPreset({
     id: 'coordinator-freezes',
-    link: 'commit-blocks',
+    link: 'commits',
     title: 'The coordinator freezes, and commitSync() blocks',
     question: 'The failed broker has no replica of the topic. Why does the consumer stop?',
     inputs: [AUTO_COMMIT, REQUEST_KEY, 'default.api.timeout.ms', 'coordinator'],
@@ -49,28 +49,27 @@ export const consumerPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'healthy-consumer-removed',
-    link: 'healthy-removed',
+    link: 'removed',
     title: 'A frozen broker removes a healthy consumer',
-    question:
-      'The session of the consumer protocol is shorter than the request timeout. What happens if the coordinator freezes?',
+    question: 'The coordinator freezes. With the consumer protocol, what does a longer request timeout cost?',
     measure: 'processedTwice',
-    inputs: ['group.consumer.session.timeout.ms', REQUEST_KEY, 'group.protocol'],
-    until: 55_000,
+    inputs: [REQUEST_KEY, 'group.consumer.session.timeout.ms', 'group.protocol'],
+    until: 85_000,
     world: frozenCoordinator,
     variants: [
-      variant('a 15 s session', {}, { 'group.protocol': 'consumer', 'group.consumer.session.timeout.ms': 15_000 }),
-      variant('a 45 s session', {}, { 'group.protocol': 'consumer' }),
+      variant('60 s consumer timeout', {}, { 'group.protocol': 'consumer', [REQUEST_KEY]: 60_000 }),
+      variant('30 s consumer timeout', {}, { 'group.protocol': 'consumer' }),
     ],
   }),
   failoverPreset({
     id: 'zone-with-consumers',
     link: 'zone-reads',
     title: 'A zone takes a consumer with it',
-    question: 'The leaders have moved, and writes go on. When is every partition read again?',
+    question: 'The leaders have moved, and writes continue. When is every partition read again?',
     inputs: ['zones', 'nodes', 'consumers', SESSION, 'coordinator'],
-    seed: 2,
+    seed: 4,
     until: 60_000,
     world: zonedWorld([fault('stop zone', 0)]),
-    variants: [variant('a 45 s session'), variant('a 20 s session', {}, { [SESSION]: 20_000 })],
+    variants: [variant('45 s session timeout'), variant('20 s session timeout', {}, { [SESSION]: 20_000 })],
   }),
 ]

@@ -33,7 +33,7 @@ const firstQuestions: readonly Preset[] = [
     lab: 'failover',
     id: 'zone-fails',
     place: 3,
-    seed: 2,
+    seed: 4,
     title: 'A zone fails',
     question: 'What do my producers and consumers see?',
     inputs: ['zones', 'nodes', 'consumers', 'session.timeout.ms', 'request.timeout.ms', REQUEST_KEY],

@@ -18,7 +18,7 @@ export const presetTexts: PresetTexts = {
   },
   'zone-fails': {
     problem: QUESTIONS,
-    keywords: ['availability zone', 'AZ outage', 'data center'],
+    keywords: ['availability zone', 'AZ', 'data center'],
     background:
       'The zone has 2 brokers, the active controller and a consumer. Writes resume when a new controller has fenced the brokers. The consumer’s partitions wait for its session. If the zone is cut off instead, each client also waits for its request timeout.',
   },
@@ -127,7 +127,7 @@ export const presetTexts: PresetTexts = {
   },
   'zone-with-consumers': {
     problem: READS_STOP,
-    keywords: ['availability zone', 'AZ outage'],
+    keywords: ['availability zone'],
     background:
       'The failed consumer keeps its partitions until its session expires. If the zone also had the coordinator, that session starts again when another broker has loaded the group.',
   },

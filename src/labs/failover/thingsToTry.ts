@@ -138,16 +138,17 @@ export const thingsToTry: ThingsToTry = {
   ],
   'healthy-consumer-removed': [
     {
-      action: 'Set the consumer’s request timeout to 12 s',
-      apply: set('consumer.request.timeout.ms', 12_000),
-      outcome: 'The consumer reaches the new coordinator in time, and {v1.processedTwice} records are processed twice.',
+      action: 'Use the classic protocol',
+      apply: set('group.protocol', 'classic'),
+      outcome:
+        'The consumer looks for a new coordinator after its own session timeout, so {v1.processedTwice} records are processed twice.',
       expected: ['v1.rebalances = 0'],
     },
   ],
   'zone-with-consumers': [
     {
       action: 'Make broker 1 the coordinator',
-      apply: set('coordinator', 1),
+      apply: all(set('coordinator', 1), untilKnown),
       outcome: 'The session starts again after the failover, so reads stop for {v2.readGap} with the shorter one.',
       expected: ['v2.readGap > 30 s'],
     },

@@ -119,7 +119,7 @@ test('the menu of a variant changes its release, renames, duplicates and removes
   open(preset('two-dead'))
   const click = (name: string) => userEvent.click(screen.getByRole('button', { name }))
   await click('Edit variant 2')
-  await userEvent.selectOptions(screen.getByRole('combobox'), '3.9')
+  await userEvent.selectOptions(await screen.findByRole('combobox'), '3.9')
   await retype('Name of variant 2', 'Ours')
   await click('Duplicate')
   await click('Edit variant 1')
@@ -131,7 +131,7 @@ test('the menu of a variant changes its release, renames, duplicates and removes
 test('another release gets the settings that the variants share', async () => {
   open(removeVariant(preset('retries'), 3))
   await userEvent.click(screen.getByRole('button', { name: 'Compare another release' }))
-  await userEvent.click(screen.getByRole('button', { name: 'Kafka 3.9' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Kafka 3.9' }))
   expect(currentScenario().variants[3].config.producer).toEqual({
     'request.timeout.ms': 1000,
     'delivery.timeout.ms': 10_000,

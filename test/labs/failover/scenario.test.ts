@@ -60,7 +60,7 @@ test.each([
     { kafka: '3.5', workload: { partitions: 2 } },
     'No recording of a real failover covers Kafka 3.5 or several partitions.',
   ],
-  [{ faults: [fault('black hole', 0, 5000)] }, 'No recording of a real failover covers a host that drops all packets.'],
+  [{ faults: [fault('black hole', 0, 5000)] }, ''],
   [
     { kafka: '2.8', config: { 'zookeeper.session.timeout.ms': 60_000 } },
     'ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is 40 s.',

@@ -42,19 +42,19 @@ export const endToEnd: Lesson = {
     {
       scene: healthy,
       at: '4 s',
-      text: 'Broker 1 is the [leader|leads]. The consumers fetch from it, and get a record when all in-sync replicas have it.',
+      text: 'Broker 1 is the [leader|leads]. Consumers get the records that all in-sync replicas have.',
       shows: ['reading'],
     },
     {
       scene: killed,
       at: 'read',
-      text: 'Broker 1 is [killed|fault]. The closed connection makes the consumer ask for metadata. Reads stop for {v1.readGap}, without a rebalance.',
+      text: 'Broker 1 is [killed|fault]. The consumer asks for metadata, and reads again after {v1.readGap}.',
       expected: ['v1.rebalances = 0', 'v1.readGap < 13 s'],
     },
     {
       scene: frozen,
       at: 'fault + 2 s',
-      text: 'Now the leader [freezes|fault]. The producer gives up after {v1.request.timeout.ms}.',
+      text: 'Now the leader [freezes|fault]. The producer times out after {v1.request.timeout.ms}.',
       prediction: {
         prompt: 'When does the consumer get records again?',
         showsAt: 'read',
@@ -82,7 +82,7 @@ export const endToEnd: Lesson = {
     {
       scene: both,
       at: 'found - 5 s',
-      text: 'With the same timeout in both clients, reads stop for {v2.readGap} instead of {v1.readGap}.',
+      text: 'With the same timeout in both clients, reads stop for {v2.readGap}.',
       expected: ['v2.readGap < v1.readGap - 10 s'],
     },
     {

@@ -37,6 +37,8 @@ const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['reconnect.backoff.max.ms', 'backoff up to #'],
   ['max.poll.interval.ms', '# poll interval'],
   ['broker.session.timeout.ms', '# session timeout'],
+
+  ['consumer.request.timeout.ms', '# consumer timeout'],
 ]
 
 const classicPhrases: typeof durationPhrases = [
@@ -83,6 +85,10 @@ function settingParts(scenario: Scenario, index: number): NameParts {
     blocking: String(given['block.on.buffer.full']) === 'false' && 'non-blocking',
     setup: Math.min(...setupTimeouts) > endOf(scenario) && 'no setup timeout',
     ...(component === 'group' && groupParts(value)),
+    ...(component === 'cluster' && {
+      commits: value('enable.auto.commit') === 'false' ? 'commitSync()' : 'auto-commit',
+      ...durationParts('consumer', '# session timeout', value('session.timeout.ms')),
+    }),
   }
 }
 

@@ -16,7 +16,8 @@ import { parseSettingNumber } from '../parse/settingValues.ts'
 import type { VariantFault } from './brokerSettings.ts'
 import { brokerSettingsOf } from './brokerSettings.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
-import { asSimulatedChoice, isIgnoredIn, keyInSection, misplacedSetting, sectionsOf } from './settingSections.ts'
+import { isIgnoredIn, keyInSection, misplacedSetting } from './placedSettings.ts'
+import { asSimulatedChoice, sectionsOf } from './settingSections.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */

@@ -115,7 +115,10 @@ export class Reader {
     if (!plain) return []
     const keys = Object.keys(plain)
     if (keys.length > limit) this.add(path, `This object has ${keys.length} entries.`, `Use at most ${limit}.`)
-    return keys.slice(0, limit).map((key) => [key, plain[key]])
+    return (keys.length > limit ? keys.filter((key) => settingKeys.includes(key)) : keys).map((key) => [
+      key,
+      plain[key],
+    ])
   }
 
   protected object(

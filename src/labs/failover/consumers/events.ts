@@ -15,7 +15,7 @@ export const DELIVERED = kind(
   'quiet',
 )
 /** It closes a connection. `api` is that of the oldest request, or `setup`. */
-export const GAVE_UP = kind('GAVE_UP', { broker: 'count', api: 'word', waited: 'ms' })
+export const WAIT_EXPIRED = kind('WAIT_EXPIRED', { broker: 'count', api: 'word', waited: 'ms' })
 export const LEADER_FOUND = kind('LEADER_FOUND', { partition: 'count', broker: 'count' })
 export const COORDINATOR_FOUND = kind('COORDINATOR_FOUND', { broker: 'count' })
 export const COORDINATOR_LOST = kind('COORDINATOR_LOST', { broker: 'count', error: 'word' })

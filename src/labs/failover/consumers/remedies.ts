@@ -34,6 +34,10 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       options: isGone ? [] : longer(now, session, [45_000, 60_000]),
       avoids: ['rebalances', 'processedTwice', 'failedCommits'],
     },
+    {
+      options: hangs ? shorter(now, REQUEST_KEY, [30_000]) : [],
+      avoids: ['rebalances', 'processedTwice', 'failedCommits'],
+    },
     { options: longer(now, keys.apiTimeout, [60_000, 120_000]), avoids: ['failedCommits'] },
     { options: isGone ? shorter(now, session, [short], withSession) : [], reduces, exposes: pause },
     { options: hangs ? shorter(now, REQUEST_KEY, [request], sooner) : [], reduces },

@@ -16,7 +16,7 @@ import { decidingFactorOf, events } from '../../explain/events.ts'
 import { sequence } from '../../explain/sequence.ts'
 import { ROLE } from '../../trace/events.ts'
 import { compileWithGroup } from '../compile.ts'
-import { COORDINATOR_MOVED, GAVE_UP, LEADER_FOUND, READS } from '../events.ts'
+import { COORDINATOR_MOVED, LEADER_FOUND, READS, WAIT_EXPIRED } from '../events.ts'
 import type { TraceModel } from '../parts.ts'
 import { type ReadPart, readPartsOf } from '../results/parts.ts'
 import { readRun } from '../results/readRun.ts'
@@ -70,7 +70,7 @@ const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
   )
 }
 
-const notedKinds = new Set([GAVE_UP, LEADER_FOUND, COORDINATOR_MOVED, REMOVED, ASSIGNED, COMMIT_FAILED])
+const notedKinds = new Set([WAIT_EXPIRED, LEADER_FOUND, COORDINATOR_MOVED, REMOVED, ASSIGNED, COMMIT_FAILED])
 
 function groupSequence(trace: Trace): Sequence {
   const ofCluster = sequence(trace)

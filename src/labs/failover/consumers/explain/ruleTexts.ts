@@ -15,7 +15,7 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
   },
   'consumer-setup-timeout': {
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
-    description: 'A consumer gives up a connection attempt after its setup timeout, which doubles with each failure.',
+    description: 'A consumer ends a connection attempt after its setup timeout, which doubles with each failure.',
   },
   'consumer-metadata': {
     source: 'NetworkClient.leastLoadedNode; KIP-951',
@@ -30,7 +30,7 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'no-heartbeat-response': {
     source: 'AbstractCoordinator.HeartbeatThread',
     description:
-      'A classic consumer gives up a coordinator that has not responded for session.timeout.ms. The consumer protocol has no such timer.',
+      'A classic consumer looks up its coordinator again if that has not responded for session.timeout.ms. The consumer protocol has no such timer.',
   },
   'commit-not-replicated': {
     source: 'CoordinatorRuntime; GroupMetadataManager.storeOffsets',

@@ -40,11 +40,11 @@ const describeReads: EventDescriber = (trace, row) => {
   return [`Partition ${fieldOf(trace, row, 'partition')} ${texts[state] ?? writeStateText(trace, row)}.`]
 }
 
-const describeGivingUp: EventDescriber = (trace, row) => {
+const describeExpiry: EventDescriber = (trace, row) => {
   const [api, waited] = [wordAt(trace, row, 'api'), formatDuration(fieldOf(trace, row, 'waited'))]
   const action =
     api === 'setup'
-      ? `gives up connecting to ${brokerAt(trace, row)} after ${waited}`
+      ? `stops connecting to ${brokerAt(trace, row)} after ${waited}`
       : `disconnects from ${brokerAt(trace, row)} after ${waited} without a response to its ${api}`
   return [subjectDoes(trace, row, action)]
 }
@@ -60,7 +60,7 @@ const describers = new Map<number, EventDescriber>([
       ),
     ],
   ],
-  [own.GAVE_UP, describeGivingUp],
+  [own.WAIT_EXPIRED, describeExpiry],
   [
     own.LEADER_FOUND,
     (trace, row) => [
@@ -78,7 +78,7 @@ const describers = new Map<number, EventDescriber>([
   [
     own.COORDINATOR_LOST,
     (trace, row) => [
-      subjectDoes(trace, row, `gives up ${brokerAt(trace, row)} as its coordinator`),
+      subjectDoes(trace, row, `marks its coordinator, ${brokerAt(trace, row)}, as unknown`),
       lossReasons[wordAt(trace, row, 'error')],
     ],
   ],

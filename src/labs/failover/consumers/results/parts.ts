@@ -35,10 +35,10 @@ import {
   COORDINATOR_FOUND,
   COORDINATOR_LOST,
   type ConsumerState,
-  GAVE_UP,
   LEADER_FOUND,
   READS,
   type ReadState,
+  WAIT_EXPIRED,
 } from '../events.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 
@@ -56,11 +56,11 @@ const states: { readonly [state in ConsumerState]: readonly [label: string, ...e
   session: ['the session of @', REMOVED, HEALED],
   rebalance: ['the rebalance', ASSIGNED],
   'no consumer': ['a consumer', HEALED, FAULT],
-  'no coordinator': ['a coordinator', GAVE_UP, COORDINATOR_LOST, STATE],
+  'no coordinator': ['a coordinator', WAIT_EXPIRED, COORDINATOR_LOST, STATE],
   processing: ['the batch of @', POLL_TIMEOUT, BATCH_DONE],
-  committing: ['commitSync()', GAVE_UP, COMMIT_FAILED, COORDINATOR_LOST, COORDINATOR_FOUND],
-  response: ['a response from #', GAVE_UP, LEADER_FOUND, HEALED],
-  setup: ['a connection to #', GAVE_UP, LEADER_FOUND, HEALED],
+  committing: ['commitSync()', WAIT_EXPIRED, COMMIT_FAILED, COORDINATOR_LOST, COORDINATOR_FOUND],
+  response: ['a response from #', WAIT_EXPIRED, LEADER_FOUND, HEALED],
+  setup: ['a connection to #', WAIT_EXPIRED, LEADER_FOUND, HEALED],
   metadata: ['metadata', LEADER_FOUND],
 }
 

@@ -45,7 +45,7 @@ export class ConsumerClient implements ClusterClient, Caller {
     this.fetcher = new Fetcher(group, self, this.network)
     this.network.onMetadataUpdate = () => {
       this.fetcher.noteLeaders()
-      this.network.gaveUpRow = -1
+      this.network.expiredRow = -1
     }
     this.knownCoordinator = this.coordinator.broker
     if (this.knownCoordinator !== undefined) this.network.ready(coordinatorNode(this.knownCoordinator), 0)

@@ -117,7 +117,7 @@ export class CoordinatorClient {
     const rule = reason === 'session' ? NO_HEARTBEAT_RESPONSE : isUnreplicated ? COMMIT_NOT_REPLICATED : LOOKUP
     const cause = isUnreplicated
       ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultRowOf(each)))
-      : Math.max(client.gaveUpRow, client.faultRowOf(broker))
+      : Math.max(client.expiredRow, client.faultRowOf(broker))
     this.lostRow = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
     if (!self.host.cutOff && self.state === 'STABLE') group.troubleRows[self.host.index] = this.lostRow
     this.broker = undefined

@@ -51,7 +51,7 @@ export class Fetcher {
     const { self, client, leaders } = this
     for (const [partition, node] of client.topic.current?.leaders.entries() ?? []) {
       if (node === undefined || node === leaders[partition]) continue
-      const cause = Math.max(client.gaveUpRow, this.group.cluster.controller.metadata.partitions[partition].row)
+      const cause = Math.max(client.expiredRow, this.group.cluster.controller.metadata.partitions[partition].row)
       if (self.owned.includes(partition))
         write(self, LEADER_FOUND, NEW_METADATA, cause, [partition, client.network.hosts.hostOf(node)])
       leaders[partition] = node

@@ -20,7 +20,7 @@ import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT } from '../../../../models/client/tr
 import { write } from '../../../../models/group/simulation/consumer/output.ts'
 import { drawUpTo, type Process } from '../../../../models/group/simulation/consumer/process.ts'
 import type { Timer } from '../../../../models/group/simulation/context.ts'
-import { GAVE_UP } from '../events.ts'
+import { WAIT_EXPIRED } from '../events.ts'
 import type { ConsumerCall } from '../requests.ts'
 import { NO_CONNECTION, NO_RESPONSE } from '../rules.ts'
 import type { ClusterGroupContext } from './context.ts'
@@ -60,8 +60,8 @@ export class ProcessAlarm implements Alarm {
 export class ConsumerNetworkClient extends NetworkClient {
   override readonly topic: TopicMetadata
   unsent: Pending[] = []
-  /** Its latest GAVE_UP row, until it has new metadata. Otherwise -1. */
-  gaveUpRow = -1
+  /** Its latest WAIT_EXPIRED row, until it has new metadata. Otherwise -1. */
+  expiredRow = -1
   private readonly sent = new Map<number, Pending>()
   /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
   private readonly unread = new Map<number, ConsumerCall>()
@@ -190,7 +190,7 @@ export class ConsumerNetworkClient extends NetworkClient {
       const broker = this.network.hosts.hostOf(node)
       const oldest = this.inFlight.get(node)?.[0]
       const api = this.sent.get(oldest?.request ?? -1)?.call.api ?? oldest?.api ?? 'setup'
-      this.gaveUpRow = write(this.self, GAVE_UP, oldest ? NO_RESPONSE : NO_CONNECTION, this.faultRowOf(broker), [
+      this.expiredRow = write(this.self, WAIT_EXPIRED, oldest ? NO_RESPONSE : NO_CONNECTION, this.faultRowOf(broker), [
         broker,
         word(api),
         this.engine.now - wait.armedAt,

@@ -1,0 +1,25 @@
+import { releaseName } from '../../base/kafka/releases.ts'
+import { changedSwitches, switchesOf, switchNamed } from '../../base/scenario/switches.ts'
+import { useAppState } from '../state/state.ts'
+import { undo } from '../state/undo.ts'
+import type { VariantProps } from './VariantFields.tsx'
+
+/** Lists the overridden switches that the newly selected release does not have. Shown until the next edit. */
+export function DroppedSwitches({ variant, index }: VariantProps) {
+  const before = useAppState((state) => state.past.at(-1)?.scenario.variants)
+  const count = useAppState((state) => state.draft.scenario.variants.length)
+  const lab = useAppState((state) => state.draft.scenario.lab)
+  const was = before?.length === count ? before[index] : undefined
+  if (was === undefined || was.kafka === variant.kafka) return null
+  const gone = changedSwitches(was).filter((name) => !switchesOf({ lab }, variant.kafka).includes(name))
+  if (gone.length === 0) return null
+  return (
+    <p className="gone" role="status">
+      Removed because {releaseName(variant.kafka)} does not have this behavior:{' '}
+      {gone.map((name) => switchNamed(name).label).join(', ')}.{' '}
+      <button type="button" className="link" onClick={undo}>
+        Undo
+      </button>
+    </p>
+  )
+}

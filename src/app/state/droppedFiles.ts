@@ -1,0 +1,28 @@
+import { refuseFile } from './fileNotice.ts'
+import { reportLoadError } from './loadError.ts'
+import { openDialog, usePanels } from './panels.ts'
+
+const CONFIGURATION_FILE = /\.(properties|log|gz|env|ya?ml|conf|config|cfg)$|^\.env\./i
+
+/** Opens a dropped file as a scenario or in the configuration check. Returns a function that stops listening. */
+export function listenForDroppedFiles(): () => void {
+  const handle = (event: DragEvent): void => {
+    if (event.defaultPrevented || !event.dataTransfer?.types.includes('Files')) return
+    event.preventDefault()
+    const [file, another] = event.dataTransfer.files
+    if (event.type !== 'drop' || !file) return
+    if (!another && (usePanels.getState().dialog === 'doctor' || CONFIGURATION_FILE.test(file.name))) {
+      usePanels.setState({ dialog: 'doctor', allSettings: false, fileToCheck: file })
+      return
+    }
+    openDialog(undefined)
+    if (another) refuseFile('Several files were dropped.', 'Drop 1 file.')
+    else void import('./files.ts').then(({ openFile }) => openFile(file), reportLoadError)
+  }
+  addEventListener('dragover', handle)
+  addEventListener('drop', handle)
+  return () => {
+    removeEventListener('dragover', handle)
+    removeEventListener('drop', handle)
+  }
+}
