@@ -7,13 +7,14 @@ import {
   settingInAnyRelease,
   settingKeys,
   settingKeysIn,
-  settingsOf,
 } from '../../src/base/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/base/kafka/settings/recorded.ts'
 import { defaultOf, settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { settingText, settingTexts } from '../../src/base/kafka/settings/texts.ts'
 import { components } from '../../src/base/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
+
+const settingsOf = (kafka, component) => settingKeys.flatMap((key) => settingOf(kafka, key, component) ?? [])
 
 type Recorded = {
   from: string

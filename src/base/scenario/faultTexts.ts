@@ -51,8 +51,12 @@ export function faultDetails(fault: Fault, lab: string): string {
 /** A fault without its times, such as `broker 2 pauses`. */
 export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   if (fault.kind === 'lose message') return describeLoss(fault, nodes, lab)
-  const host = faultWordingOf({ lab }, fault.kind)?.target ? 'the' : hostName(fault.node, nodes, lab)
-  return `${host} ${faultKindOf({ lab }, fault.kind).label}${faultDetails(fault, lab)}`
+  const { label, wording: { target = '', numberedBy } = {} } = faultKindOf({ lab }, fault.kind)
+  const host = target ? 'the' : hostName(fault.node, nodes, lab)
+  return (
+    (numberedBy ? label.replace(target, faultSubject(fault, nodes, lab)) : `${host} ${label}`) +
+    faultDetails(fault, lab)
+  )
 }
 
 /** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */

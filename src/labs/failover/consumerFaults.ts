@@ -44,15 +44,15 @@ function declare(kind: GroupFaultKind): FaultKindRecord {
   // The parts of a fault are by broker.
   const { parts, ...record } = groupFaults[kind]
   if (parts) return record
-  const { label, wording, isMomentary, details } = record
+  const { label, wording, isMomentary } = record
   const phrase: FaultWording['phrase'] = (fault, format) =>
-    `${label}${details ? ` (${details(fault)})` : ''} ${isMomentary ? 'at' : 'from'} ${format(fault.at)}${fault.until === undefined ? '' : ` to ${format(fault.until)}`}`
+    `${label} ${isMomentary ? 'at' : 'from'} ${format(fault.at)}${fault.until === undefined ? '' : ` to ${format(fault.until)}`}`
   return {
     ...record,
     label: `consumer ${label}`,
     help: ownHelp[kind] ?? record.help,
     fields: { ...fields, ...record.fields },
-    details: ({ consumer = 1 }) => `consumer ${consumer}`,
+
     wording: { end: 'End', phrase, ...wording, target: 'consumer', numberedBy: 'consumer' },
   }
 }

@@ -6,7 +6,7 @@ export const failoverMeasures = {
   lost: { label: 'Acknowledged records that are lost', column: 'Lost', place: 3, unit: 'count', better: 'less' },
   readGap: {
     label: 'Longest time between 2 records of a partition at the consumers',
-    column: 'Reads stop',
+    column: 'Read gap',
     place: 1,
     unit: 'ms',
     better: 'less',

@@ -3,6 +3,7 @@
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
+import { groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { compileWithGroup } from './consumers/compile.ts'
@@ -46,7 +47,9 @@ export const model: LabModel = {
     const indexes = variants.map(({ index }) => index)
     const adjusted = indexes.flatMap((variant) =>
       settingMarks(scenario, variant).flatMap(({ key, text, isUnused }) =>
-        isUnused ? [] : text.replace('this value', `this ${key}`),
+        isUnused && !(key in groupSettingsIn(scenario.variants[variant].config))
+          ? []
+          : text.replace('this value', `this ${key}`).replace('This setting', key),
       ),
     )
     const runs = indexes.map((variant) => runOf(traces[variant], scenario, variant))

@@ -57,10 +57,6 @@ const keysWithEffectWhenSet = [
 export const hasEffectWhenSet = ({ key, deprecated }: SettingRow): boolean =>
   keysWithEffectWhenSet.includes(withoutPrefix(key)) || deprecated
 
-/** The settings of a component in a release or draft, in form order. Empty if the release is not supported. */
-export const settingsOf = (kafka: string, component: Component = 'producer'): readonly SettingRow[] =>
-  settingKeys.flatMap((key) => settingOf(kafka, key, component) ?? [])
-
 /**
  * A setting as defined in the newest release that has it, or undefined if no supported release has it for this
  * component.

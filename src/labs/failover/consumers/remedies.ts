@@ -18,6 +18,7 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
   const hanging = faults.filter(({ kind }) => kind === 'pause' || kind === 'black hole')
   const hangs = hanging.length > 0
   const isGone = world.faults.some(({ kind, at, until }) => /crash|leaving|pause|cut/.test(kind) && until - at > 20_000)
+  const isStuck = world.faults.some(({ kind, until }) => kind === 'slow batch' && until === Infinity)
   const short = now(session) > 60_000 ? 45_000 : 20_000
   // A request that times out before the election goes to the same broker again.
   const request = 15_000
@@ -41,6 +42,11 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     { options: longer(now, keys.apiTimeout, [60_000, 120_000]), avoids: ['failedCommits'] },
     { options: isGone ? shorter(now, session, [short], withSession) : [], reduces, exposes: pause },
     { options: hangs ? shorter(now, REQUEST_KEY, [request], sooner) : [], reduces },
+    {
+      options: isStuck ? shorter(now, keys.maxPollInterval, [120_000]) : [],
+      reduces,
+      exposes: lasting('if a batch takes', 'slow batch', 130_000, 'rebalances'),
+    },
     { options: hangs ? shorter(now, SETUP_KEY, [3000]) : [], reduces },
     ...remedies(scenario, now).map((each) =>
       each.reduces?.includes('outage') ? { ...each, reduces: [...each.reduces, ...reduces] } : each,

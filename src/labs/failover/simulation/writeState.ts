@@ -11,9 +11,25 @@ const leads = ({ isLeader, process }: Replica): boolean => isLeader && process.i
 
 /** `state` is the controller's. */
 export function writesOf(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {
+  if (isUndisturbed(state, replicas)) return { state: 'writable', leader: state.leader, broker: NO_LEADER }
   const writes = writesOfReplicas(state, replicas, waitsForIsr)
   const needsController = writes.state === 'leader failed' || writes.state === 'follower failed'
   return needsController && !replicas[0].process.controller.isAvailable ? { ...writes, state: 'no controller' } : writes
+}
+
+/** The usual case: all replicas work and know the latest state. */
+function isUndisturbed(state: PartitionState, replicas: readonly Replica[]): boolean {
+  for (const { state: known, process, isBackingOff, isStuck } of replicas)
+    if (
+      known !== state ||
+      !process.isWorking ||
+      !process.isListening ||
+      process.faults.cut > 0 ||
+      isBackingOff ||
+      isStuck
+    )
+      return false
+  return state.leader !== NO_LEADER && state.isr.length >= replicas[0].minIsr
 }
 
 function writesOfReplicas(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {

@@ -24,21 +24,27 @@ export function groupReadingsOf({
   usualDelay,
 }: ReadRun): Readings<typeof failoverMeasures> {
   const subject = 'the group'
+  const usualGap = input.workload.recordEvery + usualDelay
+  const unread = gapReading(longestUnread, usualDelay, 'are read at once', {
+    subject: 'acknowledged records',
+    predicate: 'stay unread for #',
+    figure: '# unread',
+    never: 'are never read',
+  })
   const repeats = rowsOfKind(trace, REPEATED)
   const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
   return {
-    readGap: gapReading(longestGap, input.workload.recordEvery + usualDelay, 'do not stop', {
+    readGap: gapReading(longestGap, usualGap, 'do not stop', {
       subject: 'reads',
       predicate: 'stop for #',
       figure: 'no reads for #',
       never: 'never resume',
     }),
-    unread: gapReading(longestUnread, usualDelay, 'are read at once', {
-      subject: 'acknowledged records',
-      predicate: 'stay unread for #',
-      figure: '# unread',
-      never: 'are never read',
-    }),
+    // If the writes continue, it would only repeat the gap.
+    unread:
+      unread.severity !== 'none' && lengthOf(longestGap) - unread.value <= usualGap
+        ? { ...unread, severity: 'ordinary' }
+        : unread,
     processedTwice: {
       ...countReading(repeats, 'problem', {
         subject,

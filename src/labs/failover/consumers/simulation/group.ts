@@ -23,7 +23,7 @@ import { OffsetsPartition } from './offsetsPartition.ts'
 import { ReadStates } from './readState.ts'
 import { TopicReads } from './topicReads.ts'
 
-/** Empty fetches write no rows, but take time and memory. So a run has also reached its row limit after this many turns. */
+/** Empty fetches write no rows, but take time and memory. So a run has also reached its row limit after as many turns, or this many. */
 const MAX_TURNS = 1_500_000
 
 export class ClusterGroup implements ClusterGroupContext {
@@ -141,9 +141,9 @@ export class ClusterGroup implements ClusterGroupContext {
     respond()
   }
 
-  noteTurn({ reading }: Process): void {
-    if (this.states.mayHaveChanged(reading)) this.review.set(this.now)
-    if (++this.turns === MAX_TURNS) this.cluster.context.tracing.writer.reachLimit()
+  noteTurn({ host }: Process): void {
+    if (this.states.mayHaveChanged(this.clients.get(host.index))) this.review.set(this.now)
+    if (++this.turns === Math.min(MAX_TURNS, this.world.rowLimit)) this.cluster.context.tracing.writer.reachLimit()
   }
 
   /** Each consumer continues where the logs diverge (KIP-320). */

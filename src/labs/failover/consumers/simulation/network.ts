@@ -5,8 +5,9 @@
 import { assert } from '../../../../base/core/assert.ts'
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
 import type { Ms } from '../../../../base/core/time.ts'
+import { ms } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
-import { word } from '../../../../base/core/trace/words.ts'
+import { type Word, word } from '../../../../base/core/trace/words.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/settings.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { type Backoff, createBackoff } from '../../../../models/client/simulation/client/backoff.ts'
@@ -40,20 +41,23 @@ type Pending = {
 export class ProcessAlarm implements Alarm {
   onWake: () => void = () => {}
   isStopped = false
-  private wakesAt = Infinity
-  private readonly timer: Timer
+  /** Most timeouts never expire. With a timer of their own, they only move later, which does not touch the queue. */
+  private readonly timeout: Timer
+  private readonly wakeup: Timer
 
-  constructor({ context, host }: Process) {
-    this.timer = context.timer(() => {
-      this.wakesAt = Infinity
-      if (!host.paused && !this.isStopped) this.onWake()
-    })
+  constructor(private readonly self: Process) {
+    const expire = (): void => {
+      this.timeout.set(Infinity)
+      this.wakeup.set(Infinity)
+      if (!self.host.paused && !this.isStopped) this.onWake()
+    }
+    this.timeout = self.context.timer(expire)
+    this.wakeup = self.context.timer(expire)
   }
 
   wakeBy(at: number): void {
-    if (at >= this.wakesAt) return
-    this.wakesAt = at
-    this.timer.set(at)
+    if (at > this.self.context.now) this.timeout.set(at)
+    else this.wakeup.set(at)
   }
 }
 
@@ -112,6 +116,12 @@ export class ConsumerNetworkClient extends NetworkClient {
   /** In ms. A real loop takes some time, so it is at least 1. */
   retryBackoff(failures: number): number {
     return Math.max(1, this.drawBackoff('retry', NONE, failures, this.retry))
+  }
+
+  /** Each poll draws the backoff of the metadata again. Once the longest one has passed, the value does not matter. */
+  override drawBackoff(name: Word, node: number, failures: number, backoff: Backoff): Ms {
+    const hasPassed = name === 'metadata' && this.engine.now - this.updater.metadata.lastRefreshAt >= backoff.cap
+    return hasPassed ? ms(0) : super.drawBackoff(name, node, failures, backoff)
   }
 
   /** NetworkClientUtils.isUnavailable: the connection has failed, and its backoff is not over. */

@@ -55,9 +55,10 @@ export class ReadStates {
     return true
   }
 
-  /** Whether a turn of the consumer of these partitions needs a review. */
-  mayHaveChanged(partitions: readonly number[]): boolean {
-    return !this.isHealthy || partitions.some((partition) => this.readsOf(partition).state !== 'reading')
+  /** Whether a turn of a consumer needs a review. */
+  mayHaveChanged(client: ConsumerClient | undefined): boolean {
+    if (!client || !this.isHealthy || this.stalledCommit(client)) return true
+    return client.self.reading.some((partition) => this.ofReader(client, partition).state !== 'reading')
   }
 
   private get isHealthy(): boolean {

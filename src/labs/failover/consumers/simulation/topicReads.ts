@@ -30,8 +30,9 @@ export class TopicReads {
     this.onWaitOver = context.engine.on((id) => this.complete(id))
     for (const replica of replicas.slice(0, this.served.length).flat())
       replica.onChange = () => {
-        for (const [id, fetch] of this.waiting)
+        this.waiting.forEach((fetch, id) => {
           if (fetch.broker === replica.process && this.hasNews(fetch)) this.complete(id)
+        })
       }
   }
 
