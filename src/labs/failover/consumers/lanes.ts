@@ -1,9 +1,9 @@
 // Adds the lanes of the consumers to those of the cluster.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasKind, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
 import { failoverLanes, lane, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
@@ -61,7 +61,21 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
         },
         coordinator,
       ),
-      commitsLane(run),
+      // These often happen at the same time, so in one lane a label would hide the other.
+      dotsLane(
+        run,
+        { id: 'commits', name: 'Failed commits', measures: ['failedCommits'] },
+        COMMIT_FAILED,
+        'failed',
+        () => 'commit fails',
+      ),
+      dotsLane(
+        run,
+        { id: 'repeats', name: 'Processed twice', measures: ['processedTwice'] },
+        REPEATED,
+        'collateral',
+        (row) => formatCount(fieldOf(run.trace, row, 'records'), 'record'),
+      ),
       ...consumers,
       ...ofCluster.filter(({ role }) => role),
       ...others.map((other) =>
@@ -85,21 +99,21 @@ const readsLane = (run: ReadRun, shown: number, about: Parameters<typeof lane>[1
     if (at < trace.until) spans.push(at, trace.until, 'healthy', 'read', row)
   })
 
-function commitsLane({ trace }: ReadRun): Lane {
+function dotsLane(
+  { trace }: ReadRun,
+  about: Pick<Lane, 'id' | 'name' | 'measures'>,
+  kind: number,
+  tone: Tone,
+  labelOf: (row: number) => string,
+): Lane {
   const labels = new Labels()
   const dots = new TrackColumns('dot', labels)
-  for (const row of rowsOfKind(trace, REPEATED, COMMIT_FAILED)) {
-    const at = timeOfRow(trace, row)
-    if (hasKind(trace, row, REPEATED))
-      dots.push(at, at, 'collateral', `${formatCount(fieldOf(trace, row, 'records'), 'record')} again`, row)
-    else dots.push(at, at, 'failed', 'commit fails', row)
-  }
+  for (const row of rowsOfKind(trace, kind))
+    dots.push(timeOfRow(trace, row), timeOfRow(trace, row), tone, labelOf(row), row)
   return {
-    id: 'commits',
-    name: 'Offsets',
+    ...about,
     about: '',
-    measures: ['processedTwice', 'failedCommits'],
-    ...(dots.length > 0 ? { role: 'minor' } : { role: 'detail', placeholder: 'no failed commit, nothing read twice' }),
+    ...(dots.length > 0 ? { role: 'minor' } : { role: 'detail', placeholder: 'none' }),
     labels: labels.texts,
     tracks: finishTracks([dots], trace.until),
   }
