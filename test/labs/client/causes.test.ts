@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
-import { armedTimersAt } from '../../../src/models/client/explain/timers.ts'
+import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { causeText, chain, dark, rowOf } from '../../support/client/events.ts'
@@ -194,7 +194,7 @@ test('a shuffle names the first node', () => {
 
 describe('running timers', () => {
   const armed = (scenario: Scenario, at: number, variant = 0): string[] =>
-    armedTimersAt(traceOf(scenario, variant), at).map(
+    armedTimersInVariant(traceOf(scenario, variant), at, scenario, variant).map(
       ({ name, deadline, owner }) => `${name}: ${deadline - at} ${owner}`,
     )
 

@@ -8,7 +8,7 @@ import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
 import { previousPoll } from '../../../src/models/client/explain/previousPoll.ts'
-import { armedTimersAt } from '../../../src/models/client/explain/timers.ts'
+import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
 import { causeText } from '../../support/client/events.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
@@ -246,8 +246,8 @@ describe('deciding settings and causes', () => {
       ],
     ],
   ])('%s', (_, scenario, at, timers) => {
-    expect(armedTimersAt(traceOf(scenario), at).map(({ name, deadline }) => `${name}: ${deadline - at}`)).toEqual(
-      timers,
-    )
+    expect(
+      armedTimersInVariant(traceOf(scenario), at, scenario, 0).map(({ name, deadline }) => `${name}: ${deadline - at}`),
+    ).toEqual(timers)
   })
 })

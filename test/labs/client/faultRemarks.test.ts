@@ -43,10 +43,7 @@ const asking = (workload: Partial<ProduceWorkload>, faults: readonly Fault[] = [
 
 describe('remarks on calls', () => {
   const saidOf = (calls: readonly ProduceCall[], kafka?: string): string[] =>
-    callRemarksOn(asking({ calls }, [], kafka)).map(({ call, path, description }) => {
-      expect(path).toBe(`world.workload.calls.${call}`)
-      return `${call + 1}: ${description}`
-    })
+    callRemarksOn(asking({ calls }, [], kafka)).map(({ call, description }) => `${call + 1}: ${description}`)
   const send = (at: number, more: Partial<ProduceCall> = {}): ProduceCall =>
     ({ at, what: 'send', ...more }) as ProduceCall
 
@@ -142,7 +139,7 @@ describe('a fault that cannot happen', () => {
     ['it starts when the run ends', fault('stop', 150_000), 'This fault starts at 150 s, in the last millisecond of the run.'],
     ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s.'],
   ])('%s', (_, only, description) => {
-    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, text: description }])
+    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ fault: 0, text: description }])
   })
 })
 

@@ -6,8 +6,8 @@ import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../.
 import { declarationOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { networkOf } from '../../../src/labs/client/engine.ts'
-import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { lanesOf } from '../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { presetScenario, run, runInputOf, runInputsOf, traceOf } from '../../support/run.ts'
 

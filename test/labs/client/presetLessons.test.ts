@@ -4,8 +4,8 @@
 import { describe, expect, test } from 'vitest'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { connectionAttemptsIn } from '../../../src/models/client/results/connectionAttempts.ts'
-import { headlineOf } from '../../../src/models/client/results/headlineEvent.ts'
 import {
   CLOSE,
   CONNECT,
@@ -18,7 +18,8 @@ import {
 import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
 
 /** When the first metadata arrives in each variant, in ms. Undefined if it does not arrive during the run. */
-const firstMetadata = (scenario: Scenario) => tracesOf(scenario).map((trace) => headlineOf(trace, undefined))
+const firstMetadata = (scenario: Scenario) =>
+  tracesOf(scenario).map((trace) => connectionResult(trace, scenario).headline)
 
 /** `0-10050 broker 1 setup timeout`: each attempt of a variant, and how it ended. */
 const attempts = (scenario: Scenario, variant: number): string[] => {
@@ -191,7 +192,7 @@ test('with a higher maximum the leader is found later, and asked less often', ()
     (edited, _, i) => edit.setSetting(edited, i, 'reconnect.backoff.max.ms', 10_000),
     scenario,
   )
-  const found = (asked: Scenario) => tracesOf(asked).map((trace) => headlineOf(trace, 'broker 1') ?? 0)
+  const found = (asked: Scenario) => tracesOf(asked).map((trace) => connectionResult(trace, asked).headline ?? 0)
   expect(found(scenario)).toEqual([12_598, 12_933, 12_250])
   for (const [i, at] of found(patient).entries()) expect(at).toBeGreaterThan(found(scenario)[i] ?? 0)
   for (const i of [0, 1, 2]) expect(attempts(patient, i).length).toBeLessThan(attempts(scenario, i).length)
@@ -327,7 +328,7 @@ describe('a rolling restart', () => {
     const back = connectionAttemptsIn(trace, trace.rows).filter(
       ({ name, readyAt }) => name === 'broker 1' && readyAt,
     )[1]
-    expect(back?.syns).toBeGreaterThan(1)
+    expect(back?.synsLost).toBeGreaterThan(0)
     expect(back?.readyAt).toBe(26_595)
   })
 

@@ -2,7 +2,7 @@
 // trace, chunk by chunk.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
+import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
@@ -46,14 +46,8 @@ export type ProducerLanes = {
  * @param network the one-way latency in ms, for the arrow of a lost packet, and the number of addresses by host
  * @param producer the extra lanes of a producer's run (see requests/lanes/producer.ts)
  */
-export const clientLanes = (
-  trace: Trace,
-  network: Network = { latency: 1, addresses: [] },
-  producer?: ProducerLanes,
-): LaneBuilder => createLaneBuilder(new ClientLanePass(trace, network, producer), trace)
-
-/** Builds all lanes in one step. */
-export const lanesOf = (...run: Parameters<typeof clientLanes>): LaneGroup => buildLanes(clientLanes(...run))
+export const clientLanes = (trace: Trace, network: Network, producer?: ProducerLanes): LaneBuilder =>
+  createLaneBuilder(new ClientLanePass(trace, network, producer), trace)
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()

@@ -29,7 +29,7 @@ export function clientFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   return faults.flatMap((fault) => {
     const alone = inapplicableRemark(fault, scenario)
     const text = alone === undefined ? interactionRemarks(fault, faults.filter(sharesTargetWith(fault))) : [alone]
-    return text.map((each) => ({ path: `world.faults.${fault.index}`, fault: fault.index, text: each }))
+    return text.map((each) => ({ fault: fault.index, text: each }))
   })
 }
 

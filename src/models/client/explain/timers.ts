@@ -32,22 +32,10 @@ type Timer = ArmedTimer & { readonly until: number }
 const blockSetting = (spec: Variant): string =>
   effectiveValueOf(spec, 'max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
 
-/** The timers armed at an instant in a variant's run, earliest deadline first. */
-export const armedTimersInVariant = (trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] =>
-  armedTimersAt(trace, at, batchExpirySetting(scenario, variant), blockSetting(scenario.variants[variant]))
-
-/**
- * The timers armed at an instant, earliest deadline first. An overdue timer has not been checked yet. `bound` is the
- * setting that expires batches, and `block` the one that limits partitionsFor(). Both must stay the same for one trace.
- */
-export function armedTimersAt(
-  trace: Trace,
-  at: number,
-  bound?: BatchExpirySetting,
-  block: string = 'max.block.ms',
-): ArmedTimer[] {
+/** The timers armed at an instant in a variant's run, earliest deadline first. An overdue timer has not been checked yet. */
+export function armedTimersInVariant(trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] {
   const armed: ArmedTimer[] = []
-  for (const { until, ...timer } of timersOf(trace, bound, block)) {
+  for (const { until, ...timer } of timersOf(trace, scenario, variant)) {
     if (timer.armedAt > at) break
     // A timer is still listed at its last instant if it fires then.
     if (at < until || (at === until && timer.deadline <= at)) armed.push(timer)
@@ -77,8 +65,12 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   return undefined
 }
 
-const timersOf = memoize((trace: Trace, bound: BatchExpirySetting, block: string): readonly Timer[] => {
-  const pass = new TimerCollector(trace, bound, block)
+const timersOf = memoize((trace: Trace, scenario: Scenario, variant: number): readonly Timer[] => {
+  const pass = new TimerCollector(
+    trace,
+    batchExpirySetting(scenario, variant),
+    blockSetting(scenario.variants[variant]),
+  )
   for (let row = 0; row < trace.rows; row++) pass.row(row)
   return pass.finish()
 })
@@ -96,6 +88,7 @@ class TimerCollector {
    */
   private readonly retryBackoff: string
 
+  /** `bound` is the setting that expires batches, and `block` the one that limits partitionsFor(). */
   constructor(
     private readonly trace: Trace,
     private readonly bound: BatchExpirySetting,

@@ -50,7 +50,6 @@ export type ConnectionAttempt = {
   readonly at: number
   readonly setupTimeout: number
   readonly kernelGivesUpAfter: number
-  syns: number
   synsLost: number
   /** The time and row of its last SYN. */
   synAt: number
@@ -69,9 +68,6 @@ export type ConnectionAttempt = {
   /** The deadline of its last request (Infinity if there is none), and the rule that enforces it. */
   expiresAt: number
   readonly expiryRule: number
-  /** The number of requests that timed out without closing the connection, and the row of the first one, or -1. */
-  expired: number
-  expiredRow: number
   end: AttemptEnd
   /** The row that ended it, or -1, and the time of that event. */
   endRow: number
@@ -119,7 +115,6 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
     at,
     setupTimeout: fieldOf(trace, row, 'setupTimeout'),
     kernelGivesUpAfter: fieldOf(trace, row, 'kernelGivesUpAt') - at,
-    syns: 0,
     synsLost: 0,
     synAt: at,
     synRow: row,
@@ -132,8 +127,6 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
     stalled: false,
     expiresAt: Number.POSITIVE_INFINITY,
     expiryRule: expiryRule(trace),
-    expired: 0,
-    expiredRow: -1,
     end: 'open',
     endRow: -1,
     endAt: trace.until,
@@ -143,7 +136,6 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
 /** Updates an attempt with a row of its connection. Returns true if the row ends the attempt. */
 function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAttempt): boolean {
   if (what === kind.SYN) {
-    attempt.syns++
     attempt.synAt = timeOfRow(trace, row)
     attempt.synRow = row
     if (isSynLost(trace, row)) attempt.synsLost++
@@ -165,20 +157,14 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
     attempt.expiresAt = fieldOf(trace, row, 'expiresAt')
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
-  if (what === kind.EXPIRED) recordRequestTimeout(trace, row, attempt)
+  // This timeout leaves the connection open. If it was the last request, none is in flight anymore.
+  if (what === kind.EXPIRED && armedByOf(trace, row) === attempt.requestRow) attempt.asking = false
   const end = endOf(trace, row, what)
   if (end === undefined) return false
   attempt.end = end
   attempt.endRow = row
   attempt.endAt = timeOfRow(trace, row)
   return true
-}
-
-/** Records a request timeout that leaves the connection open. If it was the last request, none is in flight anymore. */
-function recordRequestTimeout(trace: Trace, row: number, attempt: ConnectionAttempt): void {
-  attempt.expired++
-  if (attempt.expired === 1) attempt.expiredRow = row
-  if (armedByOf(trace, row) === attempt.requestRow) attempt.asking = false
 }
 
 function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined {

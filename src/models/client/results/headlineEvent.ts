@@ -106,16 +106,3 @@ export const callEndRow = (trace: Trace): number => mainCallOf(trace).end
 
 /** The row at which that call started, or -1 if the run has no such call. */
 export const callStartRow = (trace: Trace): number => mainCallOf(trace).row
-
-/** The row of the headline event, or -1. `leader` is the broker that the workload connects to, if any. */
-function headlineRow(trace: Trace, leader: string | undefined): number {
-  if (trace.subjects.some((subject) => subject.kind === 'partition')) return lastRecordEndRow(trace)
-  if (callStartRow(trace) >= 0) return callEndRow(trace)
-  return leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
-}
-
-/** The time of the headline event in ms, or undefined if it never happened. */
-export function headlineOf(trace: Trace, leader: string | undefined): number | undefined {
-  const row = headlineRow(trace, leader)
-  return row < 0 ? undefined : timeOfRow(trace, row)
-}

@@ -44,7 +44,6 @@ export type RecordIndex = {
   readonly ended: readonly number[]
   readonly batch: readonly number[]
   // Indexed by batch.
-  readonly batches: number
   readonly opened: readonly number[]
   /** The number of records in the batch. */
   readonly size: readonly number[]
@@ -143,7 +142,6 @@ class RecordIndexBuilder {
       appended: this.appended,
       ended: this.ended,
       batch: this.batch,
-      batches: opened.length,
       opened,
       size: this.size,
       written: this.written,

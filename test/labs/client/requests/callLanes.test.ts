@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Track } from '../../../../src/base/core/lanes/lane.ts'
-import { lanesOf } from '../../../../src/labs/client/lanes/client.ts'
+import { lanesOf } from '../../../support/client/lanes.ts'
 import { presetScenario, tracesOf } from '../../../support/run.ts'
 
 function callerOf(preset: string, variant: number) {

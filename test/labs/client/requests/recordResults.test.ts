@@ -7,7 +7,6 @@ import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/base/scenario/scenario.ts'
 import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
-import { headlineOf } from '../../../../src/models/client/results/headlineEvent.ts'
 import { recordIndexOf } from '../../../../src/models/client/results/recordIndex.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
@@ -66,7 +65,6 @@ describe('the result: when the last record completes, and the outcome of all rec
     const trace = traceOf(scenario)
     const result = variantResult(trace, scenario, 0)
     expect(result.headline).toBe(headline)
-    expect(headlineOf(trace, undefined)).toBe(headline)
     expect(toPlainText(result.facts[0])).toBe(sentence)
     expect(toPlainText(result.facts[1])).toBe(caller)
   })

@@ -232,8 +232,8 @@ describe('with any faults', () => {
 
   test('a batch lives as long as its oldest record is in it', () => {
     always((trace) => {
-      const { batches, opened, rowsOf } = recordIndexOf(trace)
-      for (let batch = 0; batch < batches; batch++) {
+      const { opened, rowsOf } = recordIndexOf(trace)
+      for (let batch = 0; batch < opened.length; batch++) {
         const total = batchIntervalsOf(trace, batch).reduce((sum, { from, to }) => sum + to - from, 0)
         const begun = timeOfRow(trace, opened[batch] ?? 0)
         expect(total).toBeLessThanOrEqual(trace.until - begun)

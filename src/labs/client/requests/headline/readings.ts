@@ -76,8 +76,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       failed: { ...failed, predicate: 'sends no records', figure: 'no records sent' },
       blocked: blockedReading(trace),
     }
-  const [predicate, figure, severity] =
-    endings[!slowest || (slowest.status === 'duplicated' && count > 1) ? 'ok' : slowest.status]
+  const [predicate, figure, severity] = endings[slowest.status === 'duplicated' && count > 1 ? 'ok' : slowest.status]
   return {
     failed:
       exception && count === 1
@@ -105,7 +104,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       'has no pending records',
     ),
     duplicated: counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
-    slowest: slowest && {
+    slowest: {
       value: slowest.ms,
       atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
       fails: ['rejected', 'failed', 'unwritten'].includes(slowest.status),

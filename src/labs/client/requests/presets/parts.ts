@@ -1,4 +1,4 @@
-// The worlds, setting keys and search terms that presets about records share.
+// The worlds and setting keys that presets about records share.
 
 import type { Fault } from '../../../../base/scenario/faults.ts'
 import { type Preset, preset } from '../../../../base/scenario/preset.ts'

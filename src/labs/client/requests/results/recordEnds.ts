@@ -46,11 +46,10 @@ export function attemptCountOf(trace: Trace, record: number): number {
   return rowsOf(batch[record] ?? -1).filter((row) => kindOf(trace, row) === kind.SEND).length
 }
 
-/** Describes the setting or other cause that ended a record. For an unfinished record, describes what would end it. */
+/** Describes the setting or other cause that failed a record. For an unfinished record, describes what would end it. */
 export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
   const row = recordIndexOf(trace).ended[record] ?? -1
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
-  if (wordAt(trace, row, 'outcome') === 'ok') return ['the record succeeds']
   const by = endRule(trace, row)
   const value = (key: string | undefined) => settingCode(scenario, variant, key ?? '')
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
@@ -66,19 +65,19 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
     case rules[producerRule.SEND_AFTER_CLOSE]:
       return [code('close()'), ' fails the record']
     case rules[producerRule.MEMORY_TIMED_OUT]:
-      return [value(by?.setting), ' ends the wait for ', value('buffer.memory')]
+      return [value(by.setting), ' ends the wait for ', value('buffer.memory')]
     case rules[producerRule.MEMORY_EXHAUSTED]:
-      return [value(by?.setting), ' makes send() throw']
+      return [value(by.setting), ' makes send() throw']
     case rules[producerRule.BATCH_TOO_LARGE]:
-      return [value('batch.size'), ' is larger than ', value(by?.setting)]
+      return [value('batch.size'), ' is larger than ', value(by.setting)]
     case rules[producerRule.RECORD_TOO_LARGE]:
-      return ['the record is larger than ', value(by?.setting)]
+      return ['the record is larger than ', value(by.setting)]
     case rules[producerRule.APPEND_TO_RETRIED_BUG]:
       return ['a producer bug (KAFKA-3594) fails the record']
     case rules[producerRule.BATCH_EXPIRED_UNSENT]:
-      return [value(by?.setting), ...describeLingerOffset(scenario, trace, variant, row), ' expires the queued batch']
+      return [value(by.setting), ...describeLingerOffset(scenario, trace, variant, row), ' expires the queued batch']
     default:
-      return [value(by?.setting), ' ends the wait']
+      return [value(by.setting), ' ends the wait']
   }
 }
 

@@ -1,4 +1,4 @@
-// The result of a producer's run: the outcomes of its records, flush() and close(), and what ended the last record.
+// The result of a producer's run: the outcomes of its records, flush() and close().
 
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'

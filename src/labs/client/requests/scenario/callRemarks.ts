@@ -12,7 +12,6 @@ import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import { callIndicesByTime, produceOf } from './editCalls.ts'
 
 export type CallRemark = {
-  readonly path: string
   /** Index in the calls of the workload. */
   readonly call: number
 
@@ -34,7 +33,7 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
         : [never]
     if (index === full)
       description.push(`Only the first ${formatNumber(limits.records)} records of the scenario are sent.`)
-    return description.map((each) => ({ path: `world.workload.calls.${index}`, call: index, description: each }))
+    return description.map((each) => ({ call: index, description: each }))
   })
 }
 
