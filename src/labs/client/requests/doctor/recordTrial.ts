@@ -5,10 +5,11 @@ import { evidenceOf } from '../../../../analysis/doctor/sentences.ts'
 import type { FixResult } from '../../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { ceilToSeconds } from '../../../../base/core/time.ts'
-import { type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { numberIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { copiesOf, durationOf } from '../headline/records.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
 import { attemptCountOf, endRule } from '../results/recordEnds.ts'
 
@@ -71,13 +72,12 @@ export function worstRecordOf(trace: Trace): RecordResult {
 }
 
 function recordResultOf(trace: Trace, record: number): RecordResult {
-  const { called, ended, batch, copies } = recordIndexOf(trace)
-  const row = ended[record]
+  const row = recordIndexOf(trace).ended[record]
   return {
     outcome: recordOutcomeOf(trace, record),
-    took: (row < 0 ? trace.until : timeOfRow(trace, row)) - timeOfRow(trace, called[record]),
+    took: durationOf(trace, record),
     attempts: attemptCountOf(trace, record),
-    copies: copies[batch[record]] ?? 0,
+    copies: copiesOf(trace, record),
     endedBy: row < 0 ? undefined : endRule(trace, row).setting,
   }
 }

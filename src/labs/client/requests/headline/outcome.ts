@@ -17,7 +17,6 @@ export type CallerOutcome = {
   readonly status: Status | 'stopped' | 'empty'
   /** By record. */
   readonly records: readonly Status[]
-  readonly counts: { readonly [status in Status]: number }
   /** The slowest record that has `status`, or -1. */
   readonly record: number
   /** Set for a consumer or an admin client. */
@@ -26,9 +25,7 @@ export type CallerOutcome = {
   readonly calls: readonly BlockingCall[]
 }
 
-export const outcomeOf = (scenario: Scenario, trace: Trace): CallerOutcome => knownOutcomeOf(trace, scenario)
-
-const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
+export const outcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome => {
   const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
   const found = call ? callOutcome(trace, call) : producerOutcome(trace)
   return trace.ended !== 'until' && !isComplete(scenario, found) ? { ...found, status: 'stopped' } : found
@@ -37,7 +34,7 @@ const knownOutcomeOf = memoize((trace: Trace, scenario: Scenario): CallerOutcome
 /** Whether the application has made all its calls, and all have ended. */
 function isComplete(
   { world: { workload }, ...scenario }: Scenario,
-  { status, counts, records, calls }: CallerOutcome,
+  { status, records, calls }: CallerOutcome,
 ): boolean {
   if (status === 'empty' || status === 'pending') return false
   if (workload.kind !== 'produce') return true
@@ -45,36 +42,23 @@ function isComplete(
     (sum, call) => sum + recordsWithin(call, workload.partitions, endOf(scenario)),
     0,
   )
-  const isWaiting = counts.pending + counts.blocked + counts.unwritten > 0 || calls.some(({ end }) => end < 0)
+  const isWaiting =
+    records.some((each) => ['pending', 'blocked', 'unwritten'].includes(each)) || calls.some(({ end }) => end < 0)
   return !isWaiting && records.length >= Math.min(planned, limits.records)
-}
-
-function countsOf(records: readonly Status[]): CallerOutcome['counts'] {
-  const counts = { rejected: 0, failed: 0, blocked: 0, duplicated: 0, pending: 0, unwritten: 0, ok: 0 }
-  for (const status of records) counts[status]++
-  return counts
 }
 
 function callOutcome(trace: Trace, call: CallRows): CallerOutcome {
   const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 'outcome') === 'response' ? 'ok' : 'failed'
-  return {
-    status,
-    records: [],
-    counts: countsOf([]),
-    record: -1,
-    apiCall: call,
-    calls: [],
-  }
+  return { status, records: [], record: -1, apiCall: call, calls: [] }
 }
 
 function producerOutcome(trace: Trace): CallerOutcome {
   const records = Array.from({ length: recordIndexOf(trace).count }, (_, record) => statusOf(trace, record))
-  const counts = countsOf(records)
-  const status = statuses.find((each) => counts[each] > 0) ?? 'empty'
+  const status = statuses.find((each) => records.includes(each)) ?? 'empty'
   const record = records.reduce(
     (slowest, each, i) =>
       each === status && (slowest < 0 || durationOf(trace, i) > durationOf(trace, slowest)) ? i : slowest,
     -1,
   )
-  return { status, records, counts, record, calls: blockingCallsOf(trace) }
+  return { status, records, record, calls: blockingCallsOf(trace) }
 }

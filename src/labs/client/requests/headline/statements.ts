@@ -41,7 +41,7 @@ const REQUEST_TIMEOUT = 'request.timeout.ms'
 type Explained = CallerOutcome & { readonly scenario: Scenario; readonly trace: Trace }
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
-  const outcome = outcomeOf(scenario, trace)
+  const outcome = outcomeOf(trace, scenario)
   const counted =
     measure === 'slowest'
       ? slowestRecordOf(trace)

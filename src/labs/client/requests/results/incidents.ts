@@ -68,4 +68,4 @@ const hasHarmlessClose = (scenario: Scenario, trace: Trace): boolean =>
   !isBad(scenario, trace)
 
 const isBad = (scenario: Scenario, trace: Trace): boolean =>
-  ['failed', 'blocked', 'pending'].includes(outcomeOf(scenario, trace).status)
+  ['failed', 'blocked', 'pending'].includes(outcomeOf(trace, scenario).status)

@@ -6,17 +6,32 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../base/core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
-import { lastRecordEndRow } from '../../../../models/client/results/headlineEvent.ts'
 import { hasBatchFailed, recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
+import { durationOf } from '../headline/records.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
 import { formatRecords, joinSentences } from './phrases.ts'
 import { recordsByOutcome } from './recordEnds.ts'
 
 /** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {
-  const row = lastRecordEndRow(trace)
+  const { ended } = recordIndexOf(trace)
+  const row = ended.includes(-1) ? -1 : ended.reduce((last, each) => Math.max(last, each), -1)
   const facts = [joinSentences([...describeManyRecords(trace), ...describeLogCopies(trace)]), describeOtherCalls(trace)]
   return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
+}
+
+/**
+ * How long after its call the first send() failed without adding its record to a batch, in ms. `word` is set if it
+ * failed immediately or none failed.
+ */
+export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'row' | 'of' | 'word'> {
+  const { appended, ended } = recordIndexOf(trace)
+  const [row] = ended.filter((end, record) => end >= 0 && appended[record] < 0).sort((a, b) => a - b)
+  if (row === undefined) return { headline: undefined, row: -1, of: 'send() fails', word: 'never' }
+  const headline = durationOf(trace, ended.indexOf(row))
+  return headline > 0
+    ? { headline, row, of: 'until send() fails' }
+    : { headline, row, of: 'send() fails', word: 'immediately' }
 }
 
 /** One clause per outcome: `2 of 5 records succeed`, `3 of 5 records fail (TimeoutException)`. */

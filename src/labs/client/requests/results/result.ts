@@ -3,10 +3,9 @@
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { sendHeadline } from '../../../../models/client/results/headlineEvent.ts'
 import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
 import { apiCallResult } from './apiCall.ts'
-import { producerResult } from './records.ts'
+import { producerResult, sendHeadline } from './records.ts'
 
 /** The result of a variant's run. */
 export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
