@@ -7,16 +7,10 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { preset } from '../../../base/scenario/preset.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
-import { SETUP, SETUP_MAX, variant, world } from './world.ts'
+import { SETUP, SETUP_MAX, variant, withOnlyFault, world } from './world.ts'
 
 /** A variant with its own kernel. */
 const onKernel = (of: Variant, kernel: Kernel): Variant => ({ ...of, world: { kernel } })
-
-/** A variant with only one fault enabled. `faults` is the number of faults. */
-const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
-  ...of,
-  world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
-})
 
 /** Linux before 6.5, where an attempt takes 2^(retries+1) - 1 s. */
 const exponentialSynKernel = (synRetries: number): Kernel => ({ release: '3.7', synRetries, linearTimeouts: 0 })

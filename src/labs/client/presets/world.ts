@@ -32,3 +32,9 @@ export const variant = (name: string, kafka: string, producer?: NonNullable<Conf
   kafka,
   config: producer ? { producer } : {},
 })
+
+/** A variant with only one fault enabled. `faults` is the number of faults. */
+export const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
+  ...of,
+  world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
+})

@@ -4,7 +4,6 @@
 import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
-import type { MemoryConfig } from '../../../models/client/compile/world.ts'
 import type { ProduceCall } from '../../../models/client/scenario/types.ts'
 
 /** The number of records that a call sends during the run. It is 0 if the partition does not exist. */
@@ -13,14 +12,6 @@ export function recordsWithin(call: ProduceCall, partitions: number, until: numb
   const { count = 1, every = 0 } = call
   return every > 0 ? Math.min(count, Math.floor((until - call.at) / every) + 1) : count
 }
-
-/**
- * Whether the records exceed the total memory if each has its own batch. If not, send() can never run out of memory.
- */
-const mayExceedMemory = (
-  records: number,
-  { total, batchSize, recordSize }: Omit<MemoryConfig, 'blocks' | 'header'>,
-): boolean => records * Math.max(batchSize, recordSize) > total
 
 /**
  * Whether the scenario's records can fill buffer.memory in any variant. Kafka's post-processing does not change the
@@ -33,6 +24,7 @@ export function mayExhaustBufferMemory({ world, variants, ...scenario }: Scenari
   const records = calls.reduce((sum, call) => sum + recordsWithin(call, partitions, endOf(scenario)), 0)
   return variants.some(({ kafka, config }) => {
     const value = (key: string): number => Number(config.producer?.[key] ?? settingOf(kafka, key)?.default)
-    return mayExceedMemory(records, { total: value('buffer.memory'), batchSize: value('batch.size'), recordSize })
+    // At worst, each record has its own batch.
+    return records * Math.max(value('batch.size'), recordSize) > value('buffer.memory')
   })
 }

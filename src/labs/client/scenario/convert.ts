@@ -5,7 +5,7 @@ import { setView, setWorld } from '../../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario, Workload, World } from '../../../base/scenario/scenario.ts'
-import { isClientWorkload, isRequestWorkload } from '../../../models/client/scenario/types.ts'
+import { isRequestWorkload } from '../../../models/client/scenario/types.ts'
 
 const clientLabNames: readonly string[] = ['client', 'requests']
 
@@ -15,8 +15,7 @@ const clientLabNames: readonly string[] = ['client', 'requests']
  * returned unchanged.
  */
 export function convertToLab(scenario: Scenario, lab: string): Scenario {
-  if (scenario.lab === lab || !clientLabNames.includes(lab) || !isClientWorkload(scenario.world.workload))
-    return scenario
+  if (scenario.lab === lab || !clientLabNames.includes(lab) || !clientLabNames.includes(scenario.lab)) return scenario
   // Each lab has its own measures and presets.
   const { measure: _, preset: __, ...shared } = scenario
   const { world } = scenario

@@ -9,6 +9,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   rowsOfKind,
@@ -145,7 +146,7 @@ function describeDeliveredSyn(trace: Trace, row: number): CauseText {
   const which = `SYN ${fieldOf(trace, row, 'nth') + 1}`
   const peer = peerOf(trace, row)
   const before = armedByOf(trace, row)
-  if (before >= 0 && kindOf(trace, before) === kind.SYN && !isSynLost(trace, before))
+  if (hasKind(trace, before, kind.SYN) && !isSynLost(trace, before))
     return explained(`${which} also reaches ${peer}.`, 'The response to an earlier SYN is still in transit.')
   return explained(`${which} is the first to reach ${peer}.`, 'An attempt can succeed only when a SYN is sent.')
 }

@@ -4,11 +4,12 @@
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import type { CauseLink } from '../../../analysis/results/result.ts'
-import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
+import { type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   ruleOf,
@@ -186,7 +187,7 @@ function armingRowOf(trace: Trace, row: number, isTop: boolean): number {
 /** The CONNECT row of the attempt that a SYN belongs to. */
 function attemptOf(trace: Trace, syn: number): number {
   let row = syn
-  while (row >= 0 && kindOf(trace, row) === kind.SYN) row = armedByOf(trace, row)
+  while (hasKind(trace, row, kind.SYN)) row = armedByOf(trace, row)
   return row
 }
 
@@ -219,7 +220,7 @@ function citedRule(trace: Trace, row: number): Rule {
     case kind.CONNECT:
       return cause < 0 ? ruleOf(trace, row) : ruleOf(trace, cause)
     case producerKind.CALLBACK:
-      return ruleOf(trace, row) === rules[rule.NO_RULE] && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
+      return hasRule(trace, row, rule.NO_RULE) && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
     case kind.RECEIVE:
       return ruleByNumber(rule.RESPONSE_HANDLED)
     case kind.CHANNEL_READY:
@@ -233,7 +234,7 @@ function citedRule(trace: Trace, row: number): Rule {
 function isDetectedByPoll(trace: Trace, row: number): boolean {
   if (kindOf(trace, row) === kind.CHOSEN) {
     const armedBy = armedByOf(trace, row)
-    return armedBy >= 0 && kindOf(trace, armedBy) === kind.POLL
+    return hasKind(trace, armedBy, kind.POLL)
   }
   if (kindOf(trace, row) === producerKind.BATCH) return isExpiryDetectedLate(trace, row)
   if (kindOf(trace, row) !== kind.CLOSE) return false
@@ -247,7 +248,7 @@ function isDetectedByPoll(trace: Trace, row: number): boolean {
  * was detected.
  */
 const isExpiryDetectedLate = (trace: Trace, row: number): boolean =>
-  hasRule(trace, row, producerRule.BATCH_EXPIRED_UNSENT) && previousPoll(trace, row) >= 0
+  hasRule(trace, row, producerRule.BATCH_EXPIRED_UNSENT)
 
 /** Whether an event armed a timer, rather than just being an earlier step of the same exchange. */
 function armsTimer(trace: Trace, row: number): boolean {

@@ -8,6 +8,8 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
+  hasRule,
   kindOf,
   ruleOf,
   type Trace,
@@ -53,8 +55,7 @@ export function decidingSettingOf(
 function reconnectBackoffBefore(trace: Trace, row: number): number {
   for (let r = row; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r = causeOf(trace, r)) {
     const start = armedByOf(trace, r)
-    if (start >= 0 && kindOf(trace, start) === kind.STATE)
-      return fieldOf(trace, start, 'until') - timeOfRow(trace, start)
+    if (hasKind(trace, start, kind.STATE)) return fieldOf(trace, start, 'until') - timeOfRow(trace, start)
   }
   return 0
 }
@@ -100,5 +101,5 @@ function synRule(trace: Trace, row: number): Rule {
 const endsWait = (trace: Trace, row: number): boolean => {
   const what = kindOf(trace, row)
   if (what === producerKind.BATCH) return wordAt(trace, row, 'to') !== 'OPEN'
-  return what !== kind.METADATA && what !== kind.STATE && ruleOf(trace, row) !== rules[PRODUCE_SENT]
+  return what !== kind.METADATA && what !== kind.STATE && !hasRule(trace, row, PRODUCE_SENT)
 }

@@ -1,7 +1,7 @@
 // The names of brokers in event descriptions.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { kindOf, type Subject, subjectAt, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, type Subject, subjectAt, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { CONNECT } from '../trace/events.ts'
 
 /**
@@ -26,8 +26,7 @@ function peerName(trace: Trace, { name, node, host }: Subject): string {
 
 /** The hosts that the client connects to under both their bootstrap id and their broker id. */
 const hostsUsedTwice = memoize((trace: Trace): ReadonlySet<number | undefined> => {
-  const tried = new Set<number>()
-  for (let row = 0; row < trace.rows; row++) if (kindOf(trace, row) === CONNECT) tried.add(subjectOf(trace, row))
+  const tried = new Set(rowsOfKind(trace, CONNECT).map((row) => subjectOf(trace, row)))
   const once = new Set<number | undefined>()
   const twice = new Set<number | undefined>()
   for (const subject of tried) {

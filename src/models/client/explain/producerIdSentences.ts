@@ -1,22 +1,21 @@
 // Describes how a new idempotent producer gets its producer ID.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import { nodeName } from './peers.ts'
 
 function describeNodeWait(trace: Trace, row: number): string {
   const length = formatDuration(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
-  return ruleOf(trace, row) === rules[producerRule.PRODUCER_ID_NO_NODE]
+  return hasRule(trace, row, producerRule.PRODUCER_ID_NO_NODE)
     ? `The Sender needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
     : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
 }
 
 function describeSleep(trace: Trace, row: number): string {
   const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
-  return ruleOf(trace, row) === rules[producerRule.PRODUCER_ID_BACKOFF]
+  return hasRule(trace, row, producerRule.PRODUCER_ID_BACKOFF)
     ? `${sleeps} before it requests the producer ID again (retry.backoff.ms).`
     : `${sleeps} (retry.backoff.ms). The node that it chose for the producer ID did not become ready.`
 }

@@ -7,6 +7,7 @@ import { capitalize, formatCount, formatList } from '../../../base/core/text/gra
 import {
   armedByOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   restFieldsOf,
@@ -25,7 +26,7 @@ import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
 
-type RowDescriber = (trace: Trace, row: number) => string
+export type RowDescriber = (trace: Trace, row: number) => string
 
 /** Describes an event, without its time. */
 export const describeClientEvent = (trace: Trace, row: number): string =>
@@ -233,10 +234,10 @@ const describeAuthFailure: RowDescriber = (trace, row) => `${capitalize(peerOf(t
 function describeClose(trace: Trace, row: number): string {
   const what = `The client disconnects from ${peerOf(trace, row)}`
   const armedBy = armedByOf(trace, row)
-  if (armedBy >= 0 && kindOf(trace, armedBy) === kind.CONNECT) {
+  if (hasKind(trace, armedBy, kind.CONNECT)) {
     return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 'setupTimeout'))} has expired, so the client disconnects from ${peerOf(trace, row)}.`
   }
-  if (armedBy >= 0 && kindOf(trace, armedBy) === kind.SEND) {
+  if (hasKind(trace, armedBy, kind.SEND)) {
     const limit = fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)
     return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, row)}.`
   }

@@ -3,11 +3,12 @@
 
 import type { ArmedTimer } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { type DecidedBy, rules } from '../../../base/core/trace/rules.ts'
+import type { DecidedBy } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
   firstRowFrom,
+  hasRule,
   kindOf,
   ruleOf,
   subjectOf,
@@ -50,10 +51,10 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   for (let row = firstRowFrom(trace, at + 1) - 1; row >= 0; row--) {
     if (kindOf(trace, row) === producerKind.SLEEP) return undefined
     if (kindOf(trace, row) !== kind.POLL) continue
-    if (ruleOf(trace, row) === rules[WAIT_BUSY]) return undefined
+    if (hasRule(trace, row, WAIT_BUSY)) return undefined
     const { owner, setting } = ruleOf(trace, row)
     const deadline = fieldOf(trace, row, 'wakesAt')
-    if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_RESPONSE]) return undefined
+    if (!Number.isFinite(deadline) || hasRule(trace, row, WAIT_RESPONSE)) return undefined
     return {
       name: setting ? `poll timeout, ${setting}` : 'poll timeout',
       row,

@@ -3,8 +3,7 @@
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -19,11 +18,8 @@ export function transcript(sentence: LabEvents['sentence'], trace: Trace, line: 
     const what = kindOf(trace, row)
     if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
     if (what === kind.POLL) polls.add(trace, row)
-    else if (polls.continuesPast(what)) {
-      // External events that happen while the loop sleeps do not end a series of polls.
-      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
-    } else {
-      polls.end(timeOfRow(trace, row))
+    else {
+      if (!externalKinds.has(what)) polls.end(timeOfRow(trace, row))
       line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
     }
   }
@@ -31,7 +27,7 @@ export function transcript(sentence: LabEvents['sentence'], trace: Trace, line: 
 }
 
 const isImmediatePoll = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.POLL && ruleOf(trace, row) === rules[WAIT_NOTHING]
+  kindOf(trace, row) === kind.POLL && hasRule(trace, row, WAIT_NOTHING)
 
 /**
  * Consecutive polls with the same rule and timeout. Prints the first poll when it starts and the count when the series
@@ -60,13 +56,6 @@ class PollSeries {
     this.line(this.from, describeClientEvent(trace, row))
   }
 
-  /**
-   * Whether the series continues past a row of this kind. Such events happen outside the poll loop and do not wake it.
-   */
-  continuesPast(what: number): boolean {
-    return this.times > 0 && externalKinds.has(what)
-  }
-
   /** Ends the series, and prints its count if it had more than one poll. */
   end(at: number): void {
     const each = this.length > 0 ? `for up to ${formatSecondsOrMillis(this.length)} each` : 'without waiting'
@@ -75,6 +64,7 @@ class PollSeries {
   }
 }
 
+/** These events happen outside the poll loop and do not wake it, so they do not end a series of polls. */
 const externalKinds = new Set([
   kind.SYN,
   kind.FAULT,

@@ -9,6 +9,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   kindOf,
   ruleOf,
   subjectOf,
@@ -208,7 +209,7 @@ export class IntervalBuilder {
     const { trace } = this
     const reached = reachedRowOf(trace, sent, response.row)
     const queued = reached < 0 ? -1 : armedByOf(trace, reached)
-    if (queued < 0 || kindOf(trace, queued) !== kind.QUEUED) return
+    if (!hasKind(trace, queued, kind.QUEUED)) return
     const way = response.rule === rules[rule.SERVICE_TIME] ? ruleByNumber(rule.LATENCY) : response.rule
     this.add(timeOfRow(trace, queued), { ...response, rule: way, row: sent })
     this.add(timeOfRow(trace, reached), { ...response, rule: ruleOf(trace, queued), row: queued })

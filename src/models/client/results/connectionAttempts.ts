@@ -5,6 +5,7 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   fieldOf,
+  hasRule,
   kindOf,
   rowsOfKind,
   ruleOf,
@@ -99,10 +100,8 @@ export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAtte
  * Otherwise its connection is closed.
  */
 export const expiryRule = memoize((trace: Trace): number => {
-  let found: number = REQUEST_TIMED_OUT
-  for (let row = 0; row < trace.rows && found === REQUEST_TIMED_OUT; row++)
-    if (ruleOf(trace, row) === rules[WAIT_DEADLINE]) found = REQUEST_EXPIRED
-  return found
+  for (let row = 0; row < trace.rows; row++) if (hasRule(trace, row, WAIT_DEADLINE)) return REQUEST_EXPIRED
+  return REQUEST_TIMED_OUT
 })
 
 function newAttempt(trace: Trace, row: number): ConnectionAttempt {

@@ -2,10 +2,12 @@
 // deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
-import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
+import { type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   causeOf,
   fieldOf,
+  hasKind,
+  hasRule,
   kindOf,
   ruleOf,
   subjectOf,
@@ -73,9 +75,9 @@ class BatchIntervalBuilder extends IntervalBuilder {
       const why = front.why[i] ?? -1
       const details = { batch, attempt, ...(first !== batch && first >= 0 && { behind: first }) }
       if (why < 0) this.add(until, { ...details, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row })
-      else if (ruleOf(trace, why) === rules[producerRule.HELD_WITHOUT_PRODUCER_ID])
+      else if (hasRule(trace, why, producerRule.HELD_WITHOUT_PRODUCER_ID))
         this.addProducerIdWait(until, { ...details, what: 'producer ID', rule: ruleOf(trace, why), row: why })
-      else if (ruleOf(trace, why) === rules[producerRule.HELD_BY_CONNECTION]) {
+      else if (hasRule(trace, why, producerRule.HELD_BY_CONNECTION)) {
         const cause = causeOf(trace, why)
         const held: IntervalDetails = { ...details, what: 'connection', rule: ruleOf(trace, why), row: why }
         this.addConnectionWait(cause < 0 ? -1 : subjectOf(trace, cause), until, held)
@@ -115,7 +117,7 @@ class BatchIntervalBuilder extends IntervalBuilder {
     const details = { what: 'in flight', batch, attempt, row: sent, rule: ruleByNumber(expiryRule(trace)) } as const
     const completed = next < 0 ? -1 : causeOf(trace, next)
     if (next < 0) this.addPendingRequest(sent, to, details)
-    else if (completed < 0 || kindOf(trace, completed) !== kind.COMPLETED)
+    else if (!hasKind(trace, completed, kind.COMPLETED))
       this.add(to, { ...details, rule: ruleOf(trace, next), row: next })
     else this.addCompletedRequest(sent, completed, to, details)
   }
@@ -129,8 +131,7 @@ function holdingRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   if (kindOf(trace, row) === producerKind.HELD) {
     // A rebootstrap clears the known leaders.
-    const forgot =
-      cause >= 0 && kindOf(trace, cause) === kind.METADATA && wordAt(trace, cause, 'what') === 'rebootstrap'
+    const forgot = hasKind(trace, cause, kind.METADATA) && wordAt(trace, cause, 'what') === 'rebootstrap'
     return ruleOf(trace, forgot ? cause : row)
   }
   if (fieldOf(trace, row, 'until') <= timeOfRow(trace, row)) return ruleByNumber(rule.WAIT_NOTHING)

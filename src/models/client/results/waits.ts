@@ -89,9 +89,7 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
 
 /** The polls and sleeps outside of the parts `busy`. A poll that ends early has waited for the network. */
 function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Extent): ConnectionPart[] {
-  const polls = [...rowsOfKind(trace, POLL), ...rowsOfKind(trace, SLEEP)]
-    .filter((row) => row < rows)
-    .sort((a, b) => a - b)
+  const polls = rowsOfKind(trace, POLL, SLEEP).filter((row) => row < rows)
   const sorted = busy.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
   const parts: ConnectionPart[] = []
   let [from, next] = [0, 0]

@@ -1,4 +1,4 @@
-// Scenario types specific to clients: workloads, faults and behavior switches.
+// Scenario types specific to clients: workloads and behavior switches.
 
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import type { Workload } from '../../../base/scenario/scenario.ts'
@@ -31,10 +31,6 @@ export type ConsumerCall = ValueOf<typeof consumerCall>
 /** The workload kinds of each of the two labs. They are listed here, so that a worker does not need the declarations. */
 export const connectionWorkloads = ['send', 'refresh', 'leader', 'busy'] as const
 const requestWorkloads = ['produce', 'consumer', 'admin'] as const
-
-const kinds: readonly string[] = [...connectionWorkloads, ...requestWorkloads]
-
-export const isClientWorkload = (workload: Workload): workload is ClientWorkload => kinds.includes(workload.kind)
 
 /** Whether a workload involves records or API calls, not only connections. */
 export const isRequestWorkload = ({ kind }: Pick<Workload, 'kind'>): boolean =>

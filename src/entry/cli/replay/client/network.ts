@@ -9,7 +9,7 @@ import {
   fieldAt,
   kindOf,
   restFieldsOf,
-  subjectOf,
+  subjectAt,
   type Trace,
   timeOfRow,
 } from '../../../../base/core/trace/trace.ts'
@@ -297,7 +297,7 @@ export function argumentsOf(trace: Trace, row: number): unknown[] {
   const values = declarationOf(trace, row)
     .fields.slice(0, recordedFieldCounts[kindOf(trace, row)])
     .map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
-  const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
+  const { node } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
     case kind.CALL:
       return values[0] === 'update' ? values.slice(0, 1) : values

@@ -11,6 +11,7 @@ import {
   kindOf,
   restFieldsOf,
   ruleOf,
+  subjectAt,
   subjectOf,
   type Trace,
   timeOfRow,
@@ -310,7 +311,7 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
   const rowKind = kindOf(trace, row)
   const { name, fields } = declarationOf(trace, row)
   const values = fields.map(([, type], n) => plainValue(fieldAt(trace, row, n), type))
-  const { partition } = trace.subjects[subjectOf(trace, row)] ?? {}
+  const { partition } = subjectAt(trace, row)
   switch (rowKind) {
     case producing.ASKED: {
       const [what, record, where, deadline] = values

@@ -5,13 +5,13 @@ import type { RandomSource } from '../../../../base/core/engine/randomSource.ts'
 import { runToEnd } from '../../../../base/core/engine/simulation.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { instant, ms, NEVER } from '../../../../base/core/time.ts'
-import { rules } from '../../../../base/core/trace/rules.ts'
 import {
   fieldOf,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
-  subjectOf,
+  subjectAt,
   type Trace,
   timeOfRow,
   wordAt,
@@ -170,7 +170,7 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
 function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
   const events: Event[] = []
   for (let row = 0; row < trace.rows; row++) {
-    if (ruleOf(trace, row) === rules[rule.AT_START]) continue
+    if (hasRule(trace, row, rule.AT_START)) continue
     const event = eventAt(trace, row)
     if (event?.[0] === 'ROLE' && event[3] === 'Follower' && !seesLeaders) event[5] = null
     if (event) events.push([timeOfRow(trace, row), ...event])
@@ -181,7 +181,7 @@ function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
 type EventBody = [kind: string, ...unknown[]]
 
 function eventAt(trace: Trace, row: number): EventBody | undefined {
-  const node = trace.subjects[subjectOf(trace, row)]?.node
+  const node = subjectAt(trace, row).node
   const field = (name: string): number | null => finiteOrNull(fieldOf(trace, row, name))
   const text = (name: string): string => wordAt(trace, row, name)
   const message = (): string => recordedNames.get(text('message')) as string

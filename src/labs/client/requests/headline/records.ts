@@ -1,8 +1,7 @@
 // What became of each record of a run. The worker uses it too.
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
-import { rules } from '../../../../base/core/trace/rules.ts'
-import { ruleOf, type Trace } from '../../../../base/core/trace/trace.ts'
+import { hasRule, type Trace } from '../../../../base/core/trace/trace.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { MEMORY_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 
@@ -20,8 +19,7 @@ export function statusOf(trace: Trace, record: number): Status {
   const outcome = recordOutcomeOf(trace, record)
   const lacksMemory = memory[record] >= 0 && appended[record] < 0
   if (outcome === undefined) return lacksMemory ? 'blocked' : 'pending'
-  if (outcome !== 'ok')
-    return lacksMemory || ruleOf(trace, ended[record]) === rules[MEMORY_EXHAUSTED] ? 'rejected' : 'failed'
+  if (outcome !== 'ok') return lacksMemory || hasRule(trace, ended[record], MEMORY_EXHAUSTED) ? 'rejected' : 'failed'
   const copies = copiesOf(trace, record)
   return copies === 1 ? 'ok' : copies === 0 ? 'unwritten' : 'duplicated'
 }

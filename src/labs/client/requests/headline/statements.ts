@@ -11,7 +11,7 @@ import type { RichTextPart } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { causeOf, kindOf, restFieldsOf, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { causeOf, hasKind, restFieldsOf, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
@@ -160,7 +160,7 @@ function aboutFailure(run: Explained): Statement {
 const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
   rows.flatMap((row) => {
     const cause = causeOf(trace, row)
-    const errors = cause >= 0 && kindOf(trace, cause) === COMPLETED ? restFieldsOf(trace, cause) : []
+    const errors = hasKind(trace, cause, COMPLETED) ? restFieldsOf(trace, cause) : []
     return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
   })
 

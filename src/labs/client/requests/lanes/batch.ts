@@ -127,8 +127,6 @@ export class BatchTimeline {
     this.sentRow = -1
     this.expiresAt = FOREVER
     this.startPhase(at, 'healthy', attemptPhrase.of(this.attempts), row)
-    const phase = this.phases.at(-1)
-    if (phase) phase.stacked = 'healthy'
   }
 
   /** Handles the SEND row of a request that contains the batch. */
@@ -199,7 +197,7 @@ export class BatchTimeline {
   }
 
   private startPhase(at: number, tone: Tone, label: string, row: number): void {
-    const stacked = tone === 'backoff' ? tone : 'plain'
+    const stacked = tone === 'backoff' || tone === 'healthy' ? tone : 'plain'
     this.phases.push({ from: at, to: FOREVER, tone, stacked, label, row })
   }
 

@@ -38,7 +38,7 @@ export function partitionLane(
   const track = (
     mark: Mark,
     of: (timeline: BatchTimeline) => readonly TimelineEntry[],
-    traits: Pick<Track, 'apart' | 'refers' | 'detail'> = {},
+    traits: Pick<Track, 'apart' | 'refers'> = {},
   ) => innerTrack(timelines, of, new TrackColumns(mark, labels, undefined, traits), until)
   const spans = track('span', ({ phases }) => phases)
   const inside = [
@@ -51,7 +51,7 @@ export function partitionLane(
   ]
   const { owner: _, ...columns } = spans
   const density: Track = { ...columns, mark: 'density', tone: stackedTones(timelines, spans), toneLabels }
-  const dots = [inside[4], inside[5]].flatMap((owned) => (owned ? [withoutOwner(owned)] : []))
+  const dots = [inside[4], inside[5]].map(withoutOwner)
   return {
     id: `partition ${partition}`,
     name: `Partition ${partition}`,

@@ -9,10 +9,11 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   kindOf,
   restFieldsOf,
   ruleOf,
-  subjectOf,
+  subjectAt,
   type Trace,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
@@ -241,10 +242,10 @@ class ProducerLanePass implements ProducerLanes {
     if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
     const completed = causeOf(this.trace, row)
-    if (completed < 0 || kindOf(this.trace, completed) !== kind.COMPLETED) return ['failed', '']
+    if (!hasKind(this.trace, completed, kind.COMPLETED)) return ['failed', '']
     if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(timeline, completed)]
     const expired = causeOf(this.trace, completed)
-    if (expired >= 0 && kindOf(this.trace, expired) === kind.EXPIRED) {
+    if (hasKind(this.trace, expired, kind.EXPIRED)) {
       timeline.addRequestTimeout(at, expired)
       return ['setting', 'request.timeout.ms']
     }
@@ -277,7 +278,7 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private requestOf(send: number): string {
-    if (send < 0 || kindOf(this.trace, send) !== kind.SEND) return 'another request'
+    if (!hasKind(this.trace, send, kind.SEND)) return 'another request'
     const [batch] = restFieldsOf(this.trace, send)
     return batch === undefined ? apiLabel(this.word(send, 'api')) : `batch ${batch}`
   }
@@ -335,7 +336,7 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private partitionOf(row: number): number {
-    return this.trace.subjects[subjectOf(this.trace, row)]?.partition ?? 0
+    return subjectAt(this.trace, row).partition ?? 0
   }
 
   private field(row: number, name: string): number {

@@ -1,19 +1,16 @@
 // Presets about consumer and admin client calls: how long they block and how many attempts they make.
 
 import type { Config } from '../../../../base/kafka/settings/types.ts'
-import type { Fault } from '../../../../base/scenario/faults.ts'
 import type { Preset } from '../../../../base/scenario/preset.ts'
 import { preset } from '../../../../base/scenario/preset.ts'
 import type { Variant } from '../../../../base/scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
+import { unresponsiveBroker } from './parts.ts'
 
 const variantWithConfig = (name: string, kafka: string, config: Config = {}): Variant => ({
   ...variant(name, kafka),
   config,
 })
-
-/** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
-const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
 
 export const callPresets: readonly Preset[] = [
   preset({

@@ -21,6 +21,9 @@ export const produceWorkload = (
 
 export const sendAt = (at = 0): ProduceCall => ({ at, what: 'send' })
 
+/** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
+export const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
+
 /** A world with `nodes` brokers and the given workload and faults. */
 export const produceWorld = (
   nodes: number,

@@ -1,19 +1,18 @@
 // Presets about what happens to a record when its broker does not respond, and which setting ends the wait.
 
-import type { Fault } from '../../../../base/scenario/faults.ts'
 import type { Preset } from '../../../../base/scenario/preset.ts'
-import type { Variant } from '../../../../base/scenario/scenario.ts'
-import { variant } from '../../presets/world.ts'
-import { DELIVERY, LINGER, MAX_BLOCK, produceWorkload, produceWorld, REQUEST, requestPreset, sendAt } from './parts.ts'
-
-/** A variant with only one fault enabled. `faults` is the number of faults. */
-const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
-  ...of,
-  world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
-})
-
-/** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
-const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
+import { variant, withOnlyFault } from '../../presets/world.ts'
+import {
+  DELIVERY,
+  LINGER,
+  MAX_BLOCK,
+  produceWorkload,
+  produceWorld,
+  REQUEST,
+  requestPreset,
+  sendAt,
+  unresponsiveBroker,
+} from './parts.ts'
 
 /** Room for 4 batches of at most 2 records each. */
 const MEMORY = { 'buffer.memory': 8400, 'batch.size': 2100 }

@@ -7,6 +7,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasRule,
   kindOf,
   ruleOf,
   type Trace,
@@ -98,38 +99,32 @@ export function endRule(trace: Trace, ended: number): Rule {
 
 /** Describes what would end a record that is unfinished at the end of the run. */
 function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
-  const { appended, batch, opened } = recordIndexOf(trace)
+  const { awaits: metadata, memory, appended, batch, opened } = recordIndexOf(trace)
+  const value = (key: string) => settingCode(scenario, variant, key)
   if ((appended[record] ?? -1) < 0) {
-    const { awaits: metadata, memory } = recordIndexOf(trace)
     const awaits = Math.max(metadata[record] ?? -1, memory[record] ?? -1)
-    if (awaits >= 0 && ruleOf(trace, awaits) === rules[producerRule.MEMORY_BLOCKS_FOREVER])
-      return [settingCode(scenario, variant, 'block.on.buffer.full'), ' blocks without a timeout']
+    if (awaits >= 0 && hasRule(trace, awaits, producerRule.MEMORY_BLOCKS_FOREVER))
+      return [value('block.on.buffer.full'), ' blocks without a timeout']
     if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline'))) return ['no setting limits the wait']
     return awaits < 0
       ? ['the run ends just after send()']
-      : [settingCode(scenario, variant, ruleOf(trace, awaits).setting ?? ''), ' would end the wait']
+      : [value(ruleOf(trace, awaits).setting ?? ''), ' would end the wait']
   }
   const expiry = batchExpirySetting(scenario, variant)
-  if (expiry && lacksProducerId(trace))
-    return [settingCode(scenario, variant, expiry), ' does not apply without a producer ID']
+  if (expiry && lacksProducerId(trace)) return [value(expiry), ' does not apply without a producer ID']
   const begun = opened[batch[record] ?? 0] ?? 0
   if (expiry === 'delivery.timeout.ms') {
     const at = linkedNumber(formatDuration(fieldOf(trace, begun, 'expiresAt')), begun)
-    return [settingCode(scenario, variant, 'delivery.timeout.ms'), ' would end the wait at ', at]
+    return [value('delivery.timeout.ms'), ' would end the wait at ', at]
   }
   const request = settingInForce(scenario, variant, 'request.timeout.ms')
   if (!request) return ['no setting limits the wait']
   const expiresAt = queueDeadlineOf(trace, batch[record] ?? 0)
   if (expiresAt !== undefined)
     return Number.isFinite(expiresAt)
-      ? [settingCode(scenario, variant, 'request.timeout.ms'), ' would expire the queued batch']
+      ? [value('request.timeout.ms'), ' would expire the queued batch']
       : ['no setting limits the wait in the accumulator']
-  return [
-    settingCode(scenario, variant, 'request.timeout.ms'),
-    ' limits each attempt and ',
-    settingCode(scenario, variant, 'retries'),
-    ' limits the retries',
-  ]
+  return [value('request.timeout.ms'), ' limits each attempt and ', value('retries'), ' limits the retries']
 }
 
 /** The deadline of a batch that is queued at the end of the run. Undefined if it is in flight. */

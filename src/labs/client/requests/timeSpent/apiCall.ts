@@ -7,6 +7,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   kindOf,
   ruleOf,
   subjectOf,
@@ -68,8 +69,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     private readonly call: CallRows,
   ) {
     super(trace, call.from, call.to)
-    const last = call.end < 0 ? trace.rows : call.end
-    for (let row = call.row; row < last; row++) {
+    for (let row = call.row; row < this.endRow; row++) {
       const what = kindOf(trace, row)
       if (what !== ATTEMPT && what !== ATTEMPTED) continue
       const into = wordAt(trace, row, 'what') === 'metadata' ? this.metadataAttemptRows : this.callAttemptRows
@@ -119,7 +119,7 @@ class CallIntervalBuilder extends IntervalBuilder {
   /** The SEND row of an attempt: the caller's next request on its connection. Returns -1 if none was sent. */
   private sendRowOf(row: number, next: number, subject: number): number {
     const { trace } = this
-    const last = next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next
+    const last = next < 0 ? this.endRow : next
     for (let r = row + 1; r < last; r++) if (isCallerRequest(trace, r) && subjectOf(trace, r) === subject) return r
     return -1
   }
@@ -143,7 +143,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     const { trace, call } = this
     const expiresAt = fieldOf(trace, sent, 'expiresAt')
     const completed = next < 0 ? -1 : causeOf(trace, next)
-    const isCompleted = completed >= 0 && kindOf(trace, completed) === kind.COMPLETED
+    const isCompleted = hasKind(trace, completed, kind.COMPLETED)
     const isAnswered = isCompleted && wordAt(trace, completed, 'outcome') === 'response'
     if (isAnswered || (isCompleted && expiresAt < this.deadline)) this.addCompletedRequest(sent, completed, to, details)
     else if (next < 0 && call.end < 0) this.addPendingRequest(sent, to, details)
@@ -163,7 +163,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     const { trace } = this
     const retryAt = fieldOf(trace, row, 'retryAt')
     if (!Number.isFinite(retryAt) || retryAt <= timeOfRow(trace, row)) return
-    const poll = previousPoll(trace, next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next)
+    const poll = previousPoll(trace, next < 0 ? this.endRow : next)
     const details = {
       batch: -1,
       attempt: fieldOf(trace, row, 'attempt') + 1,
@@ -201,6 +201,11 @@ class CallIntervalBuilder extends IntervalBuilder {
   private isForMetadata(row: number): boolean {
     const what = kindOf(this.trace, row)
     return (what === ATTEMPT || what === ATTEMPTED) && wordAt(this.trace, row, 'what') === 'metadata'
+  }
+
+  /** The row that ends the call, or the number of rows if it still blocks. */
+  private get endRow(): number {
+    return this.call.end < 0 ? this.trace.rows : this.call.end
   }
 
   private get deadline(): number {

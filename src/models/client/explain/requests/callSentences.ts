@@ -8,8 +8,7 @@ import * as callKind from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { BLOCKED } from '../../trace/events.ts'
 import { nodeName } from '../peers.ts'
-
-type RowDescriber = (trace: Trace, row: number) => string
+import type { RowDescriber } from '../sentences.ts'
 
 /** Whether a BLOCKED or UNBLOCKED row belongs to a consumer or admin client call rather than to send(). */
 export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace, row, 'what') !== 'send()'

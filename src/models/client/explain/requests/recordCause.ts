@@ -5,6 +5,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   subjectOf,
@@ -71,7 +72,7 @@ function heldBefore(trace: Trace, partition: number, row: number): number | unde
   const front = recordIndexOf(trace).fronts.get(partition)
   const before = front?.rows.findLastIndex((each) => each < row) ?? -1
   const why = front?.why[before] ?? -1
-  return why >= 0 && kindOf(trace, why) === producerKind.HELD ? why : undefined
+  return hasKind(trace, why, producerKind.HELD) ? why : undefined
 }
 
 /** Whether a send() failed while waiting for memory. */

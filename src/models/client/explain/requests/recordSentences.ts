@@ -7,6 +7,7 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   restFieldsOf,
@@ -24,8 +25,7 @@ import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import { SEND_TIMED_OUT_TOPIC } from '../../trace/rules.ts'
 import { isProducerTrace, peerOf } from '../peers.ts'
-
-type RowDescriber = (trace: Trace, row: number) => string
+import type { RowDescriber } from '../sentences.ts'
 
 function describeCall(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 'what')
@@ -152,7 +152,7 @@ function batchRecordsText(trace: Trace, row: number, one: string, many: string):
 /** With acks=0 there is no response. A batch succeeds once it is written to the socket. */
 function successText(trace: Trace, row: number): string {
   const received = causeOf(trace, causeOf(trace, row))
-  const hasResponse = received >= 0 && kindOf(trace, received) === kind.RECEIVE
+  const hasResponse = hasKind(trace, received, kind.RECEIVE)
   return hasResponse ? 'is acknowledged by the leader' : 'is written to the socket, which completes it with acks=0'
 }
 
@@ -196,8 +196,7 @@ function describeBatchWait(trace: Trace, row: number): string {
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
-  const state =
-    cause >= 0 && kindOf(trace, cause) === kind.STATE ? `. The connection is ${wordAt(trace, cause, 'to')}` : ''
+  const state = hasKind(trace, cause, kind.STATE) ? `. The connection is ${wordAt(trace, cause, 'to')}` : ''
   return `${what} for the connection to ${peer}${state}.`
 }
 
@@ -221,7 +220,7 @@ function describeProduceOutcome(trace: Trace, row: number): string {
   if (kindOf(trace, closing) === kind.EXPIRED) return `${what} times out. Its connection stays open.`
   const expired = kindOf(trace, closing) === kind.CLOSE ? armedByOf(trace, closing) : -1
   const sent = sendRowOf(trace, row)
-  if (expired < 0 || kindOf(trace, expired) !== kind.SEND) return `${what} is canceled by a disconnect.`
+  if (!hasKind(trace, expired, kind.SEND)) return `${what} is canceled by a disconnect.`
   if (expired === sent) return `${what} times out and is canceled.`
   if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 'expiresAt'))
     return `${what} also times out and is canceled.`
@@ -249,7 +248,7 @@ function errorsText(trace: Trace, completed: number): string {
 /** The error that the broker returned for a batch's attempt, given a BATCH row. Undefined if it returned none. */
 function errorOf(trace: Trace, row: number): string | undefined {
   const completed = causeOf(trace, row)
-  if (completed < 0 || kindOf(trace, completed) !== kind.COMPLETED) return undefined
+  if (!hasKind(trace, completed, kind.COMPLETED)) return undefined
   const errors = restFieldsOf(trace, completed)
   if (errors.length === 0) return undefined
   return words[errors[restFieldsOf(trace, sendRowOf(trace, completed)).indexOf(fieldOf(trace, row, 'batch'))] ?? -1]
