@@ -37,6 +37,13 @@ export type Remark = { readonly what: 'remark'; readonly text: string }
 /** How many cases agree with the simulation. `mark` is the fraction that must. */
 export type Share = { readonly label: string; readonly agree: number; readonly of: number; readonly mark: number }
 
+export const shareOf = <Case>(
+  label: string,
+  mark: number,
+  cases: readonly Case[],
+  agrees: (each: Case) => boolean,
+): Share => ({ label, mark, agree: cases.filter(agrees).length, of: cases.length })
+
 export const meetsMark = ({ agree, of, mark }: Share): boolean => agree >= mark * of
 
 export const formatShare = ({ label, agree, of, mark }: Share): string =>

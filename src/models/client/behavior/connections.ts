@@ -199,7 +199,7 @@ const kip19Shipped: LegacyBehavior = {
 }
 
 /** The behaviors before 0.10.2, by variant id. */
-export const legacyBehaviors = {
+const legacyBehaviors = {
   'no-request-timeout': noRequestTimeout,
   'kip-19-draft': kip19Draft,
   'kip-19-shipped': kip19Shipped,

@@ -27,8 +27,7 @@ export const replayCallerConsumer: Replay = (recording) => {
   const version = recording.id.split('/')[1] ?? ''
   const release = clientReleases.find(({ id, draft }) => !draft && `${version}.`.startsWith(`${id}.`))
   if (!release || !hasClient(release, component)) return notBuilt('this release is not supported.')
-  const returned = replayConstructor(recording, release.id, component, config)
-  return 'what' in returned ? returned : firstDifference('events', recording.events, [returned])
+  return firstDifference('events', recording.events, [replayConstructor(recording, release.id, component, config)])
 }
 
 const notBuilt = (reason: string): NotBuilt => ({ what: 'not built', reason })
@@ -44,12 +43,7 @@ const wrappedExceptions: { readonly [rule: string]: string } = {
 }
 
 /** The constructor's outcome: the exception, or the effective values of the settings that the recorder queried. */
-function replayConstructor(
-  { events }: Recording,
-  kafka: string,
-  component: Component,
-  config: Properties,
-): Event | NotBuilt {
+function replayConstructor({ events }: Recording, kafka: string, component: Component, config: Properties): Event {
   const requested = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
   const { verdict, effective, fields } = validateWithMessages(kafka, config, component)
   if (verdict !== 'rejected') {

@@ -1,6 +1,7 @@
 // Validates the input of client recordings (layers client-network and client-producer). Unknown values are reported,
 // never ignored.
 
+import { networkBehaviors } from '../../../../models/client/behavior/connections.ts'
 import type { Recording } from '../recording.ts'
 import {
   fieldsOf,
@@ -17,7 +18,7 @@ import {
   value,
 } from '../shape.ts'
 import { isConsumerOrAdminCase } from './callerConsumer.ts'
-import { type Mode, networkBehaviors, type TimelineEntry } from './network.ts'
+import type { Mode, TimelineEntry } from './network.ts'
 import { producerBehaviorIds } from './producer.ts'
 import { recordedReleases } from './producerCaller.ts'
 

@@ -18,10 +18,10 @@ import { compileKernel } from '../../../../base/kafka/kernel/timers.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { runClient } from '../../../../labs/client/requests/run.ts'
 import {
+  type BehaviorId,
   type ClientBehavior,
-  clientBehaviors,
   type LegacyBehavior,
-  legacyBehaviors,
+  networkBehaviors,
 } from '../../../../models/client/behavior/connections.ts'
 import { NO_CAUSES } from '../../../../models/client/compile/hostConditions.ts'
 import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../../../models/client/compile/world.ts'
@@ -85,18 +85,12 @@ const REBOOTSTRAP_REQUIRED = 129
 export const msOrForever = (value: number | string | null | undefined): Ms =>
   typeof value === 'number' ? ms(value) : FOREVER
 
-/** The behavior switches for each recorded variant. */
-export const networkBehaviors: { readonly [variant: string]: ClientBehavior | LegacyBehavior } = {
-  ...clientBehaviors,
-  ...legacyBehaviors,
-}
-
 export const isLegacy = (behavior: ClientBehavior | LegacyBehavior): behavior is LegacyBehavior =>
   behavior.procedure === 'poll before 0.10.2'
 
 export const replayClientNetwork: Replay = (recording) => {
   const input = recording.input as Input
-  const behavior = networkBehaviors[recording.variant] as ClientBehavior | LegacyBehavior
+  const behavior = networkBehaviors[recording.variant as BehaviorId]
   const { random, difference } = recordedRandom(recording.draws, input.offsets)
   const run = runClient(worldOf(input, behavior), random)
   const events = eventsOf(run.trace, input.polls)

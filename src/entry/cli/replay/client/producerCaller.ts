@@ -2,7 +2,7 @@
 // connections but never responds, and how constructors validate a set of properties.
 
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
-import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { fieldOf, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { clientReleases, isAtLeastVersion } from '../../../../base/kafka/releases.ts'
 import type { Properties } from '../../../../base/kafka/settings/crossValidation.ts'
 import { type ExplainedField, validateWithMessages } from '../../../../base/kafka/settings/messages.ts'
@@ -51,15 +51,15 @@ export const replayClientProducerCaller: Replay = (recording) => {
 }
 
 /** send() without metadata, optionally interrupted by close(0) from another thread. */
-function replaySend(recording: Recording, input: Input): Event | NotBuilt {
+function replaySend(recording: Recording, input: Input): Event {
   const closes = input.what.includes('close(0)') ? [[400, 'close', 0] as const] : []
   return sendOutcome(traceOf(recording, input, { calls: [[0, 'send', 0], ...closes] }), 0)
 }
 
 /** partitionsFor() without metadata. */
-function replayPartitionsFor(recording: Recording, input: Input): Event | NotBuilt {
+function replayPartitionsFor(recording: Recording, input: Input): Event {
   const trace = traceOf(recording, input, { calls: [[0, 'partitionsFor']] })
-  const row = rowsOf(trace).find((each) => kindOf(trace, each) === PARTITIONS)
+  const row = rowsOfKind(trace, PARTITIONS).at(0)
   if (row === undefined) return BLOCKS_FOREVER
   const outcome = wordAt(trace, row, 'outcome')
   return outcome === 'ok'
@@ -71,7 +71,7 @@ function replayPartitionsFor(recording: Recording, input: Input): Event | NotBui
  * allocate() of all buffer memory while it is in use, or of more than buffer.memory. Each allocation is a batch of one
  * record. allocate() throws the exception that send() returns in a future.
  */
-function replayAllocate(recording: Recording, input: Input): Event | NotBuilt {
+function replayAllocate(recording: Recording, input: Input): Event {
   const total = Number(input.config['buffer.memory'])
   const isMore = input.what.endsWith('of more than buffer.memory')
   const memory: MemoryConfig = {
@@ -141,13 +141,9 @@ const numbers = (config: Properties): { [key: string]: number } =>
 
 const BLOCKS_FOREVER: Event = [0, 'RETURN', 'blocks for ever']
 
-const rowsOf = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_, row) => row)
-
 /** The outcome of a send(). */
 function sendOutcome(trace: Trace, record: number): Event {
-  const row = rowsOf(trace).find(
-    (each) => (isThrown(trace, each) || kindOf(trace, each) === CALLBACK) && fieldOf(trace, each, 'record') === record,
-  )
+  const row = rowsOfKind(trace, THREW, CALLBACK).find((each) => fieldOf(trace, each, 'record') === record)
   if (row === undefined) return BLOCKS_FOREVER
   return [timeOfRow(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', wordAt(trace, row, 'outcome')]
 }

@@ -7,7 +7,7 @@ import { simulateFailover } from '../../../../labs/failover/simulation/simulatio
 import { SESSION } from '../../../../labs/failover/trace/events.ts'
 import { BROKERS, type CaseSetup, faultTimeOf } from '../failover/input.ts'
 import { brokerNames, failoverShape, isNear, SEEDS } from '../failover/layer.ts'
-import type { Layer, Recording, Share } from '../recording.ts'
+import { type Layer, type Recording, type Share, shareOf } from '../recording.ts'
 import {
   fieldsOf,
   integerAtLeast,
@@ -65,13 +65,6 @@ const completed = (recording: Recording): EndToEndRecording =>
 
 const seeds = [...Array(SEEDS).keys()]
 
-const share = (label: string, mark: number, agreements: readonly boolean[]): Share => ({
-  label,
-  mark,
-  agree: agreements.filter(Boolean).length,
-  of: agreements.length,
-})
-
 export const endToEndLayer: Layer = {
   unreadable(unchecked) {
     const recording = completed(unchecked)
@@ -86,25 +79,17 @@ export const endToEndLayer: Layer = {
       const isDefault = !group.group && Object.keys(group.consumer).every((key) => key === 'group.protocol')
       return { problem, isDefault, agrees: !problem || seeds.slice(1).some((seed) => !problemWith(seed)) }
     })
-    const agreementsOf = (ofDefaults: boolean): boolean[] =>
-      results.flatMap(({ isDefault, agrees }) => (isDefault === ofDefaults ? agrees : []))
+    const withDefaults = results.filter(({ isDefault }) => isDefault)
+    const others = results.filter(({ isDefault }) => !isDefault)
     return {
       what: 'cases',
       // Some recordings have only 2 groups.
-      own: share(
-        'groups',
-        0.5,
-        results.map(({ agrees }) => agrees),
-      ),
+      own: shareOf('groups', 0.5, results, ({ agrees }) => agrees),
       misses: results.flatMap(({ agrees, problem }, n) => (agrees ? [] : `group ${n + 1}: ${problem}`)),
       shares: [
-        share('groups with default settings', 0.95, agreementsOf(true)),
-        share('groups with other settings', 0.88, agreementsOf(false)),
-        share(
-          'groups on the first seed',
-          0.7,
-          results.map(({ problem }) => !problem),
-        ),
+        shareOf('groups with default settings', 0.95, withDefaults, ({ agrees }) => agrees),
+        shareOf('groups with other settings', 0.88, others, ({ agrees }) => agrees),
+        shareOf('groups on the first seed', 0.7, results, ({ problem }) => !problem),
         ...clusterShares(recording),
       ],
     }
@@ -132,17 +117,11 @@ function clusterShares(recording: EndToEndRecording): Share[] {
     (setup) => activeController && Object.keys(setup.producer).length === 0 && setup.seen.gaps,
   )
   return [
-    share(
-      'times of fencing',
-      0.9,
-      cases.slice(0, 1).map((setup) => seeds.some((seed) => isNear(fencedAt, timesOf(setup, seed).fenced, 100, 300))),
+    shareOf('times of fencing', 0.9, cases.slice(0, 1), (setup) =>
+      seeds.some((seed) => isNear(fencedAt, timesOf(setup, seed).fenced, 100, 300)),
     ),
-    share(
-      'default producers on combined nodes',
-      0.9,
-      producers.map((setup) =>
-        seeds.some((seed) => isNear(setup.seen.gaps?.[0][1] ?? until, timesOf(setup, seed).resumed, 500, 1200)),
-      ),
+    shareOf('default producers on combined nodes', 0.9, producers, (setup) =>
+      seeds.some((seed) => isNear(setup.seen.gaps?.[0][1] ?? until, timesOf(setup, seed).resumed, 500, 1200)),
     ),
   ]
 }

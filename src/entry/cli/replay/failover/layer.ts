@@ -7,7 +7,7 @@ import { recordOutcomesOf } from '../../../../labs/failover/results/records.ts'
 import type { FailoverInput } from '../../../../labs/failover/scenario/world.ts'
 import { simulateFailover } from '../../../../labs/failover/simulation/simulation.ts'
 import { fromBits, PARTITION, SESSION } from '../../../../labs/failover/trace/events.ts'
-import type { Layer, Share } from '../recording.ts'
+import { type Layer, shareOf } from '../recording.ts'
 import {
   fieldsOf,
   integerAtLeast,
@@ -108,29 +108,17 @@ export const failoverLayer: Layer = {
   replay(unchecked) {
     const recording = unchecked as unknown as FailoverRecording
     const results = recording.cases.map((setup) => ({ setup, ...replayCase(recording, setup) }))
-    const agreeing = (some: typeof results): number => some.filter(({ seed }) => seed !== undefined).length
-    const share = (label: string, mark: number, some: typeof results): Share => ({
-      label,
-      mark,
-      agree: agreeing(some),
-      of: some.length,
-    })
+    const agrees = ({ seed }: (typeof results)[number]): boolean => seed !== undefined
     const setsTimeout = ({ setup }: (typeof results)[number]): boolean => 'request.timeout.ms' in setup.producer
+    const withDefault = results.filter((each) => !setsTimeout(each))
     return {
       what: 'cases',
-      own: share('cases', 0.8, results),
+      own: shareOf('cases', 0.8, results, agrees),
       misses: results.flatMap(({ seed, problem }, n) => (seed === undefined ? `case ${n + 1}: ${problem}` : [])),
       shares: [
-        share(
-          'failover cases with the default request timeout',
-          0.99,
-          results.filter((each) => !setsTimeout(each)),
-        ),
-        share('failover cases with another request timeout', 0.9, results.filter(setsTimeout)),
-        {
-          ...share('failover cases on the first seed', 0.8, results),
-          agree: results.filter(({ seed }) => seed === 0).length,
-        },
+        shareOf('failover cases with the default request timeout', 0.99, withDefault, agrees),
+        shareOf('failover cases with another request timeout', 0.9, results.filter(setsTimeout), agrees),
+        shareOf('failover cases on the first seed', 0.8, results, ({ seed }) => seed === 0),
       ],
     }
   },

@@ -164,8 +164,8 @@ function differenceOf(recording: BatchesCase, seed: number): Difference | undefi
 }
 
 function firstReasonIn(trace: Trace): string | undefined {
-  const row = Math.min(rowsOfKind(trace, POLL_TIMEOUT)[0] ?? Infinity, rowsOfKind(trace, REMOVED)[0] ?? Infinity)
-  if (row === Infinity) return undefined
+  const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).at(0)
+  if (row === undefined) return undefined
   return kindOf(trace, row) === POLL_TIMEOUT ? 'poll-timer' : ruleOf(trace, row).id
 }
 

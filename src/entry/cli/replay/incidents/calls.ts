@@ -164,17 +164,15 @@ function sendResults(trace: Trace): Result<number>[] {
 }
 
 const callResults = (trace: Trace): Result<number>[] =>
-  [...rowsOfKind(trace, CALL), ...rowsOfKind(trace, UNBLOCKED)]
-    .sort((a, b) => a - b)
-    .map((row) => {
-      if (kindOf(trace, row) === CALL) return { end: 'ok', ms: 0 }
-      const outcome = wordAt(trace, row, 'outcome')
-      const ms = fieldOf(trace, row, 'waited')
-      if (outcome === 'empty result') return { end: 'ok', value: 0, ms }
-      return outcome === 'response'
-        ? { end: 'ok', value: returned[wordAt(trace, row, 'what')], ms }
-        : { end: outcome, ms }
-    })
+  rowsOfKind(trace, CALL, UNBLOCKED).map((row) => {
+    if (kindOf(trace, row) === CALL) return { end: 'ok', ms: 0 }
+    const outcome = wordAt(trace, row, 'outcome')
+    const ms = fieldOf(trace, row, 'waited')
+    if (outcome === 'empty result') return { end: 'ok', value: 0, ms }
+    return outcome === 'response'
+      ? { end: 'ok', value: returned[wordAt(trace, row, 'what')], ms }
+      : { end: outcome, ms }
+  })
 
 /** Where later releases return no partitions, 2.8 returns null. */
 const matches = (got: Result<number> | undefined, seen: Result<Range>, tolerance: number): boolean =>
