@@ -6,7 +6,7 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { ClientInput, ClientWorld } from '../../models/client/compile/world.ts'
 import { simulate } from '../../models/client/simulation/simulation.ts'
-import type { Network } from './lanes/client.ts'
+import type { LaneNetwork } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
@@ -19,7 +19,7 @@ export const engine: LabEngine = {
 }
 
 /** The latency is the same for every broker without a slow link. */
-export const networkOf = ({ hosts }: ClientWorld): Network => ({
+export const networkOf = ({ hosts }: ClientWorld): LaneNetwork => ({
   latency: Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0)),
   addresses: hosts.map(({ conditions }) => conditions.length),
 })

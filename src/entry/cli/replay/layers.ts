@@ -21,7 +21,7 @@ import { replayPartition } from './partition/layer.ts'
 import { validateQuorumCase } from './quorum/input.ts'
 import { replayQuorum } from './quorum/layer.ts'
 import type { Difference, Layer, Recording } from './recording.ts'
-import { type Cases, formatShare, meetsMark, type Share } from './recording.ts'
+import { type CaseShares, formatShare, meetsMark, type Share } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
@@ -94,7 +94,7 @@ export function replayRecording(recording: Recording): ReplayResult {
   }
 }
 
-function resultOfCases(id: string, { own, misses, shares }: Cases): ReplayResult {
+function resultOfCases(id: string, { own, misses, shares }: CaseShares): ReplayResult {
   const line = [`${id}: ${formatShare(own)}`, ...misses].join('\n  ')
   if (!meetsMark(own)) return { passed: false, aside: undefined, line, shares }
   return { passed: true, shares, ...(misses.length > 0 && { line }) }

@@ -32,7 +32,7 @@ export type Difference = {
 export type NotBuilt = { readonly what: 'not built'; readonly reason: string }
 
 /** A case that passes under a condition that the report must name. */
-export type Remark = { readonly what: 'remark'; readonly text: string }
+export type PassRemark = { readonly what: 'remark'; readonly text: string }
 
 /** How many cases agree with the simulation. `mark` is the fraction that must. */
 export type Share = { readonly label: string; readonly agree: number; readonly of: number; readonly mark: number }
@@ -50,7 +50,7 @@ export const formatShare = ({ label, agree, of, mark }: Share): string =>
   `${agree} of ${of} ${label} agree (${100 * mark}% must)`
 
 /** A recording of several cases. It passes if `own` meets its mark. `shares` are added up over all recordings. */
-export type Cases = {
+export type CaseShares = {
   readonly what: 'cases'
   readonly own: Share
   readonly misses: readonly string[]
@@ -66,7 +66,7 @@ export const totalShares = (shares: readonly Share[]): Share[] =>
   }))
 
 /** Replays a valid case. Returns undefined if everything matches. */
-export type Replay = (recording: Recording) => Difference | NotBuilt | Remark | Cases | undefined
+export type Replay = (recording: Recording) => Difference | NotBuilt | PassRemark | CaseShares | undefined
 
 /** The validation and replay of one kind of recording. */
 export type Layer = {

@@ -30,7 +30,7 @@ const detectedTimeoutLabels = new Map<number, string>([
 /** The lanes of further brokers are minor. */
 const MAX_MAIN_BROKERS = 2
 
-export type Network = { readonly latency: number; readonly addresses: readonly number[] }
+export type LaneNetwork = { readonly latency: number; readonly addresses: readonly number[] }
 
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
 export type ProducerLanes = {
@@ -46,7 +46,7 @@ export type ProducerLanes = {
  * @param network the one-way latency in ms, for the arrow of a lost packet, and the number of addresses by host
  * @param producer the extra lanes of a producer's run (see requests/lanes/producer.ts)
  */
-export const clientLanes = (trace: Trace, network: Network, producer?: ProducerLanes): LaneBuilder =>
+export const clientLanes = (trace: Trace, network: LaneNetwork, producer?: ProducerLanes): LaneBuilder =>
   createLaneBuilder(new ClientLanePass(trace, network, producer), trace)
 
 class ClientLanePass implements RowPass {
@@ -62,7 +62,7 @@ class ClientLanePass implements RowPass {
 
   constructor(
     private readonly trace: Trace,
-    network: Network,
+    network: LaneNetwork,
     private readonly producer: ProducerLanes | undefined,
   ) {
     for (const { kind: what, name, node, host } of trace.subjects) {
@@ -74,7 +74,7 @@ class ClientLanePass implements RowPass {
     }
   }
 
-  private broker(host: number, name: string, { latency, addresses }: Network): BrokerLane {
+  private broker(host: number, name: string, { latency, addresses }: LaneNetwork): BrokerLane {
     const known = this.brokers.find((lane) => lane.index === host)
     if (known) return known
     const lane = new BrokerLane(host, name, latency, (addresses[host] ?? 1) > 1)

@@ -15,11 +15,11 @@ import {
   type SendOutcome,
   sendOutcomeOf,
 } from './connections.ts'
-import type { Goal } from './goal.ts'
+import type { ConnectionGoal } from './goal.ts'
 import { goalOf } from './goal.ts'
 
-export type RunAnalysis = {
-  readonly goal: Goal
+export type ConnectionAnalysis = {
+  readonly goal: ConnectionGoal
   /** When it reaches its goal, if it does. */
   readonly at: number | undefined
   readonly send: SendOutcome | undefined
@@ -35,7 +35,7 @@ export type RunAnalysis = {
 
 export const analyzeRun = memoize(measure)
 
-function measure(trace: Trace, scenario: Scenario, variant: number): RunAnalysis {
+function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionAnalysis {
   const { headline: at, row } = connectionResult(trace, scenario)
   const rows = row < 0 ? trace.rows : row + 1
   const { workload, nodes } = scenario.world

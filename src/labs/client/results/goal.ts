@@ -8,10 +8,10 @@ import {
 } from '../../../models/client/results/connectionAttempts.ts'
 
 /** What the result measures. With a leader, that depends on what happens to the first connection. */
-export type Goal = 'metadata' | 'connect' | 'detect' | 'reconnect'
+export type ConnectionGoal = 'metadata' | 'connect' | 'detect' | 'reconnect'
 
 type Attempts = {
-  readonly goal: Goal
+  readonly goal: ConnectionGoal
   readonly attempts: readonly ConnectionAttempt[]
   readonly lost?: ConnectionAttempt
 }

@@ -16,7 +16,7 @@ import { maximumKeyOf, settingCode, settingInForce } from '../../../models/clien
 import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
 import { UNBOUNDED_WAIT } from '../../../models/client/trace/rules.ts'
-import type { RunAnalysis } from './analysis.ts'
+import type { ConnectionAnalysis } from './analysis.ts'
 import { analyzeRun } from './analysis.ts'
 
 const IDLE = 'connections.max.idle.ms'
@@ -115,7 +115,7 @@ export const aboutFirstBroker = (trace: Trace): Statement[] =>
     )
 
 /** Whether the client started an attempt while an earlier one, which never succeeded, was in progress. */
-const connectsInParallel = ({ attempts }: RunAnalysis): boolean =>
+const connectsInParallel = ({ attempts }: ConnectionAnalysis): boolean =>
   attempts.some(({ readyAt, endAt }, i) => readyAt === undefined && endAt > (attempts[i + 1]?.at ?? endAt))
 
 function verbOf({ state, count, rule: { setting } }: Share<ConnectionPart>): string {

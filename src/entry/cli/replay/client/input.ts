@@ -18,11 +18,11 @@ import {
   value,
 } from '../shape.ts'
 import { isConsumerOrAdminCase } from './callerConsumer.ts'
-import type { Mode, TimelineEntry } from './network.ts'
+import type { HostChange, HostMode } from './network.ts'
 import { producerBehaviorIds } from './producer.ts'
 import { recordedReleases } from './producerCaller.ts'
 
-const modes: readonly Mode[] = ['up', 'mute', 'deaf', 'stall', 'auth', 'refuse', 'dark', 'hang']
+const modes: readonly HostMode[] = ['up', 'mute', 'deaf', 'stall', 'auth', 'refuse', 'dark', 'hang']
 
 const entries = listOf(
   object({
@@ -41,7 +41,7 @@ const entries = listOf(
 /** A host's behavior over time. At least one entry must set a mode. */
 const timeline: Shape = (each, path) =>
   entries(each, path) ??
-  ((each as readonly TimelineEntry[]).some(({ mode }) => mode)
+  ((each as readonly HostChange[]).some(({ mode }) => mode)
     ? undefined
     : `${path}: expected an entry with a mode, got none.`)
 

@@ -39,11 +39,11 @@ import {
 } from '../recording.ts'
 import { parallelBroker } from './parallelBroker.ts'
 
-export type Mode = 'up' | 'mute' | 'deaf' | 'stall' | 'auth' | 'refuse' | 'dark' | 'hang'
+export type HostMode = 'up' | 'mute' | 'deaf' | 'stall' | 'auth' | 'refuse' | 'dark' | 'hang'
 
-export type TimelineEntry = {
+export type HostChange = {
   readonly at: number
-  readonly mode?: Mode
+  readonly mode?: HostMode
   readonly connectMs?: number
   readonly replyMs?: number
   readonly produceMs?: number
@@ -64,7 +64,7 @@ type Input = {
     readonly boot: number | null
     readonly broker: number | null
     readonly ips: number
-    readonly timeline: readonly TimelineEntry[]
+    readonly timeline: readonly HostChange[]
   }[]
   readonly metadata: {
     readonly known: 'bootstrap' | 'brokers'
@@ -171,13 +171,13 @@ export function hostOf(host: Input['hosts'][number], index: number): Host {
   }
 }
 
-const responsesByMode: { readonly [mode in Mode]?: HostCondition['answers'] } = {
+const responsesByMode: { readonly [mode in HostMode]?: HostCondition['answers'] } = {
   up: 'all',
   deaf: 'API versions',
   hang: 'all but PRODUCE',
 }
 
-function conditionOf(entry: TimelineEntry, mode: Mode): HostCondition {
+function conditionOf(entry: HostChange, mode: HostMode): HostCondition {
   return {
     at: instant(entry.at),
     reaches: mode !== 'dark',

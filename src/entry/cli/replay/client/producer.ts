@@ -45,6 +45,7 @@ import {
 import {
   argumentsOf,
   configOf,
+  type HostChange,
   hostOf,
   isLegacy,
   msOrForever,
@@ -52,11 +53,10 @@ import {
   plainValue,
   recordedFieldCounts,
   recordedRandom,
-  type TimelineEntry,
 } from './network.ts'
 import { parallelBroker } from './parallelBroker.ts'
 
-export type Input = {
+export type ProducerInput = {
   readonly until: number
   readonly selectOvershootMs: number
   readonly apiVersions: boolean
@@ -67,7 +67,7 @@ export type Input = {
   readonly brokers: readonly {
     readonly id: number
     readonly boot: number
-    readonly timeline: readonly TimelineEntry[]
+    readonly timeline: readonly HostChange[]
   }[]
   readonly leaders: readonly (readonly [at: number, leaders: readonly (number | null)[]])[]
   readonly metadataLagMs: number
@@ -108,7 +108,7 @@ export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
 }
 
 export const replayClientProducer: Replay = (recording) => {
-  const input = recording.input as Input
+  const input = recording.input as ProducerInput
   const id = producerBehaviorIds[recording.variant] as BehaviorId
   const { random, difference } = splitRecordedRandom(recording.draws, input.offsets)
   const world = worldOf(input, id)
@@ -152,7 +152,7 @@ function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] 
 /**
  * Builds the world in which a recording was made. `memory` is optional because records have no size in most recordings.
  */
-export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
+export function worldOf(input: ProducerInput, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
   const behavior: ClientBehavior | LegacyBehavior = networkBehaviors[id]
   const { settings } = input
   const noRequestTimeout = isLegacy(behavior) && behavior.requestExpiry === 'none'
@@ -209,7 +209,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
   }
 }
 
-function callOf([when, what, argument]: Input['calls'][number]): ProducerCall {
+function callOf([when, what, argument]: ProducerInput['calls'][number]): ProducerCall {
   const at = instant(when)
   if (what === 'send') return { at, what, partition: argument ?? 0 }
   return what === 'close' ? { at, what, timeout: msOrForever(argument) } : { at, what }

@@ -13,7 +13,7 @@ import type { MemoryConfig } from '../../../../models/client/compile/world.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../../../models/client/trace/producerEvents.ts'
 import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from '../recording.ts'
 import { isConsumerOrAdminCase, replayCallerConsumer } from './callerConsumer.ts'
-import { type Input as ProducerInput, producerBehaviorIds, worldOf } from './producer.ts'
+import { type ProducerInput, producerBehaviorIds, worldOf } from './producer.ts'
 
 type Input = { readonly what: string; readonly config: Properties }
 

@@ -12,7 +12,7 @@ import {
 } from '../../../../base/core/trace/trace.ts'
 import { COORDINATOR_FOUND, COORDINATOR_LOST, DELIVERED } from '../../../../labs/failover/consumers/events.ts'
 import { COMMIT_FAILED, LOST, REMOVED, REPEATED, REVOKED } from '../../../../models/group/trace/events.ts'
-import { type Gap, isNear, mismatch } from '../failover/layer.ts'
+import { isNear, mismatch, type RecordedGap } from '../failover/layer.ts'
 import { FAULT_AT, type GroupSeen, type RecordedGroup } from './run.ts'
 
 const SHORTEST_GAP_MS = 1000
@@ -40,7 +40,7 @@ function observe(trace: Trace): GroupSeen {
   const distinct = deliveries.reduce((sum, row) => sum + fieldOf(trace, row, 'to') - fieldOf(trace, row, 'newFrom'), 0)
   return {
     gaps: times
-      .map((from, n): Gap => [from, times[n + 1] ?? null])
+      .map((from, n): RecordedGap => [from, times[n + 1] ?? null])
       .filter(([from, to]) => (to ?? trace.until - FAULT_AT) - from >= SHORTEST_GAP_MS),
     coordinator: [last < 0 ? null : [at(changes[0]), hasKind(trace, last, COORDINATOR_FOUND) ? at(last) : null]],
     removed: rowsOfKind(trace, REMOVED).map(at),

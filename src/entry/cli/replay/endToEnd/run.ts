@@ -15,13 +15,13 @@ import type { Cluster } from '../../../../labs/failover/simulation/cluster.ts'
 import { nodeId } from '../../../../labs/failover/simulation/cluster.ts'
 import { nextTick } from '../../../../labs/failover/simulation/context.ts'
 import { BROKERS, type CaseSetup, delayOf, failoverInputOf, indexesOf, scenarioOf } from '../failover/input.ts'
-import type { FailoverRecording, Gap } from '../failover/layer.ts'
+import type { FailoverRecording, RecordedGap } from '../failover/layer.ts'
 
 type Settings = { readonly [key: string]: Value }
 
 /** Times are in ms since the fault. */
 export type GroupSeen = {
-  readonly gaps?: readonly Gap[]
+  readonly gaps?: readonly RecordedGap[]
   readonly coordinator?: readonly (readonly [lostAt: number | undefined, foundAt: number | null | undefined] | null)[]
   readonly removed?: readonly number[]
   readonly rebalances?: readonly (readonly [at: number, what: string])[]
@@ -127,7 +127,11 @@ function setPhases(
   for (const broker of indexesOf(connected)) network.ready(nodeId(broker), 0)
 }
 
-function feed({ context, replicas: [replicas], controller }: Cluster, firstAt: number, gaps: readonly Gap[]): void {
+function feed(
+  { context, replicas: [replicas], controller }: Cluster,
+  firstAt: number,
+  gaps: readonly RecordedGap[],
+): void {
   const append = (batch: number): void => {
     const leader = replicas.find(
       ({ isLeader, process }) =>

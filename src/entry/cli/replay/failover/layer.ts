@@ -34,11 +34,11 @@ import {
 
 type SessionEvent = readonly [at: number, what: string, broker: string]
 type State = readonly [at: number, leader: string | null, isr: string, ...elr: string[]]
-export type Gap = readonly [from: number, to: number | null]
+export type RecordedGap = readonly [from: number, to: number | null]
 
 type Seen = {
   readonly states?: readonly State[]
-  readonly gaps?: readonly Gap[]
+  readonly gaps?: readonly RecordedGap[]
   readonly failed?: { readonly [exception: string]: readonly [records: number, firstAt: number] | undefined }
   readonly lost?: number
   readonly duplicates?: number
@@ -170,7 +170,7 @@ function observe(trace: Trace, input: FailoverInput, zero: number): Seen & { ses
       isr(row),
     ]),
     gaps: [-zero, ...acks]
-      .map((from, n): Gap => [from, acks[n] ?? null])
+      .map((from, n): RecordedGap => [from, acks[n] ?? null])
       .filter(([from, to]) => (to ?? trace.until - zero) - from >= SHORTEST_GAP_MS),
     failed: classes,
     lost: lost.length,

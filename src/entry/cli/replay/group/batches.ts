@@ -22,7 +22,7 @@ import {
 } from '../../../../models/group/trace/events.ts'
 import type { Difference, Recording } from '../recording.ts'
 import { fieldsOf, flag, integerAtLeast, listOf, object, oneOf, optional } from '../shape.ts'
-import type { Member } from './input.ts'
+import type { MemberScript } from './input.ts'
 import { memberShape, membersOf, protocolShape, releaseOf, validateRelease } from './input.ts'
 
 const SEEDS = 20
@@ -49,7 +49,7 @@ export type BatchesCase = Recording & {
     readonly batchesFrom: number
     readonly listener: boolean
     readonly settings: { readonly [key: string]: number }
-    readonly members: readonly Member[]
+    readonly members: readonly MemberScript[]
   }
   readonly expect: BatchResult & { readonly joinerGetsAt?: readonly number[]; readonly toleranceMs?: number }
 }

@@ -7,7 +7,7 @@ import type { GroupFault, GroupProtocol, GroupWorld } from '../../../../models/g
 import type { Event, Recording } from '../recording.ts'
 import { fieldsOf, integerAtLeast, listOf, number, object, oneOf, optional, satisfying, text, tuple } from '../shape.ts'
 
-export type Member = {
+export type MemberScript = {
   readonly name: string
   readonly joinAt?: number
   readonly closeAt?: number
@@ -29,7 +29,7 @@ export type GroupCase = Recording & {
     readonly partitions: number
     readonly recordsEveryMs: number
     readonly settings: { readonly [key: string]: number | null }
-    readonly members: readonly Member[]
+    readonly members: readonly MemberScript[]
   }
   readonly seen: {
     readonly [member: string]: { readonly events: readonly Event[]; readonly read?: readonly ReadRange[] }
@@ -105,7 +105,7 @@ export function validateGroupCase(recording: Recording): string | undefined {
 const WARM_UP_MS = 2500
 
 /** Whether the time of a member's first assignment is taken from the recording. */
-export const startsEarly = ({ joinAt }: Member): boolean => (joinAt ?? 0) < WARM_UP_MS
+export const startsEarly = ({ joinAt }: MemberScript): boolean => (joinAt ?? 0) < WARM_UP_MS
 
 type Span = readonly [least: number, most: number]
 
@@ -123,7 +123,7 @@ const delayOf: Required<GroupWorld>['delayOf'] = (step, draw) =>
   step === 'handover' ? draw(HANDOVER_MS + 1) : draw(LATE_SYNC.oneIn) === 0 ? LATE_SYNC.ms : 0
 
 /** When a member's first request goes out. Undefined if it is in the stable group from the start. */
-function startOf(recording: GroupCase, member: Member, seed: number): number | undefined {
+function startOf(recording: GroupCase, member: MemberScript, seed: number): number | undefined {
   const draw = ([least, most]: Span): number =>
     least + scaleToInt(uniform(seed, member.name, 'start', 0), most - least + 1)
   const firstAt = (name: string): number =>
@@ -137,7 +137,7 @@ function startOf(recording: GroupCase, member: Member, seed: number): number | u
   return firstAt('subscribe') + draw(CLASS_LOADING_MS[lostCallback ? 'classic' : 'before24'])
 }
 
-function faultsOfMember(member: Member, start: number | undefined): Pick<GroupFault, 'kind' | 'at' | 'until'>[] {
+function faultsOfMember(member: MemberScript, start: number | undefined): Pick<GroupFault, 'kind' | 'at' | 'until'>[] {
   const fault = (kind: GroupFault['kind'], at: number | undefined, until = Infinity) =>
     typeof at === 'number' ? [{ kind, at, until }] : []
   const [workAt, takes] = member.work?.split(':').map(Number) ?? []
@@ -152,8 +152,8 @@ function faultsOfMember(member: Member, start: number | undefined): Pick<GroupFa
 
 /** The consumers and the faults of recorded members. `startAt` is undefined for a member of the stable group. */
 export const membersOf = (
-  members: readonly Member[],
-  startAt: (member: Member) => number | undefined,
+  members: readonly MemberScript[],
+  startAt: (member: MemberScript) => number | undefined,
 ): Pick<GroupWorld, 'consumers' | 'faults'> => ({
   consumers: members.map((member) => ({
     commitsSync: member.commit === 'sync',

@@ -16,7 +16,7 @@ import {
   LOST,
   REVOKED,
 } from '../../../../models/group/trace/events.ts'
-import type { Difference, Event, Recording, Remark } from '../recording.ts'
+import type { Difference, Event, PassRemark, Recording } from '../recording.ts'
 import type { GroupCase } from './input.ts'
 import { startsEarly, worldOfCase } from './input.ts'
 import { OffsetComparison } from './offsets.ts'
@@ -28,7 +28,7 @@ const SEEDS = 2000
 type Step = { readonly at: number; readonly label: string; readonly isGiven?: boolean }
 
 /** Implements Layer.replay. Returns the difference of the seed that matches longest. */
-export function replayGroup(recording: Recording, seeds = SEEDS): Difference | Remark | undefined {
+export function replayGroup(recording: Recording, seeds = SEEDS): Difference | PassRemark | undefined {
   const groupCase = recording as GroupCase
   const { members } = groupCase.input
   const recorded = members.map((member) => stepsOf(groupCase.seen[member.name]?.events ?? [], startsEarly(member)))

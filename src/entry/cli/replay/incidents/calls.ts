@@ -22,7 +22,7 @@ import { SEND_TIMED_OUT_TOPIC } from '../../../../models/client/trace/rules.ts'
 import { compileLoopback } from '../loopbackWorld.ts'
 import { endMismatch } from '../recording.ts'
 import { fieldsOf, integerAtLeast, listOf, object, oneOf, optional, text, value } from '../shape.ts'
-import { type Incident, type IncidentKind, isInRange, type Range, range, releaseOf } from './incident.ts'
+import { type Incident, type IncidentKind, isInRange, type RecordedRange, range, releaseOf } from './incident.ts'
 
 type Input = {
   readonly client: 'producer' | 'consumer' | 'admin'
@@ -55,7 +55,7 @@ type Result<Time> = {
   readonly record?: Result<Time>
 }
 
-type Calls = Incident<Input, { readonly outcomes: readonly { readonly calls: readonly Result<Range>[] }[] }>
+type Calls = Incident<Input, { readonly outcomes: readonly { readonly calls: readonly Result<RecordedRange>[] }[] }>
 
 const UNKNOWN_TOPIC = 'UnknownTopicOrPartitionException'
 /** What the recorded topic has. */
@@ -175,7 +175,7 @@ const callResults = (trace: Trace): Result<number>[] =>
   })
 
 /** Where later releases return no partitions, 2.8 returns null. */
-const matches = (got: Result<number> | undefined, seen: Result<Range>, tolerance: number): boolean =>
+const matches = (got: Result<number> | undefined, seen: Result<RecordedRange>, tolerance: number): boolean =>
   got?.end === seen.end &&
   (got.value ?? 0) === (seen.value ?? 0) &&
   (got.cause === UNKNOWN_TOPIC) === (seen.cause === UNKNOWN_TOPIC) &&

@@ -26,10 +26,10 @@ export type IncidentKind = {
 }
 
 /** The least and the greatest value over the recorded runs. */
-export type Range = readonly [min: number, max: number]
+export type RecordedRange = readonly [min: number, max: number]
 
 export const range: Shape = tuple(number, number)
 
 /** Whether a value lies in a range that is widened by `tolerance` at both ends. */
-export const isInRange = (value: number, [min, max]: Range, tolerance: number): boolean =>
+export const isInRange = (value: number, [min, max]: RecordedRange, tolerance: number): boolean =>
   value >= min - tolerance && value <= max + tolerance

@@ -15,11 +15,11 @@ import { Reachability } from '../../../../models/client/simulation/network/unrea
 import { createTraceContext } from '../../../../models/client/simulation/subjects.ts'
 import { compileLoopback, type WorldChange } from '../loopbackWorld.ts'
 import { integerAtLeast, listOf, object } from '../shape.ts'
-import { type Incident, type IncidentKind, isInRange, type Range, range, releaseOf } from './incident.ts'
+import { type Incident, type IncidentKind, isInRange, type RecordedRange, range, releaseOf } from './incident.ts'
 
 /** Each request is a Fetch that waits for `waitMs`. */
 type Input = { readonly connections: number; readonly requests: number; readonly waitMs: number }
-type Seen = { readonly responses: readonly Range[] }
+type Seen = { readonly responses: readonly RecordedRange[] }
 
 const BROKER_ID = 1
 

@@ -11,7 +11,7 @@ import type { ProduceCall, ProduceWorkload } from '../../../../models/client/sce
 import { compileLoopback, type WorldChange } from '../loopbackWorld.ts'
 import { type Difference, endMismatch } from '../recording.ts'
 import { fieldsOf, integerAtLeast, listOf, object, oneOf, optional, value } from '../shape.ts'
-import { type Incident, type IncidentKind, isInRange, type Range, range, releaseOf } from './incident.ts'
+import { type Incident, type IncidentKind, isInRange, type RecordedRange, range, releaseOf } from './incident.ts'
 
 type Call = {
   readonly what: 'partitionsFor' | 'send'
@@ -29,10 +29,10 @@ type Input = {
 
 /** Numbers of records. `failed` is by exception class, and `written` counts duplicates too. */
 type Seen = {
-  readonly succeeded: Range
-  readonly failed: { readonly [exception: string]: Range }
-  readonly longestMs: Range
-  readonly written: Range
+  readonly succeeded: RecordedRange
+  readonly failed: { readonly [exception: string]: RecordedRange }
+  readonly longestMs: RecordedRange
+  readonly written: RecordedRange
 }
 
 type SlowBroker = Incident<Input, Seen>

@@ -9,14 +9,14 @@ import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
-import type { Status } from './records.ts'
+import type { DeliveryStatus } from './records.ts'
 import { durationOf, statuses, statusOf } from './records.ts'
 
 export type CallerOutcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
-  readonly status: Status | 'stopped' | 'empty'
+  readonly status: DeliveryStatus | 'stopped' | 'empty'
   /** By record. */
-  readonly records: readonly Status[]
+  readonly records: readonly DeliveryStatus[]
   /** The slowest record that has `status`, or -1. */
   readonly record: number
   /** Set for a consumer or an admin client. */

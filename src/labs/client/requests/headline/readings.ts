@@ -16,7 +16,7 @@ import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn } from '../timeSpent/apiCall.ts'
-import { durationOf, type Status, slowestRecordOf, statusOf } from './records.ts'
+import { type DeliveryStatus, durationOf, slowestRecordOf, statusOf } from './records.ts'
 
 type RequestReadings = Readings<typeof requestMeasures>
 
@@ -24,7 +24,9 @@ export const readingsOf = (trace: Trace, { producer }: ClientWorld): RequestRead
   producer ? recordReadings(trace, producer.config.linger + NOTABLE_BLOCK_MS) : callReadings(trace)
 
 /** What happens to a record, and how serious that is. */
-const endings: { readonly [status in Status]: readonly [predicate: string, figure: string, severity: Severity] } = {
+const endings: {
+  readonly [status in DeliveryStatus]: readonly [predicate: string, figure: string, severity: Severity]
+} = {
   rejected: ['is rejected by send() after #', 'rejected after #', 'failure'],
   failed: ['fails after #', 'failed after #', 'failure'],
   blocked: ['waits in send() for #', 'blocked for #', 'failure'],
@@ -46,7 +48,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
   // The end of a run cuts off the last records of any stream.
   const isStuck = records.some(({ ms }, record) => ended[record] < 0 && ms >= notable)
   const counted = (
-    which: readonly Status[],
+    which: readonly DeliveryStatus[],
     severity: Severity,
     predicate: string,
     figure: string,

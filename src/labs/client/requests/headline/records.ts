@@ -12,9 +12,9 @@ import { MEMORY_EXHAUSTED } from '../../../../models/client/trace/producerRules.
  */
 export const statuses = ['rejected', 'failed', 'blocked', 'duplicated', 'pending', 'unwritten', 'ok'] as const
 
-export type Status = (typeof statuses)[number]
+export type DeliveryStatus = (typeof statuses)[number]
 
-export function statusOf(trace: Trace, record: number): Status {
+export function statusOf(trace: Trace, record: number): DeliveryStatus {
   const { memory, appended, ended } = recordIndexOf(trace)
   const outcome = recordOutcomeOf(trace, record)
   const lacksMemory = memory[record] >= 0 && appended[record] < 0

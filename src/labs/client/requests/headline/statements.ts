@@ -32,7 +32,7 @@ import { worstCaseOf } from '../timeSpent/worstCase.ts'
 import type { CallerOutcome } from './outcome.ts'
 import { outcomeOf } from './outcome.ts'
 import { longestCallOf } from './readings.ts'
-import type { Status } from './records.ts'
+import type { DeliveryStatus } from './records.ts'
 import { slowestRecordOf, statusOf } from './records.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
@@ -47,7 +47,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       ? slowestRecordOf(trace)
       : measure === 'blocked'
         ? (longestCallOf(trace)?.record ?? -1)
-        : outcome.records.indexOf(measure as Status)
+        : outcome.records.indexOf(measure as DeliveryStatus)
   const record = counted < 0 || measure === outcome.status ? outcome.record : counted
   const run = { ...outcome, record, scenario, trace }
   const calls =

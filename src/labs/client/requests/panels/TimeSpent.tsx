@@ -13,7 +13,7 @@ import { settingPath } from '../../../../base/kafka/settings/settings.ts'
 import { settingInForce } from '../../../../models/client/explain/settingValue.ts'
 import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
 import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../timeSpent/worstCase.ts'
-import { Bars, type HoveredSegment, type VariantProps } from './TimeSpentBars.tsx'
+import { Bars, type HoveredSegment, type LifetimesProps } from './TimeSpentBars.tsx'
 import { TimeSpentTable } from './TimeSpentTable.tsx'
 import { advanceLifetimes, isEndedBy, lifetimesOf } from './timeSpentOfRun.ts'
 import { decidedByLabel, describeInterval, lifetimeGroupName } from './timeSpentTexts.ts'
@@ -80,7 +80,7 @@ function useLifetimes(run: Run): readonly RunLifetimes[] {
 }
 
 /** `Worst case: max.block.ms=60000 + delivery.timeout.ms=120000, in total 180 s.`. */
-function WorstCaseLine({ run, variant, lifetimes }: VariantProps) {
+function WorstCaseLine({ run, variant, lifetimes }: LifetimesProps) {
   const { terms, total, ends, alone, each, needsProducerId } = worstCaseOf(run.scenario, variant)
   const why = needsProducerId && ' No record expires until the producer has its ID.'
   const subject = run.scenario.world.workload.kind === 'produce' ? 'record' : 'call'
@@ -118,7 +118,7 @@ function WorstCaseLine({ run, variant, lifetimes }: VariantProps) {
   )
 }
 
-type TermProps = VariantProps & { readonly term: WorstCaseTerm }
+type TermProps = LifetimesProps & { readonly term: WorstCaseTerm }
 
 /**
  * One term of the worst case. It links to the longest interval that the setting decided, else to where it ended a

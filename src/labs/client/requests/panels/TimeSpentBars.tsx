@@ -36,9 +36,9 @@ export type HoveredSegment = {
   readonly segment: BarSegment
 }
 
-export type VariantProps = { readonly run: Run; readonly variant: number; readonly lifetimes: RunLifetimes }
+export type LifetimesProps = { readonly run: Run; readonly variant: number; readonly lifetimes: RunLifetimes }
 
-type BarsProps = VariantProps & {
+type BarsProps = LifetimesProps & {
   readonly longest: number
   readonly onPoint: (pointed: HoveredSegment) => void
 }
