@@ -6,6 +6,8 @@ import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
+import { describeNecessity } from '../../../src/labs/quorum/explain/circumstances.ts'
+import { joinSentences } from '../../../src/labs/quorum/explain/eventLink.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantWorlds.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
@@ -47,11 +49,12 @@ export function roleChangeRow({ trace }: VariantRun, name: string, at: number): 
   return found
 }
 
-/** An event and its causes, as text with details. */
+/** An event and its causes, as text with details. The event also says whether its election was necessary. */
 export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] =>
-  quorumCauses(trace, row, world).map(({ at, description, details = [] }, i) =>
-    `${i > 0 ? at : ''} ${toPlainText(description)} ${toPlainText(details)}`.trim(),
-  )
+  quorumCauses(trace, row, world).map(({ at, description, details = [] }, i) => {
+    const text = toPlainText(joinSentences([description, details, i === 0 ? describeNecessity(trace, row, world) : []]))
+    return i === 0 ? text : `${at} ${text}`
+  })
 
 /** Runs a quorum to the end with the given random source. */
 export const runQuorum = (...of: Parameters<typeof simulateQuorum>) => runToEnd(simulateQuorum(...of))

@@ -8,6 +8,7 @@ import {
   causeOf,
   fieldOf,
   firstRowFrom,
+  hasKind,
   kindOf,
   type Trace,
   timeOfRow,
@@ -18,8 +19,8 @@ import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { expiredTimerOf, isReceivedMessage, nodeOf, shortenedBy } from '../trace/rows.ts'
 import { checkQuorumFailureOf } from './checkQuorum.ts'
-import { contributingReasons, describeNecessity } from './circumstances.ts'
-import { eventLink, joinSentences } from './eventLink.ts'
+import { contributingReasons } from './circumstances.ts'
+import { eventLink } from './eventLink.ts'
 import { faultOfLoss } from './faultEffect.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
@@ -43,9 +44,7 @@ export function quorumCauses(trace: Trace, row: number, world: QuorumWorld): Cau
   // after the timer was set.
   const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
   const [first, ...rest] = once
-  const inOrder = rest.sort((a, b) => place(b) - place(a))
-  const necessity = describeNecessity(trace, row, world)
-  return [{ ...first, details: joinSentences([first.details ?? [], necessity]) }, ...inOrder]
+  return [first, ...rest.sort((a, b) => place(b) - place(a))]
 }
 
 /** Whether an event only connects a cause to its effect and adds no explanation. */
@@ -58,7 +57,7 @@ function isIntermediate(trace: Trace, row: number): boolean {
       // The SENT event already describes the message.
       return sentRowOf(trace, row) >= 0
     case kind.HAPPENED:
-      return cause >= 0 && kindOf(trace, cause) === FAULT
+      return hasKind(trace, cause, FAULT)
     default:
       return false
   }
@@ -140,13 +139,12 @@ function causeOfSend(trace: Trace, row: number): number {
     isReceivedMessage(trace, cause) &&
     isSuccessfulFetchResponse(trace, cause)
   if (isNextFetch) return startOf(trace)
-  return cause >= 0 && isDelayedByPause(trace, row) ? pauseBefore(trace, row) : cause
+  const pause = cause < 0 ? -1 : pauseBefore(trace, row)
+  return pause < 0 ? cause : pause
 }
 
 const isSuccessfulFetchResponse = (trace: Trace, row: number): boolean =>
   wordAt(trace, row, 'message') === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) === undefined
-
-const isDelayedByPause = (trace: Trace, row: number): boolean => pauseBefore(trace, row) >= 0
 
 /** The row of the pause that ended just as the message was sent, or -1. */
 function pauseBefore(trace: Trace, sent: number): number {

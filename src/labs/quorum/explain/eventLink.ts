@@ -38,6 +38,6 @@ const isInjected = (trace: Trace, row: number): boolean =>
 
 export const joinSentences = (sentences: readonly RichTextParts[]): RichTextParts =>
   joinRichText(
-    sentences.filter((parts) => parts.length > 0).map((parts) => [...parts]),
+    sentences.filter((parts) => parts.length > 0),
     ' ',
   )

@@ -140,8 +140,7 @@ export function progressOf(trace: Trace, world: QuorumWorld, faultsEndAt: number
     ),
   )
   const start = Math.max(faultsEndAt, lossesEndAt)
-  const changes = [...quorumHistory(trace).states, ...fetchTimeouts(trace)]
-  const changedAt = changes.reduce((latest, { at }) => Math.max(latest, at), 0)
+  const changedAt = quorumHistory(trace).states.reduce((latest, { at }) => Math.max(latest, at), 0)
   const settledAt = Math.max(start, changedAt) + quietTime
   const isLeaderless = endsWithoutLeader(trace, world)
   if (!isLeaderless && settledAt <= trace.until) return { settledAt }
