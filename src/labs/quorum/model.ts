@@ -3,8 +3,7 @@
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { notableRows } from '../../analysis/results/notableEvents.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
-import { rules } from '../../base/core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
 import { fullText, sentence } from './explain/sentences.ts'
@@ -42,7 +41,7 @@ const events: LabEvents = {
     restOf: comparedFetchFields,
     given(trace, row) {
       if (kindOf(trace, row) === HAPPENED) return 'faults'
-      return [rules[AT_START], rules[ROLE_AT_START]].includes(ruleOf(trace, row)) ? 'starts' : undefined
+      return hasRule(trace, row, AT_START) || hasRule(trace, row, ROLE_AT_START) ? 'starts' : undefined
     },
   },
   isMet: faultHadEffect,

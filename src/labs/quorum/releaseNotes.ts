@@ -1,4 +1,4 @@
-// What changed in each release, and why some releases are not supported.
+// What changed in each release.
 
 import type { ControllerReleaseId } from '../../base/kafka/releases.ts'
 

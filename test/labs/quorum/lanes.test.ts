@@ -282,7 +282,7 @@ test('the leader lane marks the time after a limit stopped the run', () => {
   const { until, ...scenario } = asked('one-lost-answer', '3.9.0', {}, 60_000)
   const input = runInputOf({ ...scenario, until }, 0, 200) as QuorumInput
   const { trace } = run(input)
-  const group = buildLanes(quorumLanes(trace, input.quorum))
+  const group = buildLanes(quorumLanes(trace, input.quorum, analyzeRun(trace, input.quorum)))
   expect(trace.until).toBeLessThan(until)
   expect(marks(group, 'leader', 'span').at(-1)).toBe(
     `${trace.until}-60000 plain simulation stopped · limit of 200 events`,

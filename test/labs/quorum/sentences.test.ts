@@ -4,7 +4,7 @@ import { kinds, NONE } from '../../../src/base/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/base/core/trace/words.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { fullText } from '../../../src/labs/quorum/explain/sentences.ts'
-import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/world.ts'
+import { type QuorumFaultKind, quorumFaults } from '../../../src/labs/quorum/faults.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
@@ -35,7 +35,7 @@ describe('every kind of row that only a quorum has', () => {
 describe('a fault of a node', () => {
   const ofLinks: readonly string[] = ['cut link', 'slow link', 'lose message']
 
-  it.each(quorumFaultKinds.filter((what) => !ofLinks.includes(what)))(
+  it.each((Object.keys(quorumFaults) as QuorumFaultKind[]).filter((what) => !ofLinks.includes(what)))(
     'of the kind %s has a sentence of its own',
     (what) => {
       const text = said((story) => story.fault(1, what, 0))

@@ -8,6 +8,7 @@ import { outageAt, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf } from '../trace/rows.ts'
+import { isLate } from './missingReset.ts'
 
 /**
  * A voter that did not fetch in time. `heard` is the row of its last received Fetch. `lost` is the row of the first
@@ -74,9 +75,8 @@ function missingFetchSender(trace: Trace, row: number, leader: number, fired: nu
     return isOfLeader(trace, row, leader) && isQueuedInInbox(trace, row, leader)
       ? fieldOf(trace, row, 'from')
       : undefined
-  const arrives = what === kind.SENT ? fieldOf(trace, row, 'arrivesAt') : Number.NaN
-  const isLate = Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
-  if (what !== kind.MISSED && !isLate) return undefined
+  const isMissing = what === kind.MISSED || (what === kind.SENT && isLate(trace, row, fired))
+  if (!isMissing) return undefined
   return fieldOf(trace, row, 'to') === leader && countedRequests.includes(wordAt(trace, row, 'message'))
     ? nodeOf(trace, row)
     : undefined

@@ -1,14 +1,16 @@
 // Finds the timer that decided when an event happened: the last one that expired in its chain of causes.
 
+import type { DecidingFactor } from '../../../analysis/results/result.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
-import { type DecidedBy, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
+import { type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
   restFieldsOf,
@@ -27,15 +29,7 @@ import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'
 import { sentRowOf } from './messageSentences.ts'
 
-/** What decided an event, and by which rule. `lead` overrides the default text for `owner`. */
-export type TimerDecision = {
-  readonly owner: DecidedBy
-  readonly rule: Rule
-  readonly lead?: string
-  readonly description?: RichTextParts
-}
-
-export function decidedBy(trace: Trace, row: number, world: QuorumWorld): TimerDecision {
+export function decidedBy(trace: Trace, row: number, world: QuorumWorld): DecidingFactor {
   const own = directDecision(trace, row) ?? timerDecision(trace, row, world)
   if (own) return own
   for (let at = precedingCause(trace, row, world); at >= 0; at = precedingCause(trace, at, world)) {
@@ -67,14 +61,14 @@ export const displayedRule = (trace: Trace, row: number): Rule =>
     : ruleOf(trace, row)
 
 /** For an event that follows from an injected fault or action with no timer in between. */
-const faultDecision = (trace: Trace, row: number): TimerDecision => ({
+const faultDecision = (trace: Trace, row: number): DecidingFactor => ({
   owner: 'world',
   rule: ruleOf(trace, row),
   lead: 'The scenario decides, not a timeout',
 })
 
 /** For an event that needs no search of its causes: a lost message, or a rule that names a setting. */
-function directDecision(trace: Trace, row: number): TimerDecision | undefined {
+function directDecision(trace: Trace, row: number): DecidingFactor | undefined {
   const what = kindOf(trace, row)
   const by = ruleOf(trace, row)
   if (what === kind.MISSED || (what === kind.SENT && fieldOf(trace, row, 'arrivesAt') === Number.POSITIVE_INFINITY))
@@ -85,7 +79,7 @@ function directDecision(trace: Trace, row: number): TimerDecision | undefined {
 }
 
 /** For an event that a timer triggered directly. Returns undefined for other events. */
-function timerDecision(trace: Trace, row: number, world: QuorumWorld): TimerDecision | undefined {
+function timerDecision(trace: Trace, row: number, world: QuorumWorld): DecidingFactor | undefined {
   const by = ruleOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.SENT:
@@ -120,14 +114,14 @@ const expiryRules: { readonly [timer in StateTimer]: Rule } = {
   'check-quorum': ruleByNumber(rule.CHECK_QUORUM_EXPIRED),
 }
 
-function lossDecision(trace: Trace, row: number): TimerDecision {
+function lossDecision(trace: Trace, row: number): DecidingFactor {
   const fault = kindOf(trace, row) === kind.MISSED ? armedByOf(trace, row) : -1
-  const isFaults = kindOf(trace, row) === kind.SENT || (fault >= 0 && kindOf(trace, fault) === FAULT)
+  const isFaults = kindOf(trace, row) === kind.SENT || hasKind(trace, fault, FAULT)
   const lead = isFaults ? 'A fault drops the message' : 'The receiving process is not running'
   return { owner: 'world', rule: ruleOf(trace, row), lead }
 }
 
-function maximumWait(trace: Trace, row: number): TimerDecision {
+function maximumWait(trace: Trace, row: number): DecidingFactor {
   const parked = armedByOf(trace, row)
   const wait = parked < 0 ? '' : ` of ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, parked))}`
   return {
@@ -143,13 +137,13 @@ const busyLoopRules: { readonly [why in BusyLoop['why']]: Rule } = {
   'election timer': ruleByNumber(rule.WAIT_ELECTION),
 }
 
-function busyLoopDecision(trace: Trace, row: number): TimerDecision {
+function busyLoopDecision(trace: Trace, row: number): DecidingFactor {
   const why = busyLoopOf(trace, row)?.why ?? 'update voter'
   return { owner: 'setting', rule: busyLoopRules[why] }
 }
 
 /** EndQuorumEpoch sets the fetch timer by the node's position in the successor list (endEpochElectionBackoff). */
-function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: QuorumWorld): TimerDecision {
+function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: QuorumWorld): DecidingFactor {
   const sent = sentRowOf(trace, end)
   const successors = sent < 0 ? [] : restFieldsOf(trace, sent)
   const waits = successors.map(

@@ -25,7 +25,7 @@ import * as kind from '../trace/events.ts'
 import { type EventText, isSent, nodeNames, numberedMessage, raftNodeName } from '../trace/rows.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { rejectionReason } from './votes.ts'
+import { isGranted, rejectionReason } from './votes.ts'
 
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
@@ -65,8 +65,6 @@ export function describeSent(trace: Trace, row: number): EventText {
     ? [`${from} grants ${request}${arrival}.`]
     : [`${from} rejects ${request}${arrival}.`, `${from} ${rejectionReason(trace, row)}.`]
 }
-
-const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
 
 function requestDetails(trace: Trace, row: number, message: Word): string {
   const epoch = fieldOf(trace, row, 'epoch')

@@ -73,7 +73,7 @@ const isFetchResponse = (trace: Trace, row: number, to: number): boolean =>
 /**
  * Whether a message is still in transit when the timer expires. A lost message has its own event and does not count.
  */
-const isLate = (trace: Trace, sent: number, fired: number): boolean => {
+export const isLate = (trace: Trace, sent: number, fired: number): boolean => {
   const arrives = fieldOf(trace, sent, 'arrivesAt')
   return Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
 }

@@ -18,11 +18,11 @@ import { isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf, raftNodeName } from '../trace/rows.ts'
 
+export const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
+
 /** Whether a SENT row is a response that rejects a vote or pre-vote. */
 const isRejection = (trace: Trace, sent: number): boolean =>
-  hasKind(trace, sent, kind.SENT) &&
-  isVoteResponse(wordAt(trace, sent, 'message')) &&
-  restFieldsOf(trace, sent)[1] !== 1
+  hasKind(trace, sent, kind.SENT) && isVoteResponse(wordAt(trace, sent, 'message')) && !isGranted(trace, sent)
 
 /** The reason, to follow the voter's name. It is derived from the voter's state when it responded. */
 export function rejectionReason(trace: Trace, sent: number): string {
@@ -62,7 +62,7 @@ const longerLog = 'has a more recent log'
 function votedFor(trace: Trace, sent: number): number | undefined {
   for (let row = sent - 1; row >= 0; row--) {
     if (kindOf(trace, row) !== kind.SENT || subjectOf(trace, row) !== subjectOf(trace, sent)) continue
-    if (wordAt(trace, row, 'message') !== 'Vote answer' || restFieldsOf(trace, row)[1] !== 1) continue
+    if (wordAt(trace, row, 'message') !== 'Vote answer' || !isGranted(trace, row)) continue
     return fieldOf(trace, row, 'epoch') === fieldOf(trace, sent, 'epoch') ? fieldOf(trace, row, 'to') : undefined
   }
   return undefined

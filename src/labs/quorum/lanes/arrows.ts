@@ -44,8 +44,6 @@ export const hasResultField = (message: string): boolean => message === 'Fetch a
 
 const messagesWithEpoch = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch']
 
-export const isBeginQuorumEpoch = (message: string): boolean => message === 'BeginQuorumEpoch'
-
 const joinedLabels = new Map<string, Map<string, string>>()
 
 /** The name of a message followed by a suffix, cached: `Vote response · granted`. */

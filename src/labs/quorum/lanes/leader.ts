@@ -5,32 +5,11 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
+import { FOREVER } from '../../../base/core/time.ts'
+import type { QuorumAnalysis } from '../results/analysis.ts'
+import type { UnavailableLeader } from '../results/workingLeader.ts'
 
-const FOREVER = Number.POSITIVE_INFINITY
 const NO_NODE = -1
-
-/** An election although no leader had failed. results/elections.ts classifies elections. */
-export type UnnecessaryElection = { readonly from: number; readonly to: number; readonly row: number }
-
-/**
- * An interval in which a leader could not work, for example because it was paused or cut off. `row` is the event that
- * began it, or -1 for the start of the run.
- */
-export type UnavailableLeaderSpan = {
-  readonly node: number
-  readonly from: number
-  readonly to: number
-  readonly row: number
-  readonly why: string
-}
-
-/** Conclusions about a run that are not events in its trace. */
-export type RunAnalysis = {
-  readonly unnecessary: readonly UnnecessaryElection[]
-  /** The rows at which elections start. */
-  readonly elections: readonly number[]
-  readonly unavailable: readonly UnavailableLeaderSpan[]
-}
 
 /** A limit stopped the run before its planned end, `to`. */
 export type LimitStop = { readonly to: number; readonly limit: string; readonly row: number }
@@ -69,7 +48,7 @@ export class LeaderLane {
   }
 
   /** `stop` is set if a limit ended the run early. */
-  finish(until: number, { unnecessary, unavailable }: RunAnalysis, stop?: LimitStop): Lane {
+  finish(until: number, { unnecessary, unavailable }: QuorumAnalysis, stop?: LimitStop): Lane {
     for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
     this.showAll(splitLeaderships(this.leaderships, unavailable))
     for (const { track, now } of this.ranks) if (now) this.close(track, now, until)
@@ -148,7 +127,7 @@ export class LeaderLane {
 /** Splits each leadership where the leader was unavailable. The leaderships of each node must be in time order. */
 function splitLeaderships(
   leaderships: readonly LeadershipInterval[],
-  unavailable: readonly UnavailableLeaderSpan[],
+  unavailable: readonly UnavailableLeader[],
 ): LeadershipInterval[] {
   const periods = groupBy(
     unavailable.toSorted((a, b) => a.from - b.from),
@@ -167,13 +146,13 @@ function splitLeaderships(
 /** Splits one leadership by the intervals from index `first` on. */
 function splitLeadership(
   leadership: LeadershipInterval,
-  periods: readonly UnavailableLeaderSpan[],
+  periods: readonly UnavailableLeader[],
   first: number,
 ): LeadershipInterval[] {
   const turns: LeadershipInterval[] = []
   let rest = leadership
   for (let i = first; i < periods.length; i++) {
-    const { from, to, row, why } = periods[i] as UnavailableLeaderSpan
+    const { from, to, row, why } = periods[i]
     if (from >= leadership.to) break
     if (to <= rest.from || from >= rest.to) continue
     const [begins, beganBy] = from > rest.from ? [from, row] : [rest.from, rest.row]

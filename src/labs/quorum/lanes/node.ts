@@ -4,12 +4,11 @@ import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base
 import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
+import { FOREVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import type { QuorumFaultKind } from '../faults.ts'
 import { quorumFaults } from '../faults.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
-
-const FOREVER = Number.POSITIVE_INFINITY
 
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
@@ -348,10 +347,6 @@ export class NodeLane {
     this.endBusyLoop(at)
     for (const { track, mark } of this.waitingFetches.values()) track.shortenTo(mark, at)
     this.waitingFetches.clear()
-    this.role = how
-    this.epoch = NONE
-    this.roleTone = 'failed'
-    this.roleRow = row
-    this.span = this.spans.push(at, FOREVER, 'failed', how, row)
+    this.enter(at, row, 'failed', how, NONE)
   }
 }

@@ -18,30 +18,19 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import { messageLabel } from '../../../base/scenario/faults.ts'
+import type { QuorumAnalysis } from '../results/analysis.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
 import { stopRow } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
-import { type Arrow, hasResultField, isBeginQuorumEpoch, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
-import { LeaderLane, type LimitStop, type RunAnalysis } from './leader.ts'
+import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
+import { LeaderLane, type LimitStop } from './leader.ts'
 import { type ExpiredTimer, type FetchCompletion, NodeLane, type Timer } from './node.ts'
 
-/** The parts of the world that the lanes need. */
-export type LaneWorld = Pick<
-  QuorumWorld,
-  'until' | 'observers' | 'config' | 'latency' | 'latencies' | 'cuts' | 'losses' | 'faults'
->
-
-/**
- * The lanes of one run, top to bottom.
- * @param analysis the unnecessary elections and unavailable leaders
- */
-export const quorumLanes = (
-  trace: Trace,
-  world: LaneWorld,
-  analysis: RunAnalysis = { unnecessary: [], elections: [], unavailable: [] },
-): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, analysis), trace)
+/** The lanes of one run, top to bottom. */
+export const quorumLanes = (trace: Trace, world: QuorumWorld, analysis: QuorumAnalysis): LaneBuilder =>
+  createLaneBuilder(new QuorumLanePass(trace, world, analysis), trace)
 
 /** The timers, by the kind of row that sets them. */
 const timers = new Map<number, Timer>([
@@ -76,8 +65,8 @@ class QuorumLanePass implements RowPass {
 
   constructor(
     private readonly trace: Trace,
-    private readonly world: LaneWorld,
-    private readonly analysis: RunAnalysis,
+    private readonly world: QuorumWorld,
+    private readonly analysis: QuorumAnalysis,
   ) {
     for (const [subject, { name, node, host }] of trace.subjects.entries()) {
       if (node === undefined || host === undefined) continue
@@ -239,8 +228,7 @@ class QuorumLanePass implements RowPass {
   }
 
   private arrived(lane: NodeLane, to: number, row: number): void {
-    const message = this.word(row, 'message')
-    if (!isBeginQuorumEpoch(message)) return
+    if (this.word(row, 'message') !== 'BeginQuorumEpoch') return
     const arrow = this.arrowOf(this.field(row, 'from'), to, row)
     if (!arrow) return
     const epoch = this.field(arrow.track.rowOf(arrow.mark), 'epoch')
@@ -337,7 +325,7 @@ class QuorumLanePass implements RowPass {
 }
 
 /** The peer of each fault that involves exactly one other node. */
-function peersOf(world: LaneWorld, lanes: ReadonlyMap<number, NodeLane>): Map<number, NodeLane> {
+function peersOf(world: QuorumWorld, lanes: ReadonlyMap<number, NodeLane>): Map<number, NodeLane> {
   const peers = new Map<number, NodeLane>()
   for (const { index, node } of world.faults) {
     const links = [...world.cuts, ...world.losses].filter(({ fault }) => fault === index)

@@ -1,9 +1,9 @@
-import { selectEvent } from '../../../app/state/view/view.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { describeElectionReason, type Election, electionsOf, type Trigger } from '../results/elections.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { raftNodeName } from '../trace/rows.ts'
+import { EventLink } from './EventLink.tsx'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
@@ -67,11 +67,16 @@ function Line({ election, variant, trace }: LineProps) {
   return (
     <li>
       Epoch {epoch}: {triggerTexts[trigger.by](raftNodeName(trace, trigger.node))} at{' '}
-      <EventTimeLink at={trigger.at} row={trigger.row} variant={variant} />.{' '}
+      <EventLink variant={variant} row={trigger.row}>
+        {formatMillis(trigger.at)}
+      </EventLink>
+      .{' '}
       {won ? (
         <>
           {raftNodeName(trace, won.node)} becomes the leader at{' '}
-          <EventTimeLink at={won.at} row={won.row} variant={variant} />
+          <EventLink variant={variant} row={won.row}>
+            {formatMillis(won.at)}
+          </EventLink>
         </>
       ) : (
         'No candidate wins'
@@ -79,13 +84,5 @@ function Line({ election, variant, trace }: LineProps) {
       {'. '}
       <span className={isUnnecessary ? 'bad' : undefined}>{describeElectionReason(trace, election)}</span>
     </li>
-  )
-}
-
-function EventTimeLink({ at, row, variant }: { readonly at: number; readonly row: number; readonly variant: number }) {
-  return (
-    <button type="button" className="link" title="Show this event" onClick={() => selectEvent(variant, row)}>
-      {formatMillis(at)}
-    </button>
   )
 }

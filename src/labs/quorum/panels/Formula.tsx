@@ -1,5 +1,4 @@
 import { focusField } from '../../../app/controls/focus.ts'
-import { selectEvent } from '../../../app/state/view/view.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -9,6 +8,7 @@ import { type Condition, conditionsOf, sumOf, type Term } from '../results/formu
 import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { nodeNames, raftNodeName } from '../trace/rows.ts'
+import { EventLink } from './EventLink.tsx'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
@@ -50,14 +50,9 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
               <>
                 {' '}
                 Smallest margin of a successful Fetch:{' '}
-                <button
-                  type="button"
-                  className="link"
-                  title="Show this event"
-                  onClick={() => selectEvent(variant, tightest.row)}
-                >
+                <EventLink variant={variant} row={tightest.row}>
                   {formatMillis(tightest.left)}
-                </button>
+                </EventLink>
               </>
             )}
           </ConditionItem>

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { raftNodeName } from '../trace/rows.ts'
+import { EventLink } from './EventLink.tsx'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
 import { variantNamesOf } from '../../../analysis/results/variantNames.ts'
@@ -205,15 +206,10 @@ function MarginTable({ variant, trace, all }: TableProps) {
               <th scope="row">{raftNodeName(trace, node)}</th>
               <td className="mono">{formatNumber(at)}</td>
               <td className="mono">
-                <button
-                  type="button"
-                  className="link"
-                  title="Show this event"
-                  onClick={() => selectEvent(variant, row)}
-                >
+                <EventLink variant={variant} row={row}>
                   {formatNumber(left)}
                   {row === least?.row && ' (smallest)'}
-                </button>
+                </EventLink>
               </td>
             </tr>
           ))}

@@ -8,19 +8,17 @@ import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'
 import { type UnavailableLeader, unavailableLeaders } from './workingLeader.ts'
 
-/** `row` is the event that the span links to. */
-type TimelineSpan = { readonly from: number; readonly to: number; readonly row: number }
+/** From its trigger to the win, or to the first candidacy if no node won. `row` is the event that it links to. */
+type UnnecessaryElection = { readonly from: number; readonly to: number; readonly row: number }
 
-/** An unnecessary election spans from its trigger to the win, or to the first candidacy if no node won. */
-export function analyzeRun(
-  trace: Trace,
-  world: QuorumWorld,
-): {
-  readonly unnecessary: readonly TimelineSpan[]
+export type QuorumAnalysis = {
+  readonly unnecessary: readonly UnnecessaryElection[]
   readonly unavailable: readonly UnavailableLeader[]
+  /** The rows at which elections start. */
   readonly elections: readonly number[]
-  readonly opens: InitialView
-} {
+}
+
+export function analyzeRun(trace: Trace, world: QuorumWorld): QuorumAnalysis & { readonly opens: InitialView } {
   const unnecessary = electionsOf(trace, world)
     .filter(({ need }) => need === 'unnecessary')
     .map(({ trigger, at, won, row }) => ({ from: trigger.at, to: won?.at ?? at, row }))

@@ -2,13 +2,12 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
+import { NEVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import { isReceivedMessage, isShortened, nodeOf } from '../trace/rows.ts'
-
-const NEVER = Number.POSITIVE_INFINITY
 
 /** The interval [at, to) that a node spent in one state. `row` is the ROLE event that began it. */
 export type StateInterval = {

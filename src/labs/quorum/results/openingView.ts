@@ -1,6 +1,7 @@
 // Chooses the initial view of a run: the most important event and the time range that explains it.
 
 import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { InitialView } from '../../../base/runs/labEngine.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -10,19 +11,8 @@ import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
 
-/**
- * The variant with the highest `rank` is shown first. `row` and `at` identify the event. `from` and `to` are the
- * visible range.
- */
-export type QuorumOpeningView = {
-  readonly rank: number
-  readonly row: number
-  readonly at: number
-  readonly from: number
-  readonly to: number
-}
-
-export function openingViewOf(trace: Trace, world: QuorumWorld): QuorumOpeningView {
+/** `row` is the event at the view's instant. */
+export function openingViewOf(trace: Trace, world: QuorumWorld): InitialView & { readonly row: number } {
   const [rank, row, from, to] = highlightOf(trace, world)
   const pad = Math.max(Math.round((to - from) * PAD), 3 * world.latency)
   return { rank, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }

@@ -39,9 +39,7 @@ export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { runn
 export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const elections = electionsOf(trace, world)
   const timeouts = [...elections.map(({ trigger }) => trigger.row), ...fetchTimeouts(trace).map(({ row }) => row)]
-  const ends = [...timeouts, ...[FAULT, HEALED, HAPPENED].flatMap((kind) => rowsOfKind(trace, kind))].sort(
-    (a, b) => a - b,
-  )
+  const ends = [...timeouts, ...rowsOfKind(trace, FAULT, HEALED, HAPPENED)].sort((a, b) => a - b)
   const wins = new Map(elections.flatMap(({ won }) => (won ? [[won.at, won.row]] : [])))
   const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
   const parts: WaitPart[] = []

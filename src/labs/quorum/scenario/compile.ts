@@ -4,14 +4,13 @@
 import { assert } from '../../../base/core/assert.ts'
 import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../base/core/time.ts'
 import { effectiveSettings, settingDuration } from '../../../base/kafka/settings/effective.ts'
-import { faultHasDuration } from '../../../base/scenario/faultFields.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type Variant, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { behaviorOf } from '../behavior/releases.ts'
-import type { QuorumFaultKind } from '../faults.ts'
+import { type QuorumFaultKind, quorumFaults } from '../faults.ts'
 import { quorumOf } from './edit.ts'
 import type { Quorum } from './types.ts'
 import type {
@@ -26,7 +25,6 @@ import type {
   QuorumInput,
   QuorumWorld,
 } from './world.ts'
-import { quorumFaultKinds } from './world.ts'
 
 /**
  * KafkaRaftClient.MAX_FETCH_WAIT_MS: how long a Fetch may wait at the leader. It is not configurable in any release.
@@ -36,7 +34,7 @@ export const MAX_FETCH_WAIT: Ms = ms(500)
 /** The id of a node in controller.quorum.voters, by its index in the scenario. */
 const nodeId = (index: number): number => index + 1
 
-const isQuorumFault = (kind: string): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
+const isQuorumFault = (kind: string): kind is QuorumFaultKind => Object.hasOwn(quorumFaults, kind)
 
 /** An enabled fault with its index in the scenario and its end time. */
 type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
@@ -79,8 +77,7 @@ function compileQuorum(
 
 /** The behavior of the variant's release, with the variant's overrides. */
 export function quorumBehaviorOf({ kafka, knobs }: Pick<Variant, 'kafka' | 'knobs'>): QuorumBehavior {
-  const row = behaviorOf(kafka)
-  return { ...row, ...knobs }
+  return { ...behaviorOf(kafka), ...knobs }
 }
 
 /** The effective settings, which all nodes share. */
@@ -230,7 +227,7 @@ function faultRow(fault: ActiveFault): QuorumFaultRow {
   const hits = targetOf(fault)
   return {
     at: instant(at),
-    until: faultHasDuration({ lab: 'quorum' }, kind) ? end : instant(at),
+    until: quorumFaults[kind].isMomentary ? instant(at) : end,
     node: nodeId(node),
     what: kind,
     index,

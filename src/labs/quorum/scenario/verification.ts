@@ -5,6 +5,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { MAX_FETCH_WAIT, quorumInputOf } from './compile.ts'
 import { quorumOf, setQuorum } from './edit.ts'
+import type { QuorumWorld } from './world.ts'
 
 /** A link that is slow throughout. */
 const isSlowLink = ({ kind, at, until }: Fault): boolean => kind === 'slow link' && at === 0 && until === undefined
@@ -13,8 +14,7 @@ const isSlowLink = ({ kind, at, until }: Fault): boolean => kind === 'slow link'
 const MAX_DRIFT_TIME = 30_000
 
 /** For each voter as the leader, the time in ms that an idle Fetch of each other node takes. */
-function fetchCyclesOf(scenario: Scenario): number[][] {
-  const { voters, observers, latency, latencies } = quorumInputOf(scenario, 0).quorum
+function fetchCyclesOf({ voters, observers, latency, latencies }: QuorumWorld): number[][] {
   const oneWay = (from: number, to: number): number =>
     latencies.find((each) => each.from === from && each.to === to && each.at === 0)?.latency ?? latency
   return voters.map((leader) =>
@@ -35,10 +35,11 @@ export function verification(scenario: Scenario): Verification {
   const { nodes } = scenario.world
   const links = quorumOf(scenario)?.links ?? []
   const [leader, ...followers] = nodes.flatMap(({ observer }, node) => (observer ? [] : node))
-  const cycles = fetchCyclesOf(scenario)
+  const { quorum } = quorumInputOf(scenario, 0)
+  const cycles = fetchCyclesOf(quorum)
   const period = Math.max(MAX_FETCH_WAIT, ...cycles.flat())
   const isDrifting = cycles.some((ofLeader) => new Set(ofLeader).size > 1)
-  const { config, behavior } = quorumInputOf(scenario, 0).quorum
+  const { config, behavior } = quorum
   return {
     period,
     // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.

@@ -23,18 +23,6 @@ export type QuorumConfig = {
   readonly maxFetchWait: Ms
 }
 
-/** The faults and actions that can be injected into a quorum. */
-export const quorumFaultKinds = [
-  'lose message',
-  'cut link',
-  'slow link',
-  'pause',
-  'stop',
-  'shut down',
-  'resign',
-  'append',
-] as const
-
 export const messageKinds = [
   'Fetch',
   'Vote',
