@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import type { ReplicationBehaviorId } from '../../../src/labs/replication/behavior/behavior.ts'
-import { PromiseCheck, type PromiseInput, type PromiseResult } from '../../../src/labs/replication/promises/promise.ts'
+import { checkPromise, type PromiseInput, type PromiseResult } from '../../../src/labs/replication/promises/promise.ts'
 import { forbiddenBy, type PartitionBounds, unbounded } from '../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
 import { playStepTexts } from '../../../src/labs/replication/simulation/play.ts'
@@ -60,9 +60,10 @@ function orderOf({ bounds, row, verdict }: Cell): PromiseInput {
 }
 
 function decided(input: PromiseInput): PromiseResult {
-  const check = new PromiseCheck(input)
-  while (!check.advance(5_000)) if (check.progress().states > 4_000_000) throw new Error('It never ends.')
-  return check.result!
+  const check = checkPromise(input)
+  let step = check.next()
+  for (; !step.done; step = check.next()) if (step.value.states > 4_000_000) throw new Error('It never ends.')
+  return step.value
 }
 
 /** The outcome of a counterexample's last step, replayed independently of the search. */
@@ -91,11 +92,4 @@ test.each(quick.map((cell) => [`row ${cell.row}, ${cell.column}`, cell] as const
 test('a promise is undecided at the state limit', () => {
   const cell = recorded.cells.find(({ column, row }) => column === 'H2a' && row === 19)!
   expect(decided({ ...orderOf(cell), statesMax: 1000 })).toMatchObject({ verdict: 'undecided' })
-})
-
-test('a promise checked in small slices has the same result', () => {
-  const input = orderOf(recorded.cells.find(({ column, row }) => column === 'H1+S2' && row === 12)!)
-  const check = new PromiseCheck(input)
-  while (!check.advance(3)) expect(check.result).toBeUndefined()
-  expect(check.result).toEqual(decided(input))
 })

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { replicationBehaviors } from '../../../src/labs/replication/behavior/behavior.ts'
-import { type Counterexample, PromiseCheck } from '../../../src/labs/replication/promises/promise.ts'
+import { type Counterexample, checkPromise } from '../../../src/labs/replication/promises/promise.ts'
 import { counterexampleScenario } from '../../../src/labs/replication/promises/scenario.ts'
 import {
   cellSpec,
@@ -50,9 +50,10 @@ const quick = historyClasses.filter(({ name }) => ['H1', 'H2'].includes(name))
 test.each(named)('%s: its counterexamples break the promise at their last step', (_, cell) => {
   for (const history of quick) {
     const question = cellSpec(cell.row, cell.column, history, defaultOverrides)
-    const check = new PromiseCheck({ question, requirement: history.requirement, statesMax: 400_000 })
-    while (!check.advance(5_000)) expect(check.progress().states).toBeLessThan(400_000)
-    const { verdict, story } = check.result!
+    const check = checkPromise({ question, requirement: history.requirement, statesMax: 400_000 })
+    let step = check.next()
+    for (; !step.done; step = check.next()) expect(step.value.states).toBeLessThan(400_000)
+    const { verdict, story } = step.value
     expect(verdict === 'broken').toBe(story !== undefined)
     if (!story) continue
     const { question: played, steps } = worldOf(told(cell, story))

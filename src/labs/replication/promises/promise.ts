@@ -2,7 +2,7 @@
 // counterexample. Runs in slices, like the PartitionChecks that it uses.
 
 import { type Assignment, assignments, forbiddenBy, type PartitionSpec, type Requirement } from '../scenario/world.ts'
-import { type CheckProgress, PartitionCheck, type Violation } from './search.ts'
+import { type CheckProgress, PartitionCheck } from './search.ts'
 
 export type PromiseInput = {
   readonly question: Omit<PartitionSpec, 'order'>
@@ -33,103 +33,51 @@ export type PromiseResult = {
   readonly states: number
 }
 
+const STATES_PER_STEP = 500
+
 /**
  * Checks a promise for all assignment orders at once. If that finds a violation, checks each order until one has an
  * equally short counterexample.
  */
-export class PromiseCheck {
-  private check: PartitionCheck
-  /** The index in `assignments` of the order being checked, or -1 for all orders at once. */
-  private orderIndex = -1
-  private shortest = 0
-  private best: Counterexample | undefined
-  private isUndecided = false
-  private earlierStates = 0
-  private finalResult: PromiseResult | undefined
-
-  constructor(private readonly input: PromiseInput) {
-    this.check = this.createCheck('any')
-  }
-
-  /** Expands up to `states` more states. Returns true when the result is available. */
-  advance(states: number): boolean {
-    if (this.finalResult) return true
-    if (!this.check.advance(states) && !this.isTooDeep()) return false
-    this.completeCheck()
-    return this.finalResult !== undefined
-  }
-
-  progress(): CheckProgress {
-    const now = this.check.progress()
-    return { ...now, states: now.states + this.earlierStates }
-  }
-
-  /** Undefined until `advance` returns true. */
-  get result(): PromiseResult | undefined {
-    return this.finalResult
-  }
-
-  private createCheck(order: PartitionSpec['order']): PartitionCheck {
-    const { question, requirement, statesMax } = this.input
-    return new PartitionCheck({
+export function* checkPromise({
+  question,
+  requirement,
+  statesMax,
+}: PromiseInput): Generator<CheckProgress, PromiseResult> {
+  let states = 0
+  function* search(order: PartitionSpec['order'], maxDepth: number): Generator<CheckProgress, PartitionCheck> {
+    const check = new PartitionCheck({
       question: { ...question, order },
       properties: forbiddenBy(requirement),
       statesMax,
       tracksSeen: false,
       until: 'first break',
     })
+    while (!check.advance(STATES_PER_STEP)) {
+      const progress = check.progress()
+      if (progress.depth >= maxDepth) break
+      yield { ...progress, states: states + progress.states }
+    }
+    states += check.progress().states
+    return check
   }
 
-  /** Whether the current check can no longer find a shorter counterexample than the best so far. */
-  private isTooDeep(): boolean {
-    return this.best !== undefined && this.check.progress().depth >= this.best.steps.length
-  }
+  const inAnyOrder = (yield* search('any', Infinity)).result()
+  const [shortest] = inAnyOrder.breaks
+  if (!shortest) return { verdict: inAnyOrder.verdict, states }
 
-  private completeCheck(): void {
-    const { verdict, breaks, states } = this.check.result()
-    this.earlierStates += states
+  let best: Counterexample | undefined
+  let isUndecided = false
+  for (const order of assignments) {
+    const bestLength = best?.steps.length ?? Infinity
+    if (bestLength === shortest.steps.length) break
+    const check = yield* search(order, bestLength)
+    const { verdict, breaks } = check.result()
     const [broken] = breaks
-    if (this.orderIndex < 0) {
-      if (broken === undefined) return this.setResult(verdict)
-      this.shortest = broken.steps.length
-    } else if (broken) {
-      this.keepIfShorter(broken)
-    } else if (verdict === 'undecided' && this.best === undefined) {
-      this.isUndecided = true
-    }
-    this.orderIndex++
-    const order = this.best?.steps.length === this.shortest ? undefined : assignments[this.orderIndex]
-    if (order) this.check = this.createCheck(order)
-    else if (this.best) this.setResult('broken')
-    else this.setResult(this.isUndecided ? 'undecided' : 'holds', true)
+    if (broken && broken.property !== 'visibleLoss' && broken.steps.length < bestLength)
+      best = { breaks: broken.property, order, steps: check.formatSteps(broken.steps) }
+    if (verdict === 'undecided') isUndecided = true
   }
-
-  private keepIfShorter({ property, steps }: Violation): void {
-    const order = assignments[this.orderIndex]
-    if (order === undefined || property === 'visibleLoss') return
-    if (this.best && this.best.steps.length <= steps.length) return
-    this.best = { breaks: property, order, steps: this.check.formatSteps(steps) }
-  }
-
-  private setResult(verdict: PromiseResult['verdict'], seniorFirst = false): void {
-    const story = verdict === 'broken' ? this.best : undefined
-    this.finalResult = {
-      verdict,
-      states: this.earlierStates,
-      ...(story && { story }),
-      ...(verdict === 'holds' && seniorFirst && { seniorFirst: true }),
-    }
-  }
-}
-
-const STATES_PER_STEP = 500
-
-/** The check as a job of the pool. */
-export function* checkPromise(input: PromiseInput): Generator<CheckProgress, PromiseResult> {
-  const check = new PromiseCheck(input)
-  for (;;) {
-    check.advance(STATES_PER_STEP)
-    if (check.result) return check.result
-    yield check.progress()
-  }
+  if (best) return { verdict: 'broken', states, story: best }
+  return isUndecided ? { verdict: 'undecided', states } : { verdict: 'holds', states, seniorFirst: true }
 }
