@@ -8,12 +8,12 @@ import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../base/co
 import { letterOf } from '../../base/core/text/letter.ts'
 import { FOREVER } from '../../base/core/time.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
-import { fieldOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../base/core/trace/trace.ts'
+import { fieldOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../base/core/trace/trace.ts'
 import { isUncleanElection } from './results/history.ts'
 import { STEP_MS } from './scenario/world.ts'
 import { BROKERS } from './simulation/brokerSet.ts'
 import * as kind from './trace/events.ts'
-import { formatBrokers } from './trace/names.ts'
+import { formatBrokers, recordLabel } from './trace/names.ts'
 
 const DETAIL_ROW = { within: true, detail: true } as const
 
@@ -317,7 +317,7 @@ class PartitionLanePass implements RowPass {
   }
 
   private replicaOf(row: number): Replica | undefined {
-    const { host } = this.trace.subjects[subjectOf(this.trace, row)] ?? {}
+    const { host } = subjectAt(this.trace, row)
     return host === undefined ? undefined : this.replicas[host]
   }
 
@@ -335,8 +335,6 @@ class PartitionLanePass implements RowPass {
     return this.elr.includes(broker) ? ['seeks', 'eligible'] : ['backoff', 'out of sync']
   }
 }
-
-const recordLabel = (ids: readonly number[]): string => ids.map((id) => `m${id}`).join(' ')
 
 /** Shows records that have the same status. */
 function showRecords(

@@ -38,7 +38,7 @@ const events: LabEvents = {
     world: 'The schedule decides',
     client: 'Kafka’s built-in behavior decides',
   },
-  eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at), 0),
+  eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at)),
   topics,
   topicOf,
   sequence,

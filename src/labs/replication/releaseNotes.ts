@@ -1,4 +1,4 @@
-// What changed in each release, and why some releases are not offered.
+// What changed in each release.
 
 import type { PartitionReleaseId } from '../../base/kafka/releases.ts'
 

@@ -36,7 +36,7 @@ export const acksCheck: Check = {
         [MIN_ISR]: String(Math.min(minIsr, replicas.length)),
       }),
     }
-    const result = await runTrial(config, run, lossTrial(setup, [changeTo(ACKS, 'all')]))
+    const result = await runTrial(config, run, lossTrial(setup, [[changeTo(ACKS, 'all')]]))
     return {
       severity: minIsr > 1 ? 'risky' : 'notable',
       keys: [ACKS, MIN_ISR],

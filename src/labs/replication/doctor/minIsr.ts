@@ -203,7 +203,7 @@ async function singleReplica(config: Configuration, run: CheckRunner, [changes]:
   const title = 'The only replica loses its log (B and C stop first, to leave 1 replica)'
   const alone = partitionSetup(title, `c B; d B; c C; d C; p; ${lossOfLog}`, () => 1)
   const replicated = partitionSetup('The leader loses its log', `p; f B; f C; f B; f C; ${lossOfLog}`)
-  const result = await runTrial(config, run, { ...lossTrial(alone, []), candidates: [] })
+  const result = await runTrial(config, run, lossTrial(alone, []))
   const fixed = changes && (await runTrial(withChanges(config, changes), run, lossTrial(replicated, [])))
   const offline = 'a partition is offline while its broker is down.'
   if (!result) return { severity: 'risky', sentence: [offline], noRun: NOT_SIMULATED }
@@ -222,7 +222,7 @@ async function singleReplica(config: Configuration, run: CheckRunner, [changes]:
 }
 
 async function singleCopy(config: Configuration, run: CheckRunner, candidates: Candidates): Promise<Tolerance> {
-  const result = await runTrial(config, run, { ...lossTrial(lastReplicaLosesLog(), []), candidates })
+  const result = await runTrial(config, run, lossTrial(lastReplicaLosesLog(), candidates))
   return {
     severity: 'notable',
     sentence: [

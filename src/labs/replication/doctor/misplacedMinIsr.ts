@@ -19,7 +19,7 @@ export const misplacedMinIsrCheck: Check = {
     if (Number(value) > replicas.length || Number(value) >= (config.brokers?.value ?? Number.NaN)) return undefined
     const acks = valueIn(config, 'acks') === 'all' ? [] : [changeTo('acks', 'all')]
     const result = await runTrial(config, run, {
-      ...lossTrial(lastReplicaLosesLog(), [{ key: MIN_ISR }, ...acks]),
+      ...lossTrial(lastReplicaLosesLog(), [[{ key: MIN_ISR }, ...acks]]),
       // The fix moves the value to the topic.
       settings: (each) => ({ acks: String(valueIn(each, 'acks')), [MIN_ISR]: MIN_ISR in each.given ? '1' : value }),
     })

@@ -1,6 +1,6 @@
 // The partition on which configurations are tried.
 
-import type { Configuration, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
+import type { Configuration, Setup } from '../../../analysis/doctor/check.ts'
 import {
   certainBrokers,
   givenFactor,
@@ -55,11 +55,11 @@ export const lastReplicaLosesLog = (): Setup =>
   partitionSetup('The last in-sync replica loses its log', 'p; s B; s C; c A[k=0]; d A; r A')
 
 /** A trial that is good if it loses no record that the producer considers written. */
-export const lossTrial = (setup: Setup, changes: readonly SettingChange[]): CheckPlan<Trace> => ({
+export const lossTrial = (setup: Setup, candidates: CheckPlan['candidates']): CheckPlan<Trace> => ({
   ...setup,
   measure: (trace) => trace,
   avoids: ['lost'],
-  candidates: [changes],
+  candidates,
 })
 
 /** `1 acknowledged record`. */

@@ -37,7 +37,7 @@ export const uncleanElectionCheck: Check = {
     const minIsr = Math.min(minIsrOf(config), 2)
     const schedule = minIsr === 1 ? 'p; s B; s C; c A; d A' : 'c C; d C; p; f B; f B; c B; d B; r C; c A; d A'
     const setup = partitionSetup('No in-sync replica is running', schedule, () => minIsr)
-    const result = await runTrial(config, run, lossTrial(setup, [changeTo(UNCLEAN, 'false')]))
+    const result = await runTrial(config, run, lossTrial(setup, [[changeTo(UNCLEAN, 'false')]]))
     return {
       severity: 'risky',
       keys: [UNCLEAN],

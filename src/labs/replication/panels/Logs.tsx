@@ -18,9 +18,7 @@ type Props = {
 
 /** Draws the logs of the three replicas. Screen readers get the same data as a table. */
 export function Logs({ name, snapshots, acks, lost, step, slots }: Props) {
-  const snapshot = snapshots[step]
-  if (!snapshot) return null
-  const { state } = snapshot
+  const { state } = snapshots[step]
   const members = BROKER_NAMES.filter((broker) => state.isr.includes(broker))
   const acked = new Set(acks === 0 ? [] : state.acked)
   return (
@@ -50,7 +48,7 @@ export function Logs({ name, snapshots, acks, lost, step, slots }: Props) {
         ))}
       </div>
       <div className="unseen">
-        <LogsTable {...{ name, snapshots, snapshot, step }} />
+        <LogsTable {...{ name, snapshots, step }} />
       </div>
     </>
   )
@@ -154,13 +152,8 @@ function describeRemovedRecords(removed: ReturnType<typeof removedRecordsAt>): s
   return gone.length === 0 ? '' : ` (removed: ${gone.join(', ')})`
 }
 
-function LogsTable({
-  name,
-  snapshots,
-  snapshot,
-  step,
-}: Pick<Props, 'name' | 'snapshots' | 'step'> & { readonly snapshot: Snapshot }) {
-  const { state } = snapshot
+function LogsTable({ name, snapshots, step }: Pick<Props, 'name' | 'snapshots' | 'step'>) {
+  const { state } = snapshots[step]
   return (
     <table>
       <caption>

@@ -39,15 +39,15 @@ export default function Partition() {
 
 function PartitionSection({ run }: { readonly run: Run }) {
   const shown = useMemo(() => shownOf(run), [run])
-  const step = useStep(shown)
+  const step = Math.min(stepOfInstant(useCursor()), stepCount(shown))
   // The buttons come first, so that a growing diagram does not move them under the pointer.
   return (
     <div className="partition">
       <div className="row-of">
-        <StepNavigation shown={shown} />
+        <StepNavigation shown={shown} step={step} />
       </div>
       <Steps shown={shown} step={step} last={stepCount(shown)} />
-      <Diagrams shown={shown} />
+      <Diagrams shown={shown} step={step} />
     </div>
   )
 }
@@ -55,11 +55,7 @@ function PartitionSection({ run }: { readonly run: Run }) {
 /** The number of steps in the schedule, which is the same in every variant. */
 const stepCount = ({ byVariant }: RunSnapshots): number => (byVariant[0]?.length ?? 1) - 1
 
-/** The step at the cursor. */
-const useStep = (shown: RunSnapshots): number => Math.min(stepOfInstant(useCursor()), stepCount(shown))
-
-function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
-  const step = useStep(shown)
+function StepNavigation({ shown, step }: Pick<VariantProps, 'shown' | 'step'>) {
   const last = stepCount(shown)
   const words = shown.byVariant[0]?.[step]?.words
   return (
@@ -67,7 +63,7 @@ function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
       <output className="where">
         {step === 0 ? 'Before the first step' : `After step ${step} of ${last}: ${scheduleInWords(words)}`}
       </output>
-      <span className="step-way">
+      <span>
         <button
           type="button"
           className="icon bare"
@@ -96,8 +92,7 @@ function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
 /** The minimum number of slots per log, so that the layout does not shift with each record. */
 const MIN_SLOTS = 3
 
-function Diagrams({ shown }: { readonly shown: RunSnapshots }) {
-  const step = useStep(shown)
+function Diagrams({ shown, step }: Pick<VariantProps, 'shown' | 'step'>) {
   const { byVariant, run, questions } = shown
   const ends = byVariant.flatMap((snapshots) => snapshots.flatMap(({ state }) => state.logs.map((log) => log.length)))
   const slots = Math.max(MIN_SLOTS, ...ends)
@@ -141,10 +136,12 @@ function VariantDiagram({ snapshots, variant, question, trace, name, step, slots
       <div className="picture-logs">
         <h3>{name}</h3>
         <Logs {...{ name, snapshots, acks, lost, step, slots }} />
-        <RealRunNotes {...{ variant, shown }} />
+        {realRunsOfVariant(shown.run.scenario, variant).map((real) => (
+          <RealRunNote key={`${real.release} ${real.name}`} real={real} last={stepCount(shown)} />
+        ))}
       </div>
       <div className="picture-details">
-        <div className="row-of picture-says">
+        <div className="row-of">
           <Producers {...{ trace, step, acks, blocked, onRow }} />
         </div>
         <RecordList {...{ name, trace, snapshots, step, onRow }} />
@@ -181,18 +178,7 @@ function StepEffects({ snapshot, trace, step, onRow }: StepEffectsProps) {
   )
 }
 
-/** Lists the runs of this schedule, or of a prefix of it, on real brokers, and whether they match the model. */
-function RealRunNotes({ variant, shown }: Pick<VariantProps, 'variant' | 'shown'>) {
-  return (
-    <>
-      {realRunsOfVariant(shown.run.scenario, variant).map((real) => (
-        <RealRunNote key={`${real.release} ${real.name}`} real={real} last={stepCount(shown)} />
-      ))}
-    </>
-  )
-}
-
-/** The explanation of a difference is collapsed by default. */
+/** Whether a run of this schedule, or of a prefix of it, on real brokers matches the model. */
 function RealRunNote({ real, last }: { readonly real: RealRun; readonly last: number }) {
   const note = differenceNote(real)
   const taken = realStepCount(real)

@@ -39,7 +39,7 @@ export function Steps({ shown, step, last }: Props) {
   const variants = shown.byVariant.length
   const full = step >= limits.steps
   const offer = (words: string): StepOption => stepOptionOf(shown, step, words)
-  const hasLag = shown.byVariant.some((_, i) => shown.questions[i]?.config['replica.lag.max.messages'] !== undefined)
+  const hasLag = shown.questions.some(({ config }) => config['replica.lag.max.messages'] !== undefined)
   const shownKinds = kinds.filter(([word]) => word !== 'm' || hasLag)
   const take = (chosen: StepOption) => {
     if (chosen.where.length === 0 || full) return setHinted(chosen)
@@ -66,7 +66,7 @@ export function Steps({ shown, step, last }: Props) {
           <div key={broker} role="group" aria-label={broker} className="row-of">
             <b aria-hidden="true">{broker}</b>
             {shownKinds.map(([word, label]) => button(offer(`${word} ${broker}`), label, `${broker}: ${label}`))}
-            <LossyCrashMenu {...{ shown, step, broker }} onTake={takeStep} />
+            <LossyCrashMenu {...{ shown, step, broker }} />
           </div>
         ))}
       </div>
@@ -145,12 +145,7 @@ function describeOption(scenario: Scenario, option: StepOption, full: boolean): 
 }
 
 /** A menu of crashes that leave a stale high watermark or lose the end of the log. */
-function LossyCrashMenu({
-  shown,
-  step,
-  broker,
-  onTake,
-}: Pick<Props, 'shown' | 'step'> & { readonly broker: string; readonly onTake: (words: string) => void }) {
+function LossyCrashMenu({ shown, step, broker }: Pick<Props, 'shown' | 'step'> & { readonly broker: string }) {
   const found = new Set(
     shown.byVariant.flatMap((snapshots) =>
       (snapshots[step]?.choices ?? []).filter((choice) => isLossyCrash(choice, broker)).map(({ words }) => words),
@@ -161,7 +156,7 @@ function LossyCrashMenu({
       aria-label={`${broker}: crash with loss`}
       value=""
       disabled={found.size === 0}
-      onChange={(event) => onTake(event.target.value)}
+      onChange={(event) => takeStep(event.target.value)}
     >
       <option value="">crash with loss</option>
       {[...found].map((words) => (

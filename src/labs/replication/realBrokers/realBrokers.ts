@@ -1,18 +1,13 @@
 // Looks up recorded runs on three real brokers. In these runs, replica fetches were let through one at a time, and
 // brokers were killed and restarted according to a schedule.
 
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { differsFromEra, replicationBehaviorOf } from '../behavior/ofRelease.ts'
 import { partitionSpecOf } from '../scenario/compile.ts'
-import {
-  type Assignment,
-  effectiveBehavior,
-  type PartitionBounds,
-  type PartitionConfig,
-  type PartitionSpec,
-} from '../scenario/world.ts'
+import { type Assignment, effectiveBehavior, type PartitionBounds, type PartitionConfig } from '../scenario/world.ts'
 import type { RealRun } from './realRun.ts'
 import { realRuns } from './recorded.ts'
 
@@ -61,14 +56,10 @@ export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[
   const spec = scenario.variants[variant]
   if (workload.kind !== 'replication' || spec === undefined) return []
   const question = partitionSpecOf(spec, workload)
-  if (!hasReleaseBehavior(question, spec.kafka)) return []
+  if (!isEqual(effectiveBehavior(question), replicationBehaviorOf(spec.kafka))) return []
   const runs = runsOfSchedule(question, workload.order, workload.schedule)
   return runs.filter(({ release }) => representsRelease(release, spec.kafka))
 }
-
-const hasReleaseBehavior = (spec: PartitionSpec, kafka: string): boolean =>
-  JSON.stringify(Object.entries(effectiveBehavior(spec)).sort()) ===
-  JSON.stringify(Object.entries(replicationBehaviorOf(kafka)).sort())
 
 const representsRelease = (exact: string, kafka: string): boolean =>
   minorOf(exact) === minorOf(kafka) || ![exact, kafka].some(differsFromEra)

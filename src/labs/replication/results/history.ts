@@ -14,9 +14,9 @@ function lastRow(trace: Trace, matches: (row: number) => boolean, until = trace.
 export const lastRowOfKind = (trace: Trace, what: number, until?: number): number =>
   lastRow(trace, (row) => kindOf(trace, row) === what, until)
 
-export const lastRowOfRule = (trace: Trace, rule: PartitionRuleId, until?: number): number =>
+export const lastRowOfRule = (trace: Trace, rule: PartitionRuleId): number =>
   // The ISR change after an election has the same rule.
-  lastRow(trace, (row) => ruleOf(trace, row).id === rule && kindOf(trace, row) !== kind.IN_SYNC, until)
+  lastRow(trace, (row) => ruleOf(trace, row).id === rule && kindOf(trace, row) !== kind.IN_SYNC)
 
 const brokerAt = (trace: Trace, row: number): number | undefined => subjectAt(trace, row).host
 

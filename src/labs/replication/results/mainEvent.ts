@@ -1,5 +1,6 @@
 // Chooses the most informative event to select when the user moves to a step.
 
+import type { EventRef } from '../../../analysis/results/result.ts'
 import { firstRowFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -38,21 +39,17 @@ function mainRowAt(trace: Trace, step: number): number | undefined {
 }
 
 /**
- * The event to select for a step. Prefers the given variant if the step has any effect there, otherwise the variant
+ * The event to select for a step. Prefers the first variant if the step has any effect there, otherwise the variant
  * with the most important event.
  */
-export function mainEventOfStep(
-  traces: readonly Trace[],
-  step: number,
-  variant: number,
-): { readonly variant: number; readonly row: number } | undefined {
+export function mainEventOfStep(traces: readonly Trace[], step: number): EventRef | undefined {
   const found = traces.map((trace) => mainRowAt(trace, step))
   const weigh = (which: number): number => {
     const [trace, row] = [traces[which], found[which]]
     return trace === undefined || row === undefined ? -1 : weightOf(trace, row)
   }
-  const most = traces.reduce((best, _, which) => (weigh(which) > weigh(best) ? which : best), variant)
-  const chosen = weigh(variant) > 0 ? variant : most
+  const most = traces.reduce((best, _, which) => (weigh(which) > weigh(best) ? which : best), 0)
+  const chosen = weigh(0) > 0 ? 0 : most
   const row = found[chosen]
   return row === undefined ? undefined : { variant: chosen, row }
 }

@@ -74,9 +74,6 @@ function describeWrites(trace: Trace, rows: readonly number[], one: string, many
   return [atStep(rows.length === 1 ? `A write ${one}` : `${rows.length} writes ${many}, the first`, trace, rows[0])]
 }
 
-const describeRejectedWrites = (trace: Trace): Sentence[] =>
-  describeWrites(trace, partitionOutcomes(trace).refused, 'is rejected', 'are rejected')
-
 function describeBlockedIntervals(trace: Trace): Sentence[] {
   const intervals = partitionOutcomes(trace).blockedIntervals.map(({ from, to }) => [
     'from ',
@@ -99,7 +96,7 @@ function describeUnacked(
 
 /** All failures other than the loss of an acknowledged record. */
 export const describeFailures = (trace: Trace): Sentence[] => [
-  ...describeRejectedWrites(trace),
+  ...describeWrites(trace, partitionOutcomes(trace).refused, 'is rejected', 'are rejected'),
   ...describeWrites(trace, partitionOutcomes(trace).leaderless, 'finds no leader', 'find no leader'),
   ...describeUnacked(
     trace,

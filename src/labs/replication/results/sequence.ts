@@ -12,6 +12,7 @@ import {
   timeOfRow,
 } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
+import { recordLabel } from '../trace/names.ts'
 
 const WITHOUT_NOTE = new Set([
   RUN,
@@ -42,9 +43,7 @@ function messagesAt(trace: Trace, row: number, leader: number): SequenceMessage[
       : trace.subjects.findIndex((subject) => subject.kind === 'producer')
   const request = { at: timeOfRow(trace, row), row, from: sender, to: leader }
   const response = { ...request, from: leader, to: sender, isResponse: true }
-  const records = restFieldsOf(trace, row)
-    .map((id) => `m${id}`)
-    .join(' ')
+  const records = recordLabel(restFieldsOf(trace, row))
   switch (what) {
     case kind.RECORD_APPENDED:
       return [{ ...request, text: `Produce m${fieldOf(trace, row, 'record')}` }]

@@ -10,6 +10,9 @@ export const formatBrokers = (brokers: readonly number[]): string =>
 /** `m0`, `m0 and m1` or `m0, m1 and m2`. */
 export const formatRecordIds = (ids: readonly number[]): string => formatList(ids.map((id) => `m${id}`))
 
+/** `m0 m1`. */
+export const recordLabel = (ids: readonly number[]): string => ids.map((id) => `m${id}`).join(' ')
+
 /** `m0 is`, `m0 and m1 are`. */
 export const recordsAre = (ids: readonly number[]): string =>
   `${formatRecordIds(ids)} ${ids.length === 1 ? 'is' : 'are'}`
