@@ -64,7 +64,7 @@ async function longInterval(
   const setup = (title: string, ...faults: Fault[]): Setup =>
     groupSetup(title, 4 * interval + 2 * session, faults, idleTopic)
   const candidates = [[changeTo(keys.heartbeatInterval, Math.min(DEFAULT_INTERVAL, roundedDown(session / 3)))]]
-  const heartbeatAt = await heartbeatTime(config, run, setup('No faults'), 1)
+  const heartbeatAt = await heartbeatTime(config, run, setup('No faults'))
 
   const pause = roundedDown(0.6 * session)
   const pauses = setup(

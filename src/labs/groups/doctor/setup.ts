@@ -112,17 +112,12 @@ export const heartbeatRows = (trace: Trace, consumer: number): number[] =>
       wordAt(trace, row, 'api') === 'Heartbeat',
   )
 
-/** When a consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
-export async function heartbeatTime(
-  config: Configuration,
-  run: CheckRunner,
-  setup: Setup,
-  consumer: number,
-): Promise<number> {
+/** When the second consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
+export async function heartbeatTime(config: Configuration, run: CheckRunner, setup: Setup): Promise<number> {
   const scenario = scenarioOf(setup, { given: config })
   if (!scenario) return FAULT_AT
   const [trace] = (await run(scenario)).traces
-  const row = heartbeatRows(trace, consumer).at(1)
+  const row = heartbeatRows(trace, 1).at(1)
   return row === undefined ? FAULT_AT : timeOfRow(trace, row)
 }
 

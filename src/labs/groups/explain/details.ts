@@ -28,7 +28,7 @@ const notableByKind = new Map<number, readonly [one: string, many: string]>([
 
 function notableOf(trace: Trace, row: number): string | undefined {
   const what = kindOf(trace, row)
-  if (what === kind.STATE && wordAt(trace, row, 'state') === 'PreparingRebalance') return 'rebalance'
+  if (what === kind.STATE && kind.startsRebalance(trace, row)) return 'rebalance'
   return notableByKind.get(what)?.[0]
 }
 

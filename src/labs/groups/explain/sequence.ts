@@ -46,8 +46,7 @@ export function sequence(trace: Trace): Sequence {
 
 function isNoted(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
-  if (what === kind.STATE)
-    return wordAt(trace, row, 'state') === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
+  if (what === kind.STATE) return kind.startsRebalance(trace, row) || ruleOf(trace, row).owner === 'setting'
   if (what !== kind.ASSIGNED && what !== kind.REVOKED) return NOTED_KINDS.has(what)
   // In an eager rebalance, each JoinGroup implies a revocation.
   return hasPartitions(trace, row) && !hasRule(trace, row, rule.AT_START) && !hasRule(trace, row, rule.EAGER_REVOKE)

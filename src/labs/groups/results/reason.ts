@@ -35,7 +35,7 @@ import type { VariantRun } from './variantRun.ts'
 import { variantRun } from './variantRun.ts'
 import { decidingRowOf } from './waits.ts'
 
-export type Reason = {
+type Reason = {
   /** Absent if the reason is that something does not happen. */
   readonly row?: number | undefined
   /** A sentence without its period. */
@@ -61,7 +61,7 @@ function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
   if (measure === 'duplicates') return duplicateReason(run)
   // A timeout accounts for 2 rebalances if the consumer returns. It is the reason if that is at least half of them.
   const isMostlyTimeouts = measure === 'removals' || 4 * run.timeouts.length >= run.rebalances.length
-  if (run.timeouts.length > 0) return isMostlyTimeouts ? waitReason(run, usualTimeoutOf(run)) : membershipReason(run)
+  if (run.timeouts.length > 0 && isMostlyTimeouts) return waitReason(run, usualTimeoutOf(run))
   return measure === 'removals' ? noTimeoutReason(run) : membershipReason(run)
 }
 

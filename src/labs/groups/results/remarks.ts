@@ -64,14 +64,13 @@ function describeFailingCommits(runs: readonly VariantRun[], variants: readonly 
   const isStuck = (run: VariantRun): boolean =>
     lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
   const first = runs.findIndex(isStuck)
-  const where = first < 0 || runs.every(isStuck) ? '' : ` ${withVariant(variants[first].name)}`
-  return first < 0
-    ? []
-    : [`Commits keep failing${where}, so batches repeat. The lag counts only records that were never processed.`]
+  if (first < 0) return []
+  const where = runs.every(isStuck) ? '' : ` ${withVariant(variants[first].name)}`
+  return [`Commits keep failing${where}, so batches repeat. The lag counts only records that were never processed.`]
 }
 
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
-function describeDoubtfulSetting(...runs: VariantRun[]): RichTextParts {
+function describeDoubtfulSetting(runs: readonly VariantRun[]): RichTextParts {
   const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
     const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
     return groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {
@@ -91,7 +90,7 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
       describeFailingCommits(runs, variants),
       describeLongBatches(runs, variants),
       describeIdleConsumer(runs),
-      describeDoubtfulSetting(...runs),
+      describeDoubtfulSetting(runs),
       movesCoordinator(scenario) ? ['This lab has no brokers, so no partition loses its leader.'] : [],
     ].filter(({ length }) => length > 0)
   const { trace, world } = stopped
