@@ -4,7 +4,7 @@
 
 import type { QuorumWorld } from '../scenario/world.ts'
 import { simulateQuorum } from '../simulation/quorum.ts'
-import { countWorkloadEvents, firstVoter, type Workload, worldOf } from './workload.ts'
+import { type BenchWorkload, countWorkloadEvents, firstVoter, worldOf } from './workload.ts'
 
 /**
  * The total simulated time of all runs, in ms. A short workload is repeated more often, so that warm code is measured.
@@ -30,7 +30,7 @@ function main(text: string | undefined): number {
     process.stderr.write("bench:quorum -- '<workload json>'\n")
     return 2
   }
-  const workload = JSON.parse(text) as Workload
+  const workload = JSON.parse(text) as BenchWorkload
   const world = worldOf(workload)
   const runs = Math.min(MAX_RUNS, Math.max(MIN_RUNS, Math.round(TOTAL_SIMULATED_MS / workload.until)))
   const seconds = Array.from({ length: runs }, () => timeOneRun(world).seconds)

@@ -15,7 +15,7 @@ import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'
  * Times are in ms. `up` and `down` are each follower's one-way latencies to and from the leader. `loss` is the
  * probability that a message is lost.
  */
-export type Workload = {
+export type BenchWorkload = {
   readonly nodes: number
   /** F is the fetch timeout, W the maximum Fetch wait, and Q the request timeout. */
   readonly F: number
@@ -31,7 +31,7 @@ export type Workload = {
 const LEADER = 1
 const idOf = (follower: number): number => follower + 2
 
-export function worldOf(workload: Workload): QuorumWorld {
+export function worldOf(workload: BenchWorkload): QuorumWorld {
   const { nodes, F, W, Q, until, up, down } = workload
   const at = instant(0)
   return {
@@ -79,7 +79,7 @@ const sentAs: { readonly [kind: number]: MessageKind } = {
 }
 
 /** Determines the lost messages, drawing random numbers in the workload's order. */
-function lossesOf({ F, W, Q, until, loss, seed, up, down }: Workload): MessageLoss[] {
+function lossesOf({ F, W, Q, until, loss, seed, up, down }: BenchWorkload): MessageLoss[] {
   const lost: MessageLoss[] = []
   const limit = Math.floor(loss * 0x1_0000_0000)
   if (limit === 0) return lost

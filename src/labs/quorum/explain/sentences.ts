@@ -22,7 +22,7 @@ import type { Word } from '../../../base/core/trace/words.ts'
 import { messageLabel } from '../../../base/scenario/faults.ts'
 import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
-import { type FaultTarget, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'
+import { type AffectedLinks, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'
 import {
   type EventText,
   expiredTimerOf,
@@ -281,7 +281,7 @@ function describeLinks(
 function describeLinkFault(
   trace: Trace,
   row: number,
-  { peer, way: which, message, nth }: FaultTarget,
+  { peer, way: which, message, nth }: AffectedLinks,
   ends: string,
 ): EventText {
   const name = subjectName(trace, row)

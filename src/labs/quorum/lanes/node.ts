@@ -18,9 +18,9 @@ export const roleTones = new Map<string, Tone>([
 ])
 
 /** The timers that are drawn as brackets. */
-export type Timer = 'election' | 'backoff' | 'check-quorum'
+export type BracketTimer = 'election' | 'backoff' | 'check-quorum'
 /** Also includes the fetch timer, which is drawn as a sawtooth. */
-export type ExpiredTimer = Timer | 'fetch'
+export type ExpiredTimer = BracketTimer | 'fetch'
 
 const actionLabels: { readonly [what: string]: string } = {
   resign: 'asked to resign',
@@ -30,7 +30,7 @@ const actionLabels: { readonly [what: string]: string } = {
 
 type TimerStyle = { readonly label: (ms: number) => string; readonly tone: Tone }
 
-const timers: { readonly [timer in Timer]: TimerStyle } = {
+const timers: { readonly [timer in BracketTimer]: TimerStyle } = {
   election: { label: (ms) => `election timer ${formatNumber(ms)} ms`, tone: 'setting' },
   backoff: { label: (ms) => `election backoff ${formatNumber(ms)} ms`, tone: 'backoff' },
   'check-quorum': { label: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, tone: 'setting' },
@@ -100,11 +100,11 @@ export class NodeLane {
   private roleRow = -1
   private roleTone: Tone = 'plain'
   /** The brackets of the running timers. */
-  private readonly runningTimers = new Map<Timer, number>()
+  private readonly runningTimers = new Map<BracketTimer, number>()
   private spin = -1
   private spinRow = -1
   private readonly margins = new NumberedLabel(this.labels, (ms) => `margin ${formatNumber(ms)} ms`)
-  private readonly lengths: { readonly [timer in Timer]: NumberedLabel }
+  private readonly lengths: { readonly [timer in BracketTimer]: NumberedLabel }
   /** Cached labels, by role and leader. */
   private readonly roles = new Map<string, NumberedLabel>()
   private readonly fetchTracks = new Map<number, WaitingFetchTrack>()
@@ -133,7 +133,7 @@ export class NodeLane {
     fetchTimeout: number,
   ) {
     this.saw = new TimeLeftColumns(this.labels, fetchTimeout)
-    const lengthOf = (timer: Timer) => new NumberedLabel(this.labels, timers[timer].label)
+    const lengthOf = (timer: BracketTimer) => new NumberedLabel(this.labels, timers[timer].label)
     this.lengths = {
       election: lengthOf('election'),
       backoff: lengthOf('backoff'),
@@ -167,7 +167,7 @@ export class NodeLane {
   }
 
   /** Sets a timer. A `deadline` of Infinity stops it. */
-  timer(at: number, row: number, timer: Timer, deadline: number): void {
+  timer(at: number, row: number, timer: BracketTimer, deadline: number): void {
     this.stopTimer(at, timer)
     if (!Number.isFinite(deadline)) return
     const label = this.lengths[timer].of(deadline - at)
@@ -335,7 +335,7 @@ export class NodeLane {
     for (const timer of this.runningTimers.keys()) this.stopTimer(at, timer)
   }
 
-  private stopTimer(at: number, timer: Timer): void {
+  private stopTimer(at: number, timer: BracketTimer): void {
     const bracket = this.runningTimers.get(timer)
     if (bracket !== undefined) this.brackets.shortenTo(bracket, at)
     this.runningTimers.delete(timer)

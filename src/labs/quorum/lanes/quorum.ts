@@ -26,14 +26,14 @@ import { stopRow } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
 import { LeaderLane, type LimitStop } from './leader.ts'
-import { type ExpiredTimer, type FetchCompletion, NodeLane, type Timer } from './node.ts'
+import { type BracketTimer, type ExpiredTimer, type FetchCompletion, NodeLane } from './node.ts'
 
 /** The lanes of one run, top to bottom. */
 export const quorumLanes = (trace: Trace, world: QuorumWorld, analysis: QuorumAnalysis): LaneBuilder =>
   createLaneBuilder(new QuorumLanePass(trace, world, analysis), trace)
 
 /** The timers, by the kind of row that sets them. */
-const timers = new Map<number, Timer>([
+const timers = new Map<number, BracketTimer>([
   [quorumKind.ELECTION_TIMER, 'election'],
   [quorumKind.BACKOFF, 'backoff'],
   [quorumKind.QUORUM_TIMER, 'check-quorum'],

@@ -4,7 +4,7 @@ import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { settingPath } from '../../../base/kafka/settings/settings.ts'
-import { type Condition, conditionsOf, sumOf, type Term } from '../results/formula.ts'
+import { conditionsOf, sumOf, type Term, type TimerCondition } from '../results/formula.ts'
 import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { nodeNames, raftNodeName } from '../trace/rows.ts'
@@ -63,7 +63,7 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
 }
 
 type ConditionItemProps = {
-  readonly condition: Condition
+  readonly condition: TimerCondition
   readonly variant: number
   readonly children: React.ReactNode
 }

@@ -17,7 +17,7 @@ export type Term = {
 }
 
 /** A strict inequality between two sums. */
-export type Condition = {
+export type TimerCondition = {
   readonly id: 'idleFetch' | 'beginEpoch' | 'connectionReset' | 'lostMessage'
   /** What the condition guarantees. */
   readonly property: string
@@ -51,7 +51,7 @@ const setting = (label: string, key: string, value: number, times = 1): Term => 
 const link = (label: string, value: number, times = 1): Term => ({ label, value, times, from: 'link' })
 
 /** The conditions for one follower of a leader. */
-export function conditionsOf(world: QuorumWorld, leader: number, follower: number): Condition[] {
+export function conditionsOf(world: QuorumWorld, leader: number, follower: number): TimerCondition[] {
   const { config, behavior } = world
   const [up, down] = [maxLatency(world, follower, leader), maxLatency(world, leader, follower)]
   const f = setting('fetch timeout', FETCH, config.fetchTimeout)
@@ -81,7 +81,7 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
  * The follower survives one silently lost message. The request must time out early enough for a retry. From 3.9.1,
  * the retry may first go to a node that is not the leader.
  */
-function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): Condition {
+function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): TimerCondition {
   const property = 'A follower tolerates 1 message that is lost without an error'
   const { requestSlots, voterFetches } = world.behavior
   if (requestSlots === 'by id') {
@@ -99,12 +99,12 @@ function silentLoss(world: QuorumWorld, leader: number, follower: number, left: 
 }
 
 function condition(
-  id: Condition['id'],
+  id: TimerCondition['id'],
   property: string,
   left: readonly Term[],
-  than: Condition['than'],
+  than: TimerCondition['than'],
   right: readonly Term[],
-): Condition {
+): TimerCondition {
   const [greater, less] = than === '>' ? [left, right] : [right, left]
   const spare = sumOf(greater) - sumOf(less)
   return { id, property, left, than, right, spare, holds: spare > 0 }

@@ -8,7 +8,7 @@ import { type Word, words } from '../../../base/core/trace/words.ts'
 export const linkDirections = ['both', 'out', 'in'] as const
 export type LinkDirection = (typeof linkDirections)[number]
 
-export type FaultTarget = {
+export type AffectedLinks = {
   /** The id of the other node, or NONE for all other nodes. */
   readonly peer: number
   readonly way: LinkDirection
@@ -18,7 +18,7 @@ export type FaultTarget = {
 }
 
 /** Undefined if the fault affects the node itself. */
-export function faultTargetOf(trace: Trace, fault: number): FaultTarget | undefined {
+export function faultTargetOf(trace: Trace, fault: number): AffectedLinks | undefined {
   const [peer, way = 0, message = NONE, nth = 1] = restFieldsOf(trace, fault)
   if (peer === undefined) return undefined
   return { peer, way: linkDirections[way] ?? 'both', message: message === NONE ? undefined : words[message], nth }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { instant, ms } from '../../../../src/base/core/time.ts'
 import type { QuorumBehavior } from '../../../../src/labs/quorum/behavior/behavior.ts'
-import { type Condition, conditionsOf } from '../../../../src/labs/quorum/results/formula.ts'
+import { conditionsOf, type TimerCondition } from '../../../../src/labs/quorum/results/formula.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 
@@ -18,10 +18,10 @@ const world = (
   return { ...plain, config, latency: ms(latency), behavior: knobs as QuorumBehavior }
 }
 
-const ruleOf = (asked: QuorumWorld, id: Condition['id']): Condition | undefined =>
+const ruleOf = (asked: QuorumWorld, id: TimerCondition['id']): TimerCondition | undefined =>
   conditionsOf(asked, 1, 2).find((each) => each.id === id)
 
-const spare = (asked: QuorumWorld, id: Condition['id']) => ruleOf(asked, id)?.spare
+const spare = (asked: QuorumWorld, id: TimerCondition['id']) => ruleOf(asked, id)?.spare
 
 describe('the rules of the fetch timer', () => {
   it.each([

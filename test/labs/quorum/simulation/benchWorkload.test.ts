@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { fieldOf, kindOf, type Trace } from '../../../../src/base/core/trace/trace.ts'
 import { word } from '../../../../src/base/core/trace/words.ts'
-import { countWorkloadEvents, firstVoter, type Workload, worldOf } from '../../../../src/labs/quorum/bench/workload.ts'
+import {
+  type BenchWorkload,
+  countWorkloadEvents,
+  firstVoter,
+  worldOf,
+} from '../../../../src/labs/quorum/bench/workload.ts'
 import { simulateQuorum } from '../../../../src/labs/quorum/simulation/quorum.ts'
 import { MISSED, REQUEST_TIMEOUT, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 
 /** One workload with 1% message loss, and a short one with Kafka's default timeouts and no loss. */
-const lossy: Workload = {
+const lossy: BenchWorkload = {
   nodes: 5,
   F: 3000,
   W: 500,
@@ -17,9 +22,17 @@ const lossy: Workload = {
   up: [1, 5, 20, 40],
   down: [1, 7, 20, 35],
 }
-const defaults: Workload = { ...lossy, F: 2000, Q: 2000, until: 70_000, loss: 0, up: [2, 2, 2, 2], down: [2, 2, 2, 2] }
+const defaults: BenchWorkload = {
+  ...lossy,
+  F: 2000,
+  Q: 2000,
+  until: 70_000,
+  loss: 0,
+  up: [2, 2, 2, 2],
+  down: [2, 2, 2, 2],
+}
 
-function traceOf(workload: Workload): Trace {
+function traceOf(workload: BenchWorkload): Trace {
   const simulation = simulateQuorum(worldOf(workload), firstVoter)
   while (!simulation.advance(1_000_000));
   return simulation.finish().trace
