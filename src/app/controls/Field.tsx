@@ -17,7 +17,7 @@ type Props = {
   readonly plain: string
   readonly changed?: boolean
   readonly unit?: string
-  /** Its value is often given in seconds. Defaults to true if `unit` is ms. */
+  /** Its value is often given in seconds. */
   readonly offersSeconds?: boolean
 
   readonly placeholder?: string
@@ -68,12 +68,13 @@ export function Field(props: Props) {
   // After `10 s`, a 5 probably means seconds. It still counts as ms, as it does in Kafka.
   const [seconds, setSeconds] = useState<string>()
   const isLongBefore = useRef(false)
-  const offersSeconds = props.offersSeconds ?? unit === 'ms'
 
   const type = (text: string): void => {
     if (typing === undefined) isLongBefore.current = plain === '' || plain === '0' || Number(plain) >= 1000
     setSeconds(
-      offersSeconds && isLongBefore.current && /^([1-9]\d?|[1-3]\d0)$/.test(text.trim()) ? text.trim() : undefined,
+      props.offersSeconds && isLongBefore.current && /^([1-9]\d?|[1-3]\d0)$/.test(text.trim())
+        ? text.trim()
+        : undefined,
     )
     setTyping(text)
     typed.type(text)

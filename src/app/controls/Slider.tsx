@@ -12,7 +12,7 @@ import {
 type Props = {
   readonly label: string
   /** The unit that a screen reader announces after the value. */
-  readonly unit?: string
+  readonly unit: string
   readonly value: number
   readonly range: readonly [from: number, to: number]
   /** Called at each step of a drag. The caller names the gesture for undo. */
@@ -20,7 +20,7 @@ type Props = {
 }
 
 /** A logarithmic slider. The arrow keys step through round values. */
-export function Slider({ label, unit = '', value, range, onValue }: Props) {
+export function Slider({ label, unit, value, range, onValue }: Props) {
   const [from, to] = range
   const travel = sliderPosition(value, from, to)
   // The browser's own key steps are equal in position and can be too small to reach the next value.

@@ -206,7 +206,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
             run={run}
             events={events}
             line={line}
-            differs={differing?.[events.variant[line] ?? 0]?.[events.row[line] ?? 0] === 1}
+            differs={differing?.[events.variant[line]]?.[events.row[line]] === 1}
             chosen={line === here}
             exact={isExact(events, line, place)}
             wanted={wanted}

@@ -44,8 +44,8 @@ export function listEvents(run: Run, filter: EventFilter, only?: readonly Uint8A
 
 /** A list that contains only the given lines. */
 export const onlyLines = ({ variant, row, more }: EventList, lines: readonly number[]): EventList => ({
-  variant: Uint8Array.from(lines, (line) => variant[line] ?? 0),
-  row: Int32Array.from(lines, (line) => row[line] ?? 0),
+  variant: Uint8Array.from(lines, (line) => variant[line]),
+  row: Int32Array.from(lines, (line) => row[line]),
   length: lines.length,
   more,
 })
@@ -85,8 +85,8 @@ function mergeByTime(
   for (let line = 0; line < length; line++) {
     const from = earliest(traces, passing, next)
     variant[line] = from
-    row[line] = passing[from]?.[next[from] ?? 0] ?? 0
-    next[from] = (next[from] ?? 0) + 1
+    row[line] = passing[from][next[from]]
+    next[from]++
   }
   return { variant, row }
 }
@@ -95,10 +95,9 @@ function earliest(traces: readonly Trace[], passing: readonly Int32Array[], next
   let best = 0
   let bestAt = Number.POSITIVE_INFINITY
   for (let variant = 0; variant < traces.length; variant++) {
-    const row = passing[variant]?.[next[variant] ?? 0]
-    const trace = traces[variant]
-    if (row === undefined || trace === undefined) continue
-    const at = timeOfRow(trace, row)
+    const row = passing[variant][next[variant]]
+    if (row === undefined) continue
+    const at = timeOfRow(traces[variant], row)
     if (at >= bestAt) continue
     best = variant
     bestAt = at
@@ -112,15 +111,10 @@ export function lineOf(
   events: EventList,
   line: number,
 ): { variant: number; row: number; at: number; description: string } {
-  const variant = events.variant[line] ?? 0
-  const row = events.row[line] ?? 0
+  const variant = events.variant[line]
+  const row = events.row[line]
   const trace = run.traces[variant]
-  return {
-    variant,
-    row,
-    at: trace ? timeOfRow(trace, row) : 0,
-    description: trace ? run.model.events.sentence(trace, row) : '',
-  }
+  return { variant, row, at: timeOfRow(trace, row), description: run.model.events.sentence(trace, row) }
 }
 
 /** The line of a row. If the row is not listed, returns the last line at or before its time, or -1 if there is none. */
@@ -142,7 +136,7 @@ function firstLineAfter(run: Run, events: EventList, at: number): number {
   while (low < high) {
     const middle = (low + high) >>> 1
     const trace = run.traces[events.variant[middle]]
-    if (trace !== undefined && timeOfRow(trace, events.row[middle] ?? 0) <= at) low = middle + 1
+    if (timeOfRow(trace, events.row[middle]) <= at) low = middle + 1
     else high = middle
   }
   return low

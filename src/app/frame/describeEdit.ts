@@ -35,8 +35,8 @@ function describeVariantChanges({ variants: old }: Scenario, { variants: now }: 
   return now.flatMap((variant, index) => describeVariantChange(old[index], variant))
 }
 
-function describeVariantChange(old: Variant | undefined, now: Variant): string[] {
-  if (old === undefined || old === now) return []
+function describeVariantChange(old: Variant, now: Variant): string[] {
+  if (old === now) return []
   const what = changedKeys(old, now)
   return what.length > 0 ? [`${now.name}: ${what.join(', ')}`] : []
 }

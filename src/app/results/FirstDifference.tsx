@@ -62,10 +62,9 @@ export function DifferencesBanner({ run }: { readonly run: Run }) {
   )
 }
 
-/** Describes the first difference of the compared variants if the user has selected it. */
+/** Describes the first difference of the compared variants if it is at `place`. */
 export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonly place: EventRef }) {
-  const hasSelected = useAppState((state) => state.selected !== undefined)
-  const comparison = useComparison(run, hasSelected)
+  const comparison = useComparison(run)
   if (!comparison || !isFirstDifference(comparison, place)) return null
   return (
     <p className="difference-note">

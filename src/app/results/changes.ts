@@ -31,7 +31,7 @@ export function changesOf(before: Run, run: Run): Changes {
 
 function computeChanges(before: Run, run: Run): Changes {
   const were = run.scenario.variants.map((_, variant) => previousIndex(before, run, variant))
-  const same = were.map((was, variant) => was !== undefined && isSame(before, was, run, variant))
+  const same = were.map((was, variant) => was !== undefined && sameEvents(before.traces[was], run.traces[variant]))
   const results = were.map((was, variant) =>
     was === undefined ? undefined : same[variant] ? NO_CHANGE : describePreviousResult(before, was, run, variant),
   )
@@ -46,13 +46,8 @@ function computeChanges(before: Run, run: Run): Changes {
 function previousIndex(before: Run, run: Run, variant: number): number | undefined {
   const [old, now] = [before.scenario.variants, run.scenario.variants]
   if (old.length === now.length) return variant
-  const index = old.indexOf(now[variant] as (typeof now)[number])
+  const index = old.indexOf(now[variant])
   return index < 0 ? undefined : index
-}
-
-function isSame(before: Run, was: number, run: Run, variant: number): boolean {
-  const [a, b] = [before.traces[was], run.traces[variant]]
-  return a !== undefined && b !== undefined && sameEvents(a, b)
 }
 
 function describePreviousResult(before: Run, was: number, run: Run, variant: number): string {
@@ -85,9 +80,8 @@ function announcementOf(run: Run, results: Changes['results'], ineffective: Chan
     const own = text === NO_CHANGE ? text : `${bandResultsOf(run)[variant].figure}, ${text}`
     return [`${variantName(scenario, variant)}: ${own}.`]
   })
-  const nothing = ineffective.flatMap((index) => {
-    const fault = faults[index]
-    return fault ? [`This fault had no effect: ${accessibleFaultLabel(fault, nodes, scenario.lab)}.`] : []
-  })
+  const nothing = ineffective.map(
+    (index) => `This fault had no effect: ${accessibleFaultLabel(faults[index], nodes, scenario.lab)}.`,
+  )
   return [...(results.every((text) => text === NO_CHANGE) ? ['No change.'] : texts), ...nothing].join(' ')
 }

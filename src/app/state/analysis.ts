@@ -33,7 +33,7 @@ export function analyzeRuns(): () => void {
   let current = new AbortController()
   const unsubscribe = useAppState.subscribe((state, before) => {
     const { run, edits, gesture, tab } = state
-    // A sweep needs the pool, and shows no reason.
+    // A sweep needs the pool, and shows no causes.
     if (tab === 'sweep') return current.abort()
     if (edits !== before.edits) current.abort()
     if (!run || (run === before.run && state.compared === before.compared && before.tab !== 'sweep')) {

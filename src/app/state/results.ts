@@ -19,8 +19,8 @@ export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoize(
  */
 export const headlineTimes = (run: Run): (number | undefined)[] =>
   variantResultsOf(run).map(({ headline, of, row }, variant) => {
-    const trace = run.traces[variant]
-    return of === undefined || trace === undefined ? headline : row < 0 ? undefined : timeOfRow(trace, row)
+    if (of === undefined) return headline
+    return row < 0 ? undefined : timeOfRow(run.traces[variant], row)
   })
 
 /** The lanes of each variant, including those that the worker has left out. */

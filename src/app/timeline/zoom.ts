@@ -8,7 +8,7 @@ import { cursorTime, setVisibleRange } from '../state/view/view.ts'
 let activeTimeline: TimelineHandle | undefined
 
 /** Sets the timeline that these actions control. Returns a function that clears it. */
-export function registerTimeline(handle: TimelineHandle | undefined): () => void {
+export function registerTimeline(handle: TimelineHandle): () => void {
   activeTimeline = handle
   return () => {
     activeTimeline = undefined

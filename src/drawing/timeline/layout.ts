@@ -21,7 +21,6 @@ export type LaneBox = Box & {
 export type GroupBox = Box & { readonly lanes: readonly LaneBox[] }
 
 export type Layout = {
-  readonly narrow: boolean
   /** The browser's font size relative to the default of 16 px. */
   readonly scale: number
   /** The width of the name column, to the left of the plot. */
@@ -104,7 +103,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     for (const [member, i] of members.entries()) boxes[i] = { top, height: bottom - top, lanes: lanes[member] ?? [] }
   }
   const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
-  return { narrow, scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
+  return { scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
 }
 
 type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }

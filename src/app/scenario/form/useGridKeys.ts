@@ -13,7 +13,7 @@ type GridProps = {
 export function useGridKeys(current: string | undefined): GridProps {
   const ref = useRef<HTMLTableElement>(null)
   useLayoutEffect(() => {
-    for (const control of ref.current?.querySelectorAll<HTMLElement>(`${FIELDS}, th button`) ?? [])
+    for (const control of ref.current?.querySelectorAll<HTMLElement>(FIELDS) ?? [])
       control.tabIndex = control.getAttribute('name') === current ? 0 : -1
   })
   return { ref, onKeyDownCapture: moveFocus }
@@ -22,7 +22,7 @@ export function useGridKeys(current: string | undefined): GridProps {
 function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   const { key, target, currentTarget: table } = event
   if (!key.startsWith('Arrow') || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return
-  if (!(target instanceof HTMLElement) || !target.matches(`${FIELDS}, th button`)) return
+  if (!(target instanceof HTMLElement) || !target.matches(FIELDS)) return
   const step = key === 'ArrowDown' || key === 'ArrowRight' ? 1 : -1
   const isVertical = key === 'ArrowUp' || key === 'ArrowDown'
   if (!isVertical && movesCaret(target, step)) return
@@ -30,7 +30,7 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   event.preventDefault()
   event.stopPropagation()
   const row = target.closest('tr')
-  const inRow = [...(row?.querySelectorAll<HTMLElement>(`${FIELDS}, th button`) ?? [])]
+  const inRow = [...(row?.querySelectorAll<HTMLElement>(FIELDS) ?? [])]
   const rows = [...table.rows].filter((each) => each.querySelector(FIELDS))
   const next = isVertical
     ? nearestField(rows[rows.indexOf(row as HTMLTableRowElement) + step], columnOf(target))

@@ -15,7 +15,7 @@ function changedVariant({ scenario: before }: Run, { scenario: after }: Run): nu
 }
 
 /** The name does not affect a run. */
-const isSameExceptName = (a: Variant, b: Variant | undefined): boolean => isSame(a, b && { ...b, name: a.name })
+const isSameExceptName = (a: Variant, b: Variant): boolean => isSame(a, { ...b, name: a.name })
 
 const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
