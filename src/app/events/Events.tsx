@@ -42,7 +42,8 @@ function EventsOfRun({ run }: { readonly run: Run }) {
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
     return { ...filter, topic, variant, within: marked }
   }, [filter, topics, variants, marked])
-  const { differing, only } = useDiffering(run)
+  const differing = useDifferingRows(run)
+  const only = useAppState((state) => state.only) && differing
   const passing = useMemo(() => listEvents(run, held, only), [run, held, only])
   const marks = useMemo(() => matchingLines(run, passing, wanted), [run, passing, wanted])
   const [alone, setAlone] = useState(false)
@@ -108,15 +109,6 @@ function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => v
     if (brush === undefined) setLimited(false)
   }, [brush])
   return [limited ? brush : undefined, setLimited]
-}
-
-/**
- * The rows in which the compared variants differ, once known. `only` has the same rows while that filter is on.
- */
-function useDiffering(run: Run) {
-  const differing = useDifferingRows(run)
-  const only = useAppState((state) => state.only)
-  return { differing, only: only && differing }
 }
 
 /** Matches all rows, including polls and random draws. */

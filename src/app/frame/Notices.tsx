@@ -7,7 +7,7 @@ import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { runCurrentScenario } from '../state/run.ts'
-import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
+import { type AppError, type Run, setAppState, useAppState } from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
 const ResultCheck = lazy(() => import('./ResultCheck.tsx'))
@@ -51,7 +51,7 @@ function ErrorsAndWarnings() {
   )
 }
 
-const dismiss = (): void => setAppState({ notice: undefined } satisfies Partial<AppState>)
+const dismiss = (): void => setAppState({ notice: undefined })
 
 function ErrorNotice({ notice }: { readonly notice: AppError }) {
   return (

@@ -1,6 +1,7 @@
 // Describes the effect of undo and redo for screen readers.
 
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
+import { isObject } from '../../base/scenario/parse/reader.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 
 /**
@@ -56,10 +57,7 @@ function changedKeys(a: unknown, b: unknown, name = ''): string[] {
   if (JSON.stringify(a) === JSON.stringify(b)) return []
   // A missing value counts as an empty object.
   const [old, now] = [a ?? {}, b ?? {}]
-  if (!isPlainObject(old) || !isPlainObject(now)) return [name]
+  if (!isObject(old) || !isObject(now)) return [name]
   const keys = new Set([...Object.keys(old), ...Object.keys(now)])
   return [...keys].flatMap((key) => changedKeys(old[key], now[key], key))
 }
-
-const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -20,7 +20,7 @@ export function LessonStrip({ run, clock, cover }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const timeline = useRef<TimelineHandle>(null)
   const isBrief = useScreenSize() !== 'narrow'
-  const groups = useMemo(() => stripGroupsOf(run, ({ role }) => role === 'summary', { isBrief }), [run, isBrief])
+  const groups = useMemo(() => stripGroupsOf(run, [...run.variants.keys()], { isBrief }), [run, isBrief])
   const live = useMemo((): ViewStateSource => {
     const view = { from: 0, to: run.until }
     return {

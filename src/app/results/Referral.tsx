@@ -8,8 +8,8 @@ import { type Run, useAppState } from '../state/state.ts'
 
 /** Opens the scenario in the lab that simulates what this run leaves out, if there is one. */
 export function Referral({ run }: { readonly run: Run }) {
-  const compared = useAppState((state) => state.compared)
-  const lab = useMemo(() => referralOf(run, comparedIn(run, compared)), [run, compared])
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const lab = useMemo(() => referralOf(run, compared), [run, compared])
   const convert = useLabPart(lab, 'convert')
   const scenario = useMemo(() => convert?.(run.scenario), [convert, run])
   if (!scenario) return null

@@ -16,7 +16,7 @@ import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'
 import { appState, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
-import { applyView, fitsLink, linkOf, sameView, withView } from './view/storedView.ts'
+import { applyView, fitsLink, linkOf, sameView } from './view/storedView.ts'
 
 /** Avoids updating the URL at every step of a drag. */
 const DEBOUNCE_MS = 300
@@ -117,8 +117,7 @@ const withCheck = (link: string, check = ''): string => (parseCheck(check) ? `${
 function openScenario(scenario: Scenario, page: LabPage, check: string | undefined, source: CheckSource): void {
   usePanels.setState({ learn: undefined, isPresenting: false })
   expectNewScenario()
-  applyView(scenario)
-  replaceScenario(withView(scenario, undefined), page)
+  replaceScenario(applyView(scenario), page)
   receiveCheck(check, source)
 }
 

@@ -13,8 +13,7 @@ type Props = {
 
 /** The zoom history: the whole run, each marked range that was zoomed into, and the visible range. */
 export function Breadcrumbs({ run, onLeave }: Props) {
-  const { scenario } = run
-  const { until } = run
+  const { scenario, until } = run
   const zoomed = useAppState((state) => !sameRange(visibleRange(state), { from: 0, to: until }))
   // The row stays with the minimap, which would otherwise move during a drag.
   const minimap = useAppState(showsMinimap)

@@ -109,13 +109,7 @@ function Strip({ run }: Props) {
   const timeline = useRef<TimelineHandle>(null)
   const compared = useAppState((state) => comparedIn(run, state.compared))
   const narrow = useScreenSize() === 'narrow'
-  const groups = useMemo(
-    () =>
-      stripGroupsOf(run, (lane, variant) => compared.includes(variant) && lane.role === 'summary', {
-        isBrief: !narrow,
-      }),
-    [run, compared, narrow],
-  )
+  const groups = useMemo(() => stripGroupsOf(run, compared, { isBrief: !narrow }), [run, compared, narrow])
   return <RunTimeline run={run} timeline={timeline} groups={groups} isCompact />
 }
 

@@ -2,18 +2,17 @@
 
 import { asOneRow } from '../../analysis/results/shownLanes.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
-import type { Lane } from '../../base/core/lanes/lane.ts'
 import type { TimelineGroup } from '../../drawing/timeline/Timeline.tsx'
 import type { Run } from '../state/state.ts'
 
 export const stripGroupsOf = (
   run: Run,
-  isShown: (lane: Lane, variant: number) => boolean,
+  variants: readonly (number | undefined)[],
   { isBrief }: { readonly isBrief: boolean },
 ): TimelineGroup[] =>
   run.variants.map(({ group }, variant) => {
     const name = variantName(run.scenario, variant)
-    const lanes = group.lanes.filter((lane) => isShown(lane, variant))
+    const lanes = variants.includes(variant) ? group.lanes.filter(({ role }) => role === 'summary') : []
     return {
       name,
       group: {

@@ -110,13 +110,10 @@ export function KernelForm({ place }: { readonly place: KernelBinding }) {
   )
 }
 
-const kernelBefore = (scenario: Scenario | undefined, { kernelIn }: KernelBinding): Kernel | undefined =>
-  scenario && kernelIn(scenario)
-
 /** Lists the changed sysctls that the newly selected release does not have. Shown until the next edit. */
 function DroppedSysctls({ place }: { readonly place: KernelBinding }) {
-  const before = useAppState((state) => kernelBefore(state.past.at(-1)?.scenario, place))
-  const lost = before === undefined ? [] : lostSysctls(before, place.kernel)
+  const before = useAppState((state) => state.past.at(-1)?.scenario)
+  const lost = before === undefined ? [] : lostSysctls(place.kernelIn(before), place.kernel)
   if (lost.length === 0) return null
   return (
     <p className="gone" role="status">

@@ -28,41 +28,38 @@ type CellProps = {
 /** The field or drop-down list for a setting in one variant, with the effective value if it differs. */
 export function SettingCell({ name, variant, index, onFocus }: CellProps) {
   const component = useComponent()
-  const problem = useProblem(settingPath(index, name, component))
+  const path = settingPath(index, name, component)
+  const problem = useProblem(path)
   const row = settingOf(variant.kafka, name, component)
   if (row === undefined) return <NotInRelease name={name} variant={variant} />
   const force = effectiveValueOf(variant, name, component)
   const given = variant.config[component]?.[name]
   const value = given ?? row.default
   const label = `${name}, ${variant.name}`
-  if (row.words)
-    return (
-      <>
-        <EnumCell row={row} label={label} value={value} index={index} changed={given !== undefined} onFocus={onFocus} />
-        <EffectiveValueNote force={force} value={value} />
-        <SettingNote name={name} index={index} />
-      </>
-    )
   return (
     <>
-      <Field
-        label={label}
-        path={settingPath(index, name, component)}
-        shown={String(value)}
-        plain={String(value)}
-        changed={given !== undefined}
-        showsProblem={false}
-        errorId={problem && `problem-${problem.path}`}
-        onFocus={onFocus}
-        onText={(text) =>
-          applySettingInput(
-            index,
-            name,
-            text,
-            (next) => (scenario) => setSetting(scenario, index, name, unlessDefault(row, next)),
-          )
-        }
-      />
+      {row.words ? (
+        <EnumCell row={row} label={label} value={value} index={index} changed={given !== undefined} onFocus={onFocus} />
+      ) : (
+        <Field
+          label={label}
+          path={path}
+          shown={String(value)}
+          plain={String(value)}
+          changed={given !== undefined}
+          showsProblem={false}
+          errorId={problem && `problem-${problem.path}`}
+          onFocus={onFocus}
+          onText={(text) =>
+            applySettingInput(
+              index,
+              name,
+              text,
+              (next) => (scenario) => setSetting(scenario, index, name, unlessDefault(row, next)),
+            )
+          }
+        />
+      )}
       <EffectiveValueNote force={force} value={value} />
       <SettingNote name={name} index={index} />
     </>

@@ -32,6 +32,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
   const bound = useSettingNote(name, index)
   const shownName = useAppState(({ draft }) => variantName(draft.scenario, index))
   if (row === undefined) return null
+  const path = settingPath(index, name, component)
   const given = variant.config[component]?.[name]
   const { unit: counted, slider } = declaredSetting(name)
   const unit = counted === 'ms' || counted === 'bytes' ? ` ${counted}` : ''
@@ -57,15 +58,15 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
         </button>
       </p>
       <ValidationMessages variant={variant} name={name} />
-      {bound && <p className={'value-note'}>{bound.text}</p>}
+      {bound && <p className="value-note">{bound.text}</p>}
       <p className="setting-actions">
         {given !== undefined && (
           <button
             type="button"
             className="link"
             onClick={() => {
-              focusField(settingPath(index, name, component))
-              edit((scenario) => setSetting(scenario, index, name, undefined), settingPath(index, name, component))
+              focusField(path)
+              edit((scenario) => setSetting(scenario, index, name, undefined), path)
             }}
           >
             Reset to {formatFieldValue(row.default)}
@@ -77,7 +78,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
             type="button"
             className="link"
             onClick={() => {
-              focusField(settingPath(index, name, component))
+              focusField(path)
               edit((scenario) => resetSetting(scenario, name))
             }}
           >

@@ -15,13 +15,16 @@ import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
+import type { VariantProps } from '../VariantFields.tsx'
 import { FormDialog } from './FormDialog.tsx'
 import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues } from './Kernel.tsx'
 import { NextSeedButton } from './WorldFields.tsx'
 
-type Props = { readonly variant: Variant; readonly index: number }
-
-export default function VariantWorldDialog({ variant, index, onClose }: Props & { readonly onClose: () => void }) {
+export default function VariantWorldDialog({
+  variant,
+  index,
+  onClose,
+}: VariantProps & { readonly onClose: () => void }) {
   const name = useAppState(({ draft }) => variantName(draft.scenario, index))
   return (
     <FormDialog title={`Cluster and network: ${name}`} kind="variant-world" onClose={onClose}>
@@ -31,7 +34,7 @@ export default function VariantWorldDialog({ variant, index, onClose }: Props & 
 }
 
 /** The form for one variant's overrides of the shared world. */
-export function VariantWorld({ variant, index }: Props) {
+export function VariantWorld({ variant, index }: VariantProps) {
   const scenario = useAppState((state) => state.draft.scenario)
   const ofClient = labOf(scenario).world === 'all'
   const { world: own = {} } = variant
@@ -121,7 +124,7 @@ function Override({ name, index }: { readonly name: 'latency' | 'seed' | 'jitter
   )
 }
 
-type FaultsProps = Props & { readonly scenario: Scenario }
+type FaultsProps = VariantProps & { readonly scenario: Scenario }
 
 /** Enables or disables each fault for this variant only. */
 function FaultOverrides({ scenario, variant, index }: FaultsProps) {

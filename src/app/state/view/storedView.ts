@@ -52,7 +52,7 @@ export function viewOf(state: AppState): View | undefined {
   return Object.keys(view).length > 0 ? view : undefined
 }
 
-export function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
+function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
   return view === undefined ? scenario : { ...scenario, view }
 }
 

@@ -33,8 +33,6 @@ import { snapTargetsOf } from './faultSnaps.ts'
 const laneOf = (scenario: Scenario, node: number): string => `${labOf(scenario).host} ${node + 1}`
 const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' '))) - 1
 
-const faultsOf = (scenario: Scenario): readonly Fault[] => scenario.world.faults
-
 function lanesOf(scenario: Scenario, fault: Fault): string[] {
   const { node, peer } = fault
   const target = targetNameOf(scenario, fault)
@@ -74,14 +72,14 @@ function editFaults(change: ScenarioEdit, gesture?: string): void {
 
 /** Applies an edit and returns the index of the fault that it added, or undefined if it added none. */
 function applyAddition(change: ScenarioEdit, gesture: string): number | undefined {
-  const before = faultsOf(appState().draft.scenario).length
+  const before = appState().draft.scenario.world.faults.length
   editFaults(change, gesture)
-  const after = faultsOf(appState().draft.scenario).length
+  const after = appState().draft.scenario.world.faults.length
   return after > before ? after - 1 : undefined
 }
 
 function withFaultCopy(scenario: Scenario, index: number, shape: FaultInterval | undefined): Scenario {
-  const fault = faultsOf(scenario)[index]
+  const fault = scenario.world.faults[index]
   if (!fault) return scenario
   return copyFault(scenario, index, shape ? { at: shape.at, until: shape.until } : placementOfCopy(fault, scenario))
 }
