@@ -3,13 +3,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { AxisView } from '../../src/drawing/timeline/axis/axis.ts'
-import { MIN_VIEW_SPAN } from '../../src/drawing/timeline/axis/view.ts'
+import { MIN_VIEW_SPAN, shiftView } from '../../src/drawing/timeline/axis/view.ts'
 import { bandsOf } from '../../src/drawing/timeline/minimap/draw.ts'
 import {
   type Box,
   centerViewOn,
   instantAtX,
-  shiftView,
   type ViewBoxPart,
   viewAfterDrag,
   viewBoxOf,

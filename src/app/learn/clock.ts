@@ -3,7 +3,7 @@
 import type { Range } from '../../base/core/range.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
 import { advance, scheduleOf } from '../../drawing/cluster/pace.ts'
-import { prefersReducedMotion } from '../state/view/playback.ts'
+import { prefersReducedMotion } from '../../drawing/timeline/reducedMotion.ts'
 
 /** In real ms: the shortest and the longest play, and what each message adds. */
 const PLAY = { least: 600, most: 4000, perMessage: 350 }

@@ -3,6 +3,7 @@
 
 import type { LayoutOptions } from './layout.ts'
 import { OVERLAY_MARKERS } from './layout.ts'
+import { prefersReducedMotion } from './reducedMotion.ts'
 import './timeline.css'
 import {
   type KeyboardEvent,
@@ -255,7 +256,7 @@ function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: 
   if (seen.to < 0 || seen.from > body.height) return
   const to = scrollOffsetFor(groups, layout, chosen, seen)
   if (to === undefined) return
-  const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth'
+  const behavior = prefersReducedMotion() ? 'instant' : 'smooth'
   document.documentElement.scrollBy({ top: to - seen.from, behavior })
 }
 

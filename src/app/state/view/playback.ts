@@ -2,6 +2,7 @@
 
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { STILL } from '../../../drawing/cluster/stillCursor.ts'
+import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
 import { reportLoadError } from '../loadError.ts'
 import { loadWithLabs } from '../loadPage.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
@@ -73,16 +74,13 @@ function playFrame(playback: number, before: number, now: number): void {
   requestAnimationFrame((later) => playFrame(playback, now, later))
 }
 
+/** With reduced motion, the cursor jumps from event to event. */
 const shownAt = (run: Run, at: number, { from }: Range): number =>
   prefersReducedMotion() ? Math.max(lastEventTime(run, at), from) : Math.floor(at)
 
 /** The time of the cursor in ms, with a fraction that places the messages on their links. */
 export const exactCursor = (state: AppState): number =>
   state.playing && !prefersReducedMotion() ? state.playedTo : cursorTime(state) + STILL
-
-/** With reduced motion, the cursor jumps from event to event. */
-export const prefersReducedMotion = (): boolean =>
-  window.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
 /** The time of the last event at or before `at` in any variant. */
 function lastEventTime(run: Run, at: number): number {

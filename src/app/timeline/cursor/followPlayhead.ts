@@ -3,9 +3,9 @@
 
 import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
+import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
 import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { type AppState, useAppState } from '../../state/state.ts'
-import { prefersReducedMotion } from '../../state/view/playback.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 
 /** The fraction of the width at which the playhead stops and the view starts to pan. */

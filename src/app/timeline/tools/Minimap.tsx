@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { formatRange, formatRunEnd } from '../../../analysis/results/instantText.ts'
 import type { AxisView } from '../../../drawing/timeline/axis/axis.ts'
-import { wholeRunView } from '../../../drawing/timeline/axis/view.ts'
+import { shiftView, wholeRunView } from '../../../drawing/timeline/axis/view.ts'
 import {
   type MinimapContent,
   type MinimapElements,
   MinimapRenderer,
 } from '../../../drawing/timeline/minimap/minimap.ts'
-import { shiftView, zoomView } from '../../../drawing/timeline/minimap/viewBox.ts'
+import { zoomView } from '../../../drawing/timeline/minimap/viewBox.ts'
 import { findParts } from '../../../drawing/timeline/overlay/overlay.ts'
 import type { ViewStateSource } from '../../../drawing/timeline/renderer.ts'
 import { allLanesOf, headlineTimes } from '../../state/results.ts'

@@ -1,6 +1,8 @@
 // Animates the change between the elastic and the linear axis. It takes 150 ms, or no time if the user prefers reduced
 // motion.
 
+import { prefersReducedMotion } from '../reducedMotion.ts'
+
 const DURATION_MS = 150
 /** Limits the first step after a pause to about 2 frames. */
 const MAX_FRAME_MS = 32
@@ -17,7 +19,7 @@ export class AxisTransition {
 
   /** Advances by one frame. Returns true while the transition is still running. */
   step(target: number, now: number): boolean {
-    const still = this.straight === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches
+    const still = this.straight === undefined || prefersReducedMotion()
     const from = this.straight ?? target
     const most = still ? 1 : Math.min(now - this.lastAt, MAX_FRAME_MS) / DURATION_MS
     this.lastAt = now

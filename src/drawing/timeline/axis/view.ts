@@ -43,15 +43,16 @@ function narrowestView(axis: Axis, at: number): AxisView {
 /** Pans by a number of pixels and stops at the ends of the run. A positive number moves to a later time. */
 export function pan(axis: Axis, pixels: number): AxisView {
   const { axisLayout, view, width } = axis
-  if (axis.scale === undefined)
-    return clampView(shifted(view, (pixels / width) * (view.to - view.from)), axisLayout.until)
+  if (axis.scale === undefined) return shiftView(view, (pixels / width) * (view.to - view.from), axisLayout.until)
   const run = wholeRunScale(axisLayout, axis.scale, axis.foldWidth)
   const last = Math.max(run.x(axisLayout.until) - width, 0)
   const left = Math.min(Math.max(run.x(view.from) + pixels, 0), last)
   return clampView({ from: run.at(left), to: run.at(left + width) }, axisLayout.until)
 }
 
-const shifted = (view: AxisView, by: number): AxisView => ({ from: view.from + by, to: view.to + by })
+/** Moves a view by `by` ms and stops at the ends of the run. A positive value moves to a later time. */
+export const shiftView = (view: AxisView, by: number, until: number): AxisView =>
+  clampView({ from: view.from + by, to: view.to + by }, until)
 
 /** Pans so that an instant is at a fraction of the width, such as 0.5 for the center. Stops at the ends of the run. */
 export function panToInstant(axis: Axis, at: number, share: number): AxisView {

@@ -202,7 +202,7 @@ export class FaultLayer implements Layer {
     const near = this.bands.filter(({ group }) => group === gone.group)
     const next = near.find(({ of }) => of.fault >= gone.of.fault) ?? near.at(-1)
     if (next) next.focusTarget.focus({ preventScroll: true })
-    else this.focusPlayhead()
+    else this.timeline.toPlayhead()
   }
 
   /** Makes one band the only tab stop (roving tabindex). */
@@ -216,10 +216,6 @@ export class FaultLayer implements Layer {
     const here = own.filter((each) => each.group === group)
     const band = here.find((each) => each.lane === lane) ?? here[0] ?? own[0]
     band?.focusTarget.focus({ preventScroll: true })
-  }
-
-  private focusPlayhead(): void {
-    this.timeline.toPlayhead()
   }
 
   private announce(words: string): void {
@@ -248,7 +244,7 @@ export class FaultLayer implements Layer {
     body.addEventListener('focusout', (event) => this.onFocusOut(event), { signal })
     body.addEventListener('keydown', (event) => this.onKeyDown(event), { signal })
     body.addEventListener('keyup', (event) => event.key.startsWith('Arrow') && this.actions.endGesture(), { signal })
-    body.addEventListener('click', (event) => this.bandOf(event.target) && this.onBandClick(event), { signal })
+    body.addEventListener('click', (event) => this.onBandClick(event), { signal })
     root.addEventListener('mousedown', (event) => takesFocusOnPress(event.target) || event.preventDefault(), { signal })
     root.addEventListener('pointermove', (event) => this.onPointerMove(event), { signal })
     root.addEventListener('pointerleave', () => this.hover(undefined), { signal })

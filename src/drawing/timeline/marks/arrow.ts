@@ -26,11 +26,6 @@ export type GroupDrawing = {
   readonly labels: readonly (LaneLabels | undefined)[]
 }
 
-/**
- * Draws the arrows and returns a function that requests their labels. Call it after the lanes have requested theirs.
- */
-export type DrawArrows = (paint: DrawContext, drawing: GroupDrawing) => () => void
-
 /** The minimum average width per arrow in pixels, across the group and within one track. */
 const MIN_GROUP_SPACING = 4
 const MIN_TRACK_SPACING = 12
@@ -107,12 +102,16 @@ export function arrowTracksOf(
   return { apart: flights.slice(0, apart), dense: flights.slice(apart) }
 }
 
-export const drawArrows: DrawArrows = (paint, { lanes, box, labels }) => {
+/**
+ * Draws the arrows and returns a function that requests their labels. Call it after the lanes have requested theirs.
+ */
+export function drawArrows(paint: DrawContext, drawing: GroupDrawing): () => void {
+  const { lanes, box } = drawing
   const { apart, dense } = arrowTracksOf(paint, lanes, box)
   for (const [top, flights] of groupBy(dense, edgeTopOf)) drawDenseEdge(paint, flights, top)
   const strokes = new ArrowBatch(box, paint.newPath)
   const labelRequests: (() => void)[] = []
-  for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, labels }, strokes, labelRequests)
+  for (const flight of apart) drawArrowTrack(paint, flight, drawing, strokes, labelRequests)
   strokes.draw(paint)
   return () => {
     for (const request of labelRequests) request()

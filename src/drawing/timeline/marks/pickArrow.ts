@@ -5,10 +5,7 @@ import type { Axis } from '../axis/axis.ts'
 import type { GroupBox } from '../layout.ts'
 import { arrowTracksOf } from './arrow.ts'
 import { lostFractionOf, pathFractionAt } from './arrowPath.ts'
-import { type MarkRef, marksNear } from './nearMarks.ts'
-
-/** The maximum distance from the pointer to an arrow, in pixels. */
-const HIT_TOLERANCE = 6
+import { HIT_TOLERANCE, type MarkRef, marksNear } from './nearMarks.ts'
 
 /** The arrowhead starts at this fraction of the path. Pointing at it selects the arrival event. */
 const HEAD_FRACTION = 2 / 3

@@ -34,7 +34,7 @@ export function bandsOf(groups: number, height: number): Box[] {
 }
 
 /** Draws the minimap on a cleared canvas. */
-export function drawMinimap(paint: Omit<DrawContext, 'axis'>, small: MinimapScene): void {
+export function drawMinimap(paint: MinimapDrawContext, small: MinimapScene): void {
   const axis = axisOf(axisLayoutOf([], wholeRunView(small.until).to), wholeRunView(small.until), small.width)
   for (const [i, band] of bandsOf(small.groups.length, small.height).entries()) {
     const lanes = (small.groups[i]?.lanes ?? []).filter(hasSpans)

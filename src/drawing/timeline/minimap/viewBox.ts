@@ -3,7 +3,7 @@
 
 import { rangeBetween } from '../../../base/core/range.ts'
 import type { AxisView } from '../axis/axis.ts'
-import { clampView, MIN_VIEW_SPAN, wholeRunView } from '../axis/view.ts'
+import { clampView, MIN_VIEW_SPAN, shiftView, wholeRunView } from '../axis/view.ts'
 
 export type MinimapScale = { readonly until: number; readonly width: number }
 
@@ -72,10 +72,6 @@ export function viewAfterDrag(
     }
   }
 }
-
-/** Moves a view by `by` ms and stops at the ends of the run. A positive value moves to a later time. */
-export const shiftView = (view: AxisView, by: number, until: number): AxisView =>
-  clampView({ from: view.from + by, to: view.to + by }, until)
 
 /** Centers a view on an instant without changing its length. Stops at the ends of the run. */
 export const centerViewOn = (view: AxisView, at: number, until: number): AxisView =>
