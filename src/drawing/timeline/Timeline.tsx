@@ -21,7 +21,7 @@ import { assert } from '../../base/core/assert.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Axis, AxisView } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
-import { type GroupBox, type LaneBox, layoutOf } from './layout.ts'
+import { type GroupBox, layoutOf } from './layout.ts'
 import type { SelectedRow } from './overlay/highlight.ts'
 import type { LayerFactory } from './overlay/layer.ts'
 import type { TooltipContent } from './overlay/overlay.ts'
@@ -122,7 +122,7 @@ export function Timeline(props: TimelineProps) {
               <LaneNames
                 key={i}
                 group={group}
-                box={layout.groups[i] as GroupBox}
+                box={layout.groups[i]}
                 left={layout.left}
                 half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
                 hasHeader={!isCompact}
@@ -174,7 +174,7 @@ const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool 
       )}
       <ul>
         {group.group.lanes.map((lane, i) => {
-          const { top, states, isNameAbove } = box.lanes[i] as LaneBox
+          const { top, states, isNameAbove } = box.lanes[i]
           const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
           return (
             <li

@@ -41,7 +41,7 @@ export function hitTest(
     if (lane < 0) continue
     const lanes = groups[group]?.lanes ?? []
     const boxes = groupBox.lanes[lane]?.tracks ?? []
-    const found = nearestMark(lanes[lane] as Lane, boxes, axis, x, y, { group, lane })
+    const found = nearestMark(lanes[lane], boxes, axis, x, y, { group, lane })
     if (found && lanes[lane]?.tracks[found.track]?.mark === 'dot') return found
     const arrow = pickArrow(lanes, groupBox, axis, x, y)
     return arrow ? { group, ...arrow } : found
@@ -63,11 +63,11 @@ function nearestMark(
   let least = Number.POSITIVE_INFINITY
   for (const [track, columns] of tracks.entries()) {
     if (columns.mark === 'arrow' || columns.mark === 'curve') continue
-    if (!within(boxes[track] as Box, y, SOLID.has(columns.mark) ? 0 : 3)) continue
-    const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track] as Box, axis.at(x), y) : undefined
+    if (!within(boxes[track], y, SOLID.has(columns.mark) ? 0 : 3)) continue
+    const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track], axis.at(x), y) : undefined
     for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
-      if ((columns.row[index] as number) < 0) continue
-      if (columns.idle && labels[columns.label[index] as number] === columns.idle) continue
+      if (columns.row[index] < 0) continue
+      if (columns.idle && labels[columns.label[index]] === columns.idle) continue
       const away = distance(columns, index, axis, x)
       // A dot can lie on a span, which is at distance 0 all around it.
       const score =
@@ -75,7 +75,7 @@ function nearestMark(
         DISTANCE_PENALTY[columns.chip ? 'dot' : columns.mark]
       if (away > HIT_TOLERANCE || score >= least) continue
       least = score
-      best = { ...place, track, index, row: columns.row[index] as number }
+      best = { ...place, track, index, row: columns.row[index] }
     }
   }
   return best
@@ -83,8 +83,8 @@ function nearestMark(
 
 /** The horizontal distance from a mark to the pointer in pixels, or 0 inside the mark. */
 function distance(track: Track, i: number, axis: Axis, x: number): number {
-  const left = axis.x(track.from[i] as number)
-  const right = track.lost[i] ? left : axis.x(track.to[i] as number)
+  const left = axis.x(track.from[i])
+  const right = track.lost[i] ? left : axis.x(track.to[i])
   return Math.max(left - x, x - right, 0)
 }
 

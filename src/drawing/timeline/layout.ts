@@ -95,8 +95,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     if (entries.length > 0) bottom += Math.ceil(members.length * header) + padding
     for (const { member, index, lane } of entries) {
       const box = laneBox(lane, bottom, { narrow, scale, arrowSpace, isLast: lane === entries.at(-1)?.lane })
-      const own = lanes[member] as LaneBox[]
-      own[index] = box
+      lanes[member][index] = box
       bottom += box.height
     }
     bottom += padding

@@ -103,7 +103,7 @@ function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[]): void
     for (const { lanes, box, labels } of drawings)
       for (const [l, laneLabels] of labels.entries()) {
         const lane = lanes[l]
-        if (lane && laneLabels) drawTracks(paint, lane, box.lanes[l] as LaneBox, laneLabels, order)
+        if (lane && laneLabels) drawTracks(paint, lane, box.lanes[l], laneLabels, order)
       }
   }
   drawLanes(UNDER_ARROWS)
@@ -117,7 +117,7 @@ type LaneMark = (typeof UNDER_ARROWS | typeof OVER_ARROWS)[number]
 function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, labels: LaneLabels, order: readonly LaneMark[]) {
   for (const mark of order) {
     for (const [i, track] of lane.tracks.entries())
-      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i] as Box, labels)
+      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i], labels)
   }
 }
 

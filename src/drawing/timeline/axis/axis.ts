@@ -85,7 +85,7 @@ export function axisLayoutOf(folds: readonly Fold[], until: number): AxisLayout 
 }
 
 function weightsOf(at: readonly number[], isFold: readonly boolean[]): number[] {
-  const roots = isFold.map((fold, i) => (fold ? 0 : Math.sqrt((at[i + 1] as number) - (at[i] as number))))
+  const roots = isFold.map((fold, i) => (fold ? 0 : Math.sqrt(at[i + 1] - at[i])))
   const busy = roots.filter((root) => root > 0)
   const least = (MIN_WEIGHT_FRACTION * busy.reduce((a, b) => a + b, 0)) / busy.length
   return roots.map((root) => root && Math.max(root, least))
@@ -102,8 +102,8 @@ type Interpolator = (value: number) => number
 export function piecewiseLinear(from: readonly number[], to: readonly number[]): Interpolator {
   return (value) => {
     const i = Math.max(upperBound(from, value, 1, from.length - 1) - 1, 0)
-    const [x0, x1] = [from[i] as number, from[i + 1] as number]
-    const [y0, y1] = [to[i] as number, to[i + 1] as number]
+    const [x0, x1] = [from[i], from[i + 1]]
+    const [y0, y1] = [to[i], to[i + 1]]
     return x1 === x0 ? y0 : y0 + ((value - x0) / (x1 - x0)) * (y1 - y0)
   }
 }
@@ -138,8 +138,8 @@ function scaleAndFoldWidth(
 
 function segmentsOf(axisLayout: AxisLayout, knots: readonly number[], xs: readonly number[]): AxisSegment[] {
   return knots.slice(1).map((to, i) => {
-    const from = knots[i] as number
-    return { from, to, left: xs[i] as number, right: xs[i + 1] as number, cut: foldAround(axisLayout, (from + to) / 2) }
+    const from = knots[i]
+    return { from, to, left: xs[i], right: xs[i + 1], cut: foldAround(axisLayout, (from + to) / 2) }
   })
 }
 
@@ -155,7 +155,7 @@ function columnsOf(pieces: readonly AxisSegment[], width: number): Float64Array 
 function foldAround(axisLayout: AxisLayout, at: number): Fold | undefined {
   const next = axisLayout.at.findIndex((knot) => knot > at)
   if (next < 1 || axisLayout.cut[next] === axisLayout.cut[next - 1]) return undefined
-  return { from: axisLayout.at[next - 1] as number, to: axisLayout.at[next] as number }
+  return { from: axisLayout.at[next - 1], to: axisLayout.at[next] }
 }
 
 /**
@@ -166,8 +166,6 @@ export function wholeRunScale(
   scale: number,
   foldWidth: number,
 ): { x: Interpolator; at: Interpolator } {
-  const along = axisLayout.at.map(
-    (_, i) => scale * (axisLayout.busy[i] as number) + foldWidth * (axisLayout.cut[i] as number),
-  )
+  const along = axisLayout.at.map((_, i) => scale * axisLayout.busy[i] + foldWidth * axisLayout.cut[i])
   return { x: piecewiseLinear(axisLayout.at, along), at: piecewiseLinear(along, axisLayout.at) }
 }

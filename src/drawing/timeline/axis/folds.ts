@@ -46,10 +46,10 @@ export function foldsOf(groups: readonly LaneGroup[], until: number): Fold[] {
 const lastSawtoothEnd = ({ lanes }: LaneGroup): number =>
   Math.max(0, ...lanes.flatMap(({ tracks }) => tracks.map(({ mark, to }) => (mark === 'saw' ? (to.at(-1) ?? 0) : 0))))
 
-const busyBefore = (folds: readonly Fold[], i: number): number => (folds[i] as Fold).from - (folds[i - 1]?.to ?? 0)
+const busyBefore = (folds: readonly Fold[], i: number): number => folds[i].from - (folds[i - 1]?.to ?? 0)
 
 const busyAfter = (folds: readonly Fold[], i: number, until: number): number =>
-  (folds[i + 1]?.from ?? until) - (folds[i] as Fold).to
+  (folds[i + 1]?.from ?? until) - folds[i].to
 
 /** An idle interval without its margins. There is no margin at the end of the run. */
 function withoutMargins(idle: Fold, before: number, after: number, until: number): Fold {
@@ -61,8 +61,8 @@ function withoutMargins(idle: Fold, before: number, after: number, until: number
 function idleIntervalsOf(moments: Float64Array): Fold[] {
   const intervals: Fold[] = []
   for (let i = 1; i < moments.length; i++) {
-    const from = moments[i - 1] as number
-    const to = moments[i] as number
+    const from = moments[i - 1]
+    const to = moments[i]
     if (to > from) intervals.push({ from, to })
   }
   return intervals
@@ -83,7 +83,7 @@ function markBoundariesOf(groups: readonly LaneGroup[], since: number, until: nu
 function pushMarkBoundaries(track: Track, since: number, until: number, moments: number[]): void {
   if (track.mark === 'message' || track.mark === 'arrow') return
   for (let i = 0; i < track.from.length; i++) {
-    const [from, to] = [track.from[i] as number, track.to[i] as number]
+    const [from, to] = [track.from[i], track.to[i]]
     if (from >= since && !continuesPrevious(track, i)) moments.push(Math.min(from, until))
     if (to >= since && !continuesPrevious(track, i + 1)) moments.push(Math.min(to, until))
   }
@@ -96,8 +96,6 @@ function pushMarkBoundaries(track: Track, since: number, until: number, moments:
 function continuesPrevious(track: Track, i: number): boolean {
   if (i === 0 || i >= track.from.length || track.mark === 'dot') return false
   return (
-    (track.from[i] as number) - (track.to[i - 1] as number) <= 1 &&
-    track.tone[i] === track.tone[i - 1] &&
-    track.label[i] === track.label[i - 1]
+    track.from[i] - track.to[i - 1] <= 1 && track.tone[i] === track.tone[i - 1] && track.label[i] === track.label[i - 1]
   )
 }

@@ -126,7 +126,7 @@ function drawDenseEdge({ canvas, axis, theme, piles }: DrawContext, flights: rea
       piles.add(x, anyLost(track, first, end) ? theme.fail : colorOf(theme, topPriorityTone(track, first, end)))
     forEachVisibleMark(track, axis, {
       one: (i) => {
-        const x = Math.floor(axis.x(track.from[i] as number))
+        const x = Math.floor(axis.x(track.from[i]))
         if (x >= 0) pile(i, i + 1, x)
       },
       pile,
@@ -163,20 +163,20 @@ function drawArrowTrack(
   const shownLabels = new Set<number>()
   const labeledTones = new Set<number>()
   const draw = (i: number, lost: number) => {
-    const startX = axis.x(track.from[i] as number)
+    const startX = axis.x(track.from[i])
     if (startX - lastLine < MIN_DISTANCE) return
     lastLine = startX
     const crowded = startX - lastWhole < CROWDED_DISTANCE
     if (!crowded) lastWhole = startX
-    const ends = { startX, endX: axis.x(track.to[i] as number), course, part: lost === 1 ? lostAt : 1 }
-    const tone = track.tone[i] as number
+    const ends = { startX, endX: axis.x(track.to[i]), course, part: lost === 1 ? lostAt : 1 }
+    const tone = track.tone[i]
     if (lost > 0) drawCross(drawing, strokes, ends)
     if (!track.crossOnly?.[i]) {
       strokes.add(colorOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isDashed(tone) })
       if (!hops) addLabelObstacles(drawing, ends)
     } else if (lost !== 1) return
     if (hops) return
-    const label = track.label[i] as number
+    const label = track.label[i]
     if (crowded || shownLabels.has(label) || (lost === 0 && ROUTINE.has(tone) && labeledTones.has(tone))) return
     if (startX >= 0) {
       shownLabels.add(label)
@@ -193,7 +193,7 @@ function drawArrowTrack(
     )
   }
   forEachVisibleMark(track, axis, {
-    one: (i) => draw(i, track.lost[i] as number),
+    one: (i) => draw(i, track.lost[i]),
     // One arrow represents all messages sent in the same pixel column.
     pile: (first, end) => draw(first, anyLost(track, first, end) ? 1 : 0),
   })

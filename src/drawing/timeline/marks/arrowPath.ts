@@ -29,7 +29,7 @@ const bottom = ({ top, height }: Box): number => top + height
 function laneAbove(lanes: readonly LaneBox[], lane: number): number {
   let best = -1
   for (const [i, { top }] of lanes.entries())
-    if (top < (lanes[lane] as LaneBox).top && top > (lanes[best]?.top ?? Number.NEGATIVE_INFINITY)) best = i
+    if (top < lanes[lane].top && top > (lanes[best]?.top ?? Number.NEGATIVE_INFINITY)) best = i
   return best
 }
 

@@ -1,7 +1,7 @@
 // Draws the number of active marks over time as a stacked area chart. Each tone has one area, with a label if it is
 // large enough.
 
-import { type Tone, tones } from '../../../base/core/lanes/lane.ts'
+import { tones } from '../../../base/core/lanes/lane.ts'
 import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
@@ -22,17 +22,16 @@ export const drawDensity: DrawMark = (paint, _lane, track, box, labels) => {
   for (const [l, means] of meanCountsOf(stack, paint.axis).entries()) {
     const tone = stack.layers[l]?.tone ?? 0
     const ceiling = floor.map((y, x) => {
-      const mean = means[x] as number
+      const mean = means[x]
       return mean > 0 ? Math.max(y - Math.max(mean * unit, MIN_HEIGHT), box.top) : y
     })
-    const look = paint.theme.looks[tone] as ToneStyle
+    const look = paint.theme.looks[tone]
     fillBetween(paint, look, stack.at[0] ?? 0, floor, ceiling)
-    requestLabel(paint, labels, look, track.toneLabels?.[tones[tone] as Tone], floor, ceiling)
+    requestLabel(paint, labels, look, track.toneLabels?.[tones[tone]], floor, ceiling)
     floor = ceiling
   }
   drawBaseline(paint, box)
-  for (let x = 0; x < floor.length; x++)
-    if ((floor[x] as number) < bottom) labels.words.addSpan(labels.rows.span, x, x + 1)
+  for (let x = 0; x < floor.length; x++) if (floor[x] < bottom) labels.words.addSpan(labels.rows.span, x, x + 1)
 }
 
 function drawBaseline({ canvas, axis, theme }: DrawContext, { top, height }: Box): void {
@@ -78,10 +77,10 @@ function areaBetween(
     }
     let end = x
     while (end < floor.length && floor[end] !== ceiling[end]) end++
-    area.moveTo(x - shift, floor[x] as number)
+    area.moveTo(x - shift, floor[x])
     traceSteps(area, ceiling, x, end, -shift)
     traceStepsBack(area, floor, x, end, -shift)
-    edge.moveTo(x, ceiling[x] as number)
+    edge.moveTo(x, ceiling[x])
     traceSteps(edge, ceiling, x, end, 0)
     x = end
   }
@@ -94,7 +93,7 @@ function areaBetween(
  */
 function traceSteps(path: Path, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = from; x < to; x++) {
-    const y = heights[x] as number
+    const y = heights[x]
     if (x === from || heights[x - 1] !== y) path.lineTo(by + x, y)
     if (x + 1 === to || heights[x + 1] !== y) path.lineTo(by + x + 1, y)
   }
@@ -103,7 +102,7 @@ function traceSteps(path: Path, heights: Float64Array, from: number, to: number,
 /** Like `traceSteps`, but from right to left. */
 function traceStepsBack(path: Path, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = to - 1; x >= from; x--) {
-    const y = heights[x] as number
+    const y = heights[x]
     if (x + 1 === to || heights[x + 1] !== y) path.lineTo(by + x + 1, y)
     if (x === from || heights[x - 1] !== y) path.lineTo(by + x, y)
   }
@@ -118,12 +117,11 @@ function requestLabel(
   floor: Float64Array,
   ceiling: Float64Array,
 ): void {
-  const [from, to] = widestRange(floor, (x) => (floor[x] as number) - (ceiling[x] as number) >= 2 * HALF_LABEL_HEIGHT)
+  const [from, to] = widestRange(floor, (x) => floor[x] - ceiling[x] >= 2 * HALF_LABEL_HEIGHT)
   if (!text || to - from < 2 * INSET) return
   const middle = Math.floor((from + to) / 2)
   const y = Math.round((mean(floor, from, to) + mean(ceiling, from, to)) / 2)
-  const covers = (x: number) =>
-    (ceiling[x] as number) <= y - HALF_LABEL_HEIGHT && (floor[x] as number) >= y + HALF_LABEL_HEIGHT
+  const covers = (x: number) => ceiling[x] <= y - HALF_LABEL_HEIGHT && floor[x] >= y + HALF_LABEL_HEIGHT
   let [left, right] = [middle, middle]
   while (left > from && covers(left - 1)) left--
   while (right < to && covers(right)) right++
@@ -140,7 +138,7 @@ function requestLabel(
 
 function mean(columns: Float64Array, from: number, to: number): number {
   let sum = 0
-  for (let x = from; x < to; x++) sum += columns[x] as number
+  for (let x = from; x < to; x++) sum += columns[x]
   return sum / (to - from)
 }
 

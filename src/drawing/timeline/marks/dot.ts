@@ -4,7 +4,7 @@ import { type Track, tones } from '../../../base/core/lanes/lane.ts'
 import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import type { Theme, ToneStyle } from '../theme.ts'
+import type { Theme } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, type LabelRows, labelOf } from './mark.ts'
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'
 
@@ -30,10 +30,10 @@ export const drawDots: DrawMark = (paint, lane, track, box, labels) => {
 
 /** Fills the pixel columns that contain a dot. Used when there are too many dots to draw. */
 function drawDense({ canvas, axis, theme, piles }: DrawContext, track: Track, box: Box): void {
-  const add = (x: number, tone: number) => piles.add(x, (theme.looks[tone] as ToneStyle).strong)
+  const add = (x: number, tone: number) => piles.add(x, theme.looks[tone].strong)
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
-    one: (i) => add(Math.floor(axis.x(track.from[i] as number)), track.tone[i] as number),
+    one: (i) => add(Math.floor(axis.x(track.from[i])), track.tone[i]),
     pile: (first, end, x) => add(x, topPriorityTone(track, first, end)),
   })
   piles.draw(canvas, { top: box.top + box.height - RADIUS, height: RADIUS })
@@ -53,12 +53,12 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
     words.keepClear(y, x - RADIUS, x + RADIUS)
   }
   const addLabeled = (i: number) => {
-    const tone = track.tone[i] as number
+    const tone = track.tone[i]
     const [x] = edgesOf(paint, track, i)
     add(x, tone)
     // A routine event that repeats is labeled once.
     const again = tone === PLAIN && track.label[i] === said
-    if (tone === PLAIN) said = track.label[i] as number
+    if (tone === PLAIN) said = track.label[i]
     if (again) return
     const staysLeft = isFollowedClosely(paint, track, i) && labelOf(lane, track, i + 1) !== ''
     const dot = { x, tone, text: labelOf(lane, track, i), staysLeft }
@@ -78,7 +78,7 @@ function fillDots({ canvas, theme }: DrawContext, xs: readonly number[], y: numb
   const add = shapeOf(tone)
   for (const [radius, color] of [
     [size + RING, theme.card],
-    [size, (theme.looks[tone] as ToneStyle).strong],
+    [size, theme.looks[tone].strong],
   ] as const) {
     canvas.fillStyle = color
     canvas.beginPath()

@@ -33,7 +33,7 @@ export const snapToPixel = (paint: DrawContext, x: number): number => Math.round
 /** The left and right edges of a mark in pixels, clipped to the plot. */
 export function edgesOf({ axis }: DrawContext, track: Track, i: number): [left: number, right: number] {
   const inside = (x: number) => Math.min(Math.max(x, 0), axis.width)
-  return [inside(axis.x(track.from[i] as number)), inside(axis.x(track.to[i] as number))]
+  return [inside(axis.x(track.from[i])), inside(axis.x(track.to[i]))]
 }
 
 /** Anchors the fill pattern at an instant, so that the pattern moves with the mark. */
@@ -54,7 +54,7 @@ export function addCross(path: Path, x: number, y: number): void {
   path.lineTo(x - CROSS, y + CROSS)
 }
 
-export const labelOf = (lane: Lane, track: Track, i: number): string => lane.labels[track.label[i] as number] ?? ''
+export const labelOf = (lane: Lane, track: Track, i: number): string => lane.labels[track.label[i]] ?? ''
 
 /** The vertical center of a row, where its labels go. */
 export const centerY = (box: Box): number => box.top + box.height / 2

@@ -37,7 +37,7 @@ function drawDense(
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
     one: (i) => {
-      const x = Math.floor(axis.x(track.from[i] as number))
+      const x = Math.floor(axis.x(track.from[i]))
       if (x >= 0) pile(i, i + 1, x)
     },
     pile,
@@ -60,7 +60,7 @@ const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
   let lastLine = Number.NEGATIVE_INFINITY
   let lastCross = Number.NEGATIVE_INFINITY
   const drawLost = (i: number) => {
-    const x = paint.axis.x(track.from[i] as number) + CROSS
+    const x = paint.axis.x(track.from[i]) + CROSS
     if (x < 0 || x - lastCross < CROWDED_DISTANCE) return
     lastCross = x
     addCross(strokes.crosses, x, y)

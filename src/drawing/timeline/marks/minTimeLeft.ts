@@ -6,15 +6,14 @@ import { memoize } from '../../../base/core/memoize.ts'
 
 const BLOCK = 64
 
-const timeLeftAtEnd = ({ deadline, to }: Track, i: number): number =>
-  Math.max((deadline?.[i] ?? 0) - (to[i] as number), 0)
+const timeLeftAtEnd = ({ deadline, to }: Track, i: number): number => Math.max((deadline?.[i] ?? 0) - to[i], 0)
 
 /** The minimum time left in each block of 64 teeth. */
 const blocksOf = memoize((track: Track) => {
   const blocks = new Float64Array(Math.ceil(track.to.length / BLOCK)).fill(Number.POSITIVE_INFINITY)
   for (let i = 0; i < track.to.length; i++) {
     const block = Math.floor(i / BLOCK)
-    blocks[block] = Math.min(blocks[block] as number, timeLeftAtEnd(track, i))
+    blocks[block] = Math.min(blocks[block], timeLeftAtEnd(track, i))
   }
   return blocks
 })
@@ -25,7 +24,7 @@ export function minTimeLeft(track: Track, first: number, end: number): number {
   let least = Number.POSITIVE_INFINITY
   for (let i = first; i < end; ) {
     if (i % BLOCK === 0 && i + BLOCK <= end) {
-      least = Math.min(least, blocks[i / BLOCK] as number)
+      least = Math.min(least, blocks[i / BLOCK])
       i += BLOCK
     } else least = Math.min(least, timeLeftAtEnd(track, i++))
   }

@@ -25,8 +25,8 @@ export function pickArrow(
     const share = pathFractionAt(course, y)
     if (hops || share < 0 || share > 1) continue
     for (const index of marksNear(track, axis, x)) {
-      const start = axis.x(track.from[index] as number)
-      const end = axis.x(track.to[index] as number)
+      const start = axis.x(track.from[index])
+      const end = axis.x(track.to[index])
       const drawn = track.lost[index] === 1 ? lostFractionOf(box, course) : 1
       const nearest = track.crossOnly?.[index] ? drawn : Math.min(share, drawn)
       const away = Math.hypot(start + (end - start) * nearest - x, (nearest - share) * (course.endY - course.startY))
@@ -34,7 +34,7 @@ export function pickArrow(
       least = away
       const place = { lane: lanes.indexOf(lane), track: lane.tracks.indexOf(track), index }
       const arrival = nearest >= HEAD_FRACTION * drawn ? (track.arrival?.[index] ?? -1) : -1
-      best = arrival < 0 ? { ...place, row: track.row[index] as number } : { ...place, row: arrival, head: true }
+      best = arrival < 0 ? { ...place, row: track.row[index] } : { ...place, row: arrival, head: true }
     }
   }
   return best

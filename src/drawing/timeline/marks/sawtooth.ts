@@ -58,9 +58,9 @@ function drawDense({ canvas, axis, theme, newPath }: DrawContext, track: Track, 
   const ground = box.top + box.height
   const area = newPath()
   const spread = newPath()
-  const heightAt = (levels: Float64Array, x: number) => Math.round(2 * y(levels[x] as number)) / 2
+  const heightAt = (levels: Float64Array, x: number) => Math.round(2 * y(levels[x])) / 2
   for (let x = 0; x < least.length; ) {
-    if ((most[x] as number) < 0) {
+    if (most[x] < 0) {
       x++
       continue
     }
@@ -85,22 +85,18 @@ function levelsOf(track: Track, axis: Axis): { readonly least: Float64Array; rea
   const least = new Float64Array(columns.length - 1).fill(Number.POSITIVE_INFINITY)
   const most = new Float64Array(columns.length - 1).fill(-1)
   const add = (x: number, low: number, high: number) => {
-    least[x] = Math.min(least[x] as number, Math.max(low, 0))
-    most[x] = Math.max(most[x] as number, high, 0)
+    least[x] = Math.min(least[x], Math.max(low, 0))
+    most[x] = Math.max(most[x], high, 0)
   }
   const deadlineOf = (i: number) => track.deadline?.[i] ?? 0
   forEachVisibleMark(track, axis, {
     one: (i) => {
-      const from = Math.max(track.from[i] as number, axis.view.from)
-      const to = Math.min(track.to[i] as number, axis.view.to)
-      for (let x = Math.floor(axis.x(from)); x < least.length && (columns[x] as number) < to; x++)
-        add(
-          x,
-          deadlineOf(i) - Math.min(to, columns[x + 1] as number),
-          deadlineOf(i) - Math.max(from, columns[x] as number),
-        )
+      const from = Math.max(track.from[i], axis.view.from)
+      const to = Math.min(track.to[i], axis.view.to)
+      for (let x = Math.floor(axis.x(from)); x < least.length && columns[x] < to; x++)
+        add(x, deadlineOf(i) - Math.min(to, columns[x + 1]), deadlineOf(i) - Math.max(from, columns[x]))
     },
-    pile: (first, end, x) => add(x, minTimeLeft(track, first, end), deadlineOf(first) - (track.from[first] as number)),
+    pile: (first, end, x) => add(x, minTimeLeft(track, first, end), deadlineOf(first) - track.from[first]),
   })
   return { least, most }
 }
@@ -123,8 +119,8 @@ function addTooth(
   const { axis } = paint
   const [left, right] = edgesOf(paint, track, i)
   const deadline = track.deadline?.[i] ?? 0
-  const from = Math.max(track.from[i] as number, axis.view.from)
-  const to = Math.min(track.to[i] as number, axis.view.to)
+  const from = Math.max(track.from[i], axis.view.from)
+  const to = Math.min(track.to[i], axis.view.to)
   const start = snapToPixel(paint, left)
   const isJump = from === track.from[i] && right - left >= MIN_WIDTH_FOR_EDGE
   if (isJump) edge.moveTo(start, ground)

@@ -58,7 +58,7 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
         start < drawnTo && stop > drawnTo + MIN_WIDTH ? Math.min(drawnTo, start + MIN_WIDTH) : start,
       )
       const right = Math.max(snapToPixel(paint, stop), left + MIN_WIDTH)
-      const look = theme.looks[track.tone[i] as number] as ToneStyle
+      const look = theme.looks[track.tone[i]]
       drawnTo = right
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
       else fillSpan(paint, track, i, look, { left, right, ...box })
@@ -80,7 +80,7 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
       else requestLabel(paint, words, box, label)
     },
     pile: (first, end, x) => {
-      piles.add(x, (theme.looks[topPriorityTone(track, first, end)] as ToneStyle).pile)
+      piles.add(x, theme.looks[topPriorityTone(track, first, end)].pile)
       words.addSpan(centerY(box), x, x + 1)
     },
   })
@@ -123,11 +123,11 @@ type Area = Box & { readonly left: number; readonly right: number }
 function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, area: Area): void {
   const { canvas } = paint
   const { left, right, top, height } = area
-  const start = (track.from[i] as number) < paint.axis.view.from ? 0 : RADIUS
-  const stop = (track.to[i] as number) > paint.axis.view.to ? 0 : RADIUS
+  const start = track.from[i] < paint.axis.view.from ? 0 : RADIUS
+  const stop = track.to[i] > paint.axis.view.to ? 0 : RADIUS
   const width = right - left - (stop ? 1 : 0)
   canvas.fillStyle = look.fill
-  fillAnchoredAt(paint, track.from[i] as number, (shift) => {
+  fillAnchoredAt(paint, track.from[i], (shift) => {
     canvas.beginPath()
     canvas.roundRect(left - shift, top, width, height, [start, stop, stop, start])
     canvas.fill()

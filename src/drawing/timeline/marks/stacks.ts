@@ -54,7 +54,7 @@ function layerOf(tone: number, at: Float64Array, from: Float64Array, to: Float64
   const count = countsAt(at, from, to)
   const area = new Float64Array(at.length)
   for (let i = 1; i < at.length; i++) {
-    area[i] = (area[i - 1] as number) + (count[i - 1] as number) * ((at[i] as number) - (at[i - 1] as number))
+    area[i] = area[i - 1] + count[i - 1] * (at[i] - at[i - 1])
   }
   return { tone, count, area }
 }
@@ -65,8 +65,8 @@ function countsAt(at: Float64Array, from: Float64Array, to: Float64Array): Float
   let begun = 0
   let ended = 0
   return at.map((instant) => {
-    while (begun < from.length && (from[begun] as number) <= instant) begun++
-    while (ended < ends.length && (ends[ended] as number) <= instant) ended++
+    while (begun < from.length && from[begun] <= instant) begun++
+    while (ended < ends.length && ends[ended] <= instant) ended++
     return begun - ended
   })
 }
@@ -89,13 +89,13 @@ export function meanCountsOf({ at, layers }: Stack, { columns }: Axis): Float64A
   const before = new Float64Array(layers.length)
   let last = -1
   for (let x = 0; x < columns.length; x++) {
-    const now = columns[x] as number
+    const now = columns[x]
     last = lastIndexUpTo(at, now, last)
     const length = now - (columns[x - 1] ?? now)
     for (const [l, { count, area }] of layers.entries()) {
-      const sum = last < 0 ? 0 : (area[last] as number) + (count[last] as number) * (now - (at[last] as number))
+      const sum = last < 0 ? 0 : area[last] + count[last] * (now - at[last])
       const mean = means[l]
-      if (mean && x > 0 && length > 0) mean[x - 1] = (sum - (before[l] as number)) / length
+      if (mean && x > 0 && length > 0) mean[x - 1] = (sum - before[l]) / length
       before[l] = sum
     }
   }
@@ -106,7 +106,7 @@ export function meanCountsOf({ at, layers }: Stack, { columns }: Axis): Float64A
 function lastIndexUpTo(at: Float64Array, now: number, last: number): number {
   let low = Math.max(last, 0)
   let high = low
-  for (let step = 1; high < at.length && (at[high] as number) <= now; step *= 2) {
+  for (let step = 1; high < at.length && at[high] <= now; step *= 2) {
     low = high
     high += step
   }
@@ -125,7 +125,7 @@ export function stackedMarkAt(track: Track, box: Box, at: number, y: number): nu
   let left = Math.floor((box.top + box.height - y) / heightPerMark(stack, box))
   const place = upperBound(stack.at, at) - 1
   for (const { tone, count } of stack.layers) {
-    const here = place < 0 ? 0 : (count[place] as number)
+    const here = place < 0 ? 0 : count[place]
     if (left < here) return nthActiveMark(track, tone, at, left)
     left -= here
   }
@@ -135,6 +135,6 @@ export function stackedMarkAt(track: Track, box: Box, at: number, y: number): nu
 function nthActiveMark({ from, to, tone }: Track, wanted: number, at: number, n: number): number | undefined {
   const end = upperBound(from, at)
   let left = n
-  for (let i = 0; i < end; i++) if (tone[i] === wanted && (to[i] as number) > at && left-- === 0) return i
+  for (let i = 0; i < end; i++) if (tone[i] === wanted && to[i] > at && left-- === 0) return i
   return undefined
 }

@@ -25,11 +25,11 @@ export function forEachVisibleMark(track: Track, axis: Axis, { one, pile }: Mark
   const end = upperBound(from, axis.view.to, i)
   const lastColumn = columns.length - 2
   for (let column = 0; i < end; ) {
-    column = Math.min(columnOf(columns, from[i] as number, column), lastColumn)
-    const edge = column === lastColumn ? Number.POSITIVE_INFINITY : (columns[column + 1] as number)
+    column = Math.min(columnOf(columns, from[i], column), lastColumn)
+    const edge = column === lastColumn ? Number.POSITIVE_INFINITY : columns[column + 1]
     const next = endOfColumn(track, edge, i, end)
     const longest = next === i + 1 ? i : longestOf(track, i, next)
-    if (next === i + 1 || (to[longest] as number) > (columns[column + 2] ?? edge)) one(longest)
+    if (next === i + 1 || to[longest] > (columns[column + 2] ?? edge)) one(longest)
     if (next > i + 1) pile?.(i, next, column)
     i = next
   }
@@ -38,7 +38,7 @@ export function forEachVisibleMark(track: Track, axis: Axis, { one, pile }: Mark
 /** The pixel column that contains an instant. The search starts at `column`. */
 function columnOf(columns: Float64Array, at: number, column: number): number {
   let high = column + 1
-  for (let step = 1; high < columns.length && (columns[high] as number) <= at; step *= 2) high += step
+  for (let step = 1; high < columns.length && columns[high] <= at; step *= 2) high += step
   return upperBound(columns, at, column, Math.min(high, columns.length)) - 1
 }
 
@@ -46,7 +46,7 @@ function columnOf(columns: Float64Array, at: number, column: number): number {
 function endOfColumn({ from }: Track, at: number, i: number, end: number): number {
   let low = i + 1
   let high = low
-  for (let step = 1; high < end && (from[high] as number) < at; step *= 2) {
+  for (let step = 1; high < end && from[high] < at; step *= 2) {
     low = high + 1
     high += step
   }
@@ -68,8 +68,8 @@ const endsOf = memoize(({ from, to }: Track): Ends => {
   let apart = true
   for (let i = 0; i < to.length; i++) {
     const block = Math.floor(i / BLOCK)
-    latest[block] = Math.max(latest[block] as number, to[i] as number)
-    if (i > 0 && (to[i - 1] as number) > (from[i] as number)) apart = false
+    latest[block] = Math.max(latest[block], to[i])
+    if (i > 0 && to[i - 1] > from[i]) apart = false
   }
   return { apart, latest }
 })
@@ -77,11 +77,11 @@ const endsOf = memoize(({ from, to }: Track): Ends => {
 /** The indexes below `end` of the marks that end after `at`, in ascending order. */
 export function marksEndingAfter(track: Track, end: number, at: number): number[] {
   const { apart, latest } = endsOf(track)
-  const lasts = (i: number) => (track.to[i] as number) > at
+  const lasts = (i: number) => track.to[i] > at
   if (apart) return end > 0 && lasts(end - 1) ? [end - 1] : []
   const found: number[] = []
   for (let block = Math.floor((end - 1) / BLOCK); block >= 0 && found.length < MAX_EARLIER_MARKS; block--) {
-    if ((latest[block] as number) <= at) continue
+    if (latest[block] <= at) continue
     for (let i = Math.min((block + 1) * BLOCK, end) - 1; i >= block * BLOCK; i--) if (lasts(i)) found.push(i)
   }
   return found.reverse()
@@ -95,8 +95,8 @@ function longestOf(track: Track, first: number, end: number): number {
   for (let i = first; i < end; ) {
     const block = Math.floor(i / BLOCK)
     const past = Math.min((block + 1) * BLOCK, end)
-    if ((latest[block] as number) > (track.to[best] as number)) {
-      for (; i < past; i++) if ((track.to[i] as number) > (track.to[best] as number)) best = i
+    if (latest[block] > track.to[best]) {
+      for (; i < past; i++) if (track.to[i] > track.to[best]) best = i
     }
     i = past
   }
@@ -124,7 +124,7 @@ const byRank = Uint8Array.from(TONE_PRIORITY, (tone) => tones.indexOf(tone))
 const toneCountsOf = memoize((track: Track): readonly (Uint32Array | undefined)[] => {
   const counts: (Uint32Array | undefined)[] = TONE_PRIORITY.map(() => undefined)
   for (let i = 0; i < track.tone.length; i++) {
-    const place = rank[track.tone[i] as number] as number
+    const place = rank[track.tone[i]]
     counts[place] ??= new Uint32Array(track.tone.length + 1)
   }
   for (const [place, tally] of counts.entries()) if (tally) fillToneCounts(tally, track, place)
@@ -133,7 +133,7 @@ const toneCountsOf = memoize((track: Track): readonly (Uint32Array | undefined)[
 
 function fillToneCounts(tally: Uint32Array, track: Track, place: number): void {
   for (let i = 0; i < track.tone.length; i++) {
-    tally[i + 1] = (tally[i] as number) + (rank[track.tone[i] as number] === place ? 1 : 0)
+    tally[i + 1] = tally[i] + (rank[track.tone[i]] === place ? 1 : 0)
   }
 }
 
@@ -142,9 +142,9 @@ export function topPriorityTone(track: Track, first: number, end: number): numbe
   const counts = toneCountsOf(track)
   for (let place = 0; place < counts.length; place++) {
     const tally = counts[place]
-    if (tally && (tally[end] as number) > (tally[first] as number)) return byRank[place] as number
+    if (tally && tally[end] > tally[first]) return byRank[place]
   }
-  return track.tone[first] as number
+  return track.tone[first]
 }
 
 /** With fewer pixels per mark on average, individual marks would hide each other. */
@@ -161,12 +161,12 @@ export function isDense(track: Track, { view, width }: Axis): boolean {
 /** Prefix sums: the number of lost messages before each index. */
 const lostCountsOf = memoize(({ lost }: Track) => {
   const tally = new Uint32Array(lost.length + 1)
-  for (let i = 0; i < lost.length; i++) tally[i + 1] = (tally[i] as number) + (lost[i] as number)
+  for (let i = 0; i < lost.length; i++) tally[i + 1] = tally[i] + lost[i]
   return tally
 })
 
 /** Whether one of the messages [first, end) was lost. */
 export function anyLost(track: Track, first: number, end: number): boolean {
   const tally = lostCountsOf(track)
-  return (tally[end] as number) > (tally[first] as number)
+  return tally[end] > tally[first]
 }

@@ -7,7 +7,7 @@ import { wholeRunView } from '../axis/view.ts'
 import type { Box } from '../layout.ts'
 import type { DrawContext } from '../marks/mark.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
-import type { Theme, ToneStyle } from '../theme.ts'
+import type { Theme } from '../theme.ts'
 
 export type MinimapScene = {
   readonly groups: readonly LaneGroup[]
@@ -70,7 +70,7 @@ function drawLine(
   for (const track of tracks) if (isShownInMinimap(track)) fillTrack(track, axis, (tone) => colorOf(theme, tone), fill)
 }
 
-const colorOf = (theme: Theme, tone: number): string => (theme.looks[tone] as ToneStyle).pile
+const colorOf = (theme: Theme, tone: number): string => theme.looks[tone].pile
 
 function fillTrack(
   track: Track,
@@ -80,7 +80,7 @@ function fillTrack(
 ): void {
   const { from, to, tone } = track
   forEachVisibleMark(track, axis, {
-    one: (i) => fill(ink(tone[i] as number), axis.x(from[i] as number), axis.x(to[i] as number)),
+    one: (i) => fill(ink(tone[i]), axis.x(from[i]), axis.x(to[i])),
     pile: (first, end, x) => fill(ink(topPriorityTone(track, first, end)), x, x + 1),
   })
 }

@@ -5,7 +5,7 @@ import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { Point } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
-import { type GroupBox, type Layout, RIGHT_MARGIN } from '../layout.ts'
+import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
 import { CROSS, centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
@@ -156,20 +156,20 @@ export function outlineOf(
   const columns = groups[group]?.lanes[lane]?.tracks[track]
   const box = layout.groups[group]?.lanes[lane]?.tracks[track]
   if (!columns || !box) return undefined
-  const left = Math.max(axis.x(columns.from[index] as number), -2)
-  const right = Math.min(axis.x(columns.to[index] as number), axis.width + 2)
+  const left = Math.max(axis.x(columns.from[index]), -2)
+  const right = Math.min(axis.x(columns.to[index]), axis.width + 2)
   if (left > axis.width + 2 || right < -2) return undefined
   const x = Math.round(layout.left + left)
   if (columns.mark === 'dot') return pointBox(x, centerY(box))
   const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
-  const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group] as GroupBox, lane, columns.other ?? lane)
+  const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group], lane, columns.other ?? lane)
   if (columns.mark === 'message' && columns.lost[index]) return pointBox(x + CROSS, centerY(box))
   if (course && columns.lost[index] === 1) {
-    const part = lostFractionOf(layout.groups[group] as GroupBox, course)
-    const [start, end] = [axis.x(columns.from[index] as number), axis.x(columns.to[index] as number)]
+    const part = lostFractionOf(layout.groups[group], course)
+    const [start, end] = [axis.x(columns.from[index]), axis.x(columns.to[index])]
     return pointBox(layout.left + start + (end - start) * part, course.startY + (course.endY - course.startY) * part)
   }
-  if (course && head) return pointBox(layout.left + axis.x(columns.to[index] as number), course.endY)
+  if (course && head) return pointBox(layout.left + axis.x(columns.to[index]), course.endY)
   // An outline around a whole arrow would cross the labels next to it.
   if (course) return pointBox(x, course.startY)
   return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
