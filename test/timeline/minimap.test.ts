@@ -6,9 +6,9 @@ import type { AxisView } from '../../src/drawing/timeline/axis/axis.ts'
 import { MIN_VIEW_SPAN, shiftView } from '../../src/drawing/timeline/axis/view.ts'
 import { bandsOf } from '../../src/drawing/timeline/minimap/draw.ts'
 import {
-  type Box,
   centerViewOn,
   instantAtX,
+  type ViewBox,
   type ViewBoxPart,
   viewAfterDrag,
   viewBoxOf,
@@ -21,7 +21,7 @@ const strip = { until: 60_000, width: 600 }
 const whole = { from: 0, to: 60_000 }
 
 describe('the box', () => {
-  test.each<readonly [name: string, view: AxisView, box: Box]>([
+  test.each<readonly [name: string, view: AxisView, box: ViewBox]>([
     ['is the strip where all is in view', whole, { left: 0, right: 600 }],
     ['is proportional to the view', { from: 10_000, to: 20_000 }, { left: 100, right: 200 }],
     [

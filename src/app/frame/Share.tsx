@@ -1,7 +1,7 @@
 import { lazy, useEffect, useState } from 'react'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
-import type { Status } from '../share/ShareMenu.tsx'
+import type { ShareStatus } from '../share/ShareMenu.tsx'
 import { loadWithLabs } from '../state/loadPage.ts'
 
 const ShareMenu = lazy(() => loadWithLabs('clusterOf').then(() => import('../share/ShareMenu.tsx')))
@@ -11,7 +11,7 @@ const CONFIRMED_MS = 6000
 
 /** The Share button, and the status of its last action, which stays after the menu closes. */
 export default function Share({ label = 'Share' }: { readonly label?: string }) {
-  const [status, setStatus] = useState<Status>()
+  const [status, setStatus] = useState<ShareStatus>()
   useEffect(() => {
     if (!status || status.isPending) return undefined
     const timer = setTimeout(() => setStatus(undefined), CONFIRMED_MS)

@@ -5,11 +5,11 @@ import { useScreenSize } from '../frame/screenSize.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { Run } from '../state/state.ts'
 import { stripGroupsOf } from '../timeline/stripGroups.ts'
-import type { Clock } from './clock.ts'
+import type { LessonClock } from './clock.ts'
 
 type Props = {
   readonly run: Run
-  readonly clock: Clock
+  readonly clock: LessonClock
   readonly cover: string
 }
 

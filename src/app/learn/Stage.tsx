@@ -7,7 +7,7 @@ import type { PictureSource } from '../cluster/ClusterPicture.tsx'
 import { ClusterStage } from '../cluster/ClusterStage.tsx'
 import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
-import { Clock } from './clock.ts'
+import { LessonClock } from './clock.ts'
 import { LessonStrip } from './LessonStrip.tsx'
 import { isAmong, shownState } from './stageView.ts'
 
@@ -23,7 +23,7 @@ type Props = {
 
 /** The cluster of each variant, and their lanes up to the instant that is shown. */
 export function Stage({ run, step, from, to, replays, isAsking }: Props) {
-  const [clock] = useState(() => new Clock(to))
+  const [clock] = useState(() => new LessonClock(to))
   const played = useRef(replays)
   useLayoutEffect(() => {
     const messages = run.traces
@@ -58,7 +58,7 @@ export function Stage({ run, step, from, to, replays, isAsking }: Props) {
   )
 }
 
-function Time({ run, clock, to }: Pick<Props, 'run' | 'to'> & { readonly clock: Clock }) {
+function Time({ run, clock, to }: Pick<Props, 'run' | 'to'> & { readonly clock: LessonClock }) {
   const at = useSyncExternalStore(clock.subscribe, () => clock.at)
   return (
     <p className="lesson-clock" aria-busy={at !== to}>

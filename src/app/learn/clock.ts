@@ -8,7 +8,7 @@ import { prefersReducedMotion } from '../../drawing/timeline/reducedMotion.ts'
 /** In real ms: the shortest and the longest play, and what each message adds. */
 const PLAY = { least: 600, most: 4000, perMessage: 350 }
 
-export class Clock {
+export class LessonClock {
   private readonly listeners = new Set<() => void>()
   private frame = 0
 

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { labNames } from '../../base/scenario/labs.ts'
 import { loadPage } from '../state/loadPage.ts'
-import type { Entry, Pages } from './search.ts'
+import type { Pages, SearchEntry } from './search.ts'
 import { allGroups, openCheck, proposalGroups, questionEntries, searchGroups } from './search.ts'
 import './presetMenu.css'
 import { type KeyboardEvent, useState } from 'react'
@@ -89,7 +89,7 @@ function Entries({
   entries,
   className,
   onDone,
-}: Props & { readonly entries: readonly Entry[]; readonly className?: string }) {
+}: Props & { readonly entries: readonly SearchEntry[]; readonly className?: string }) {
   const current = useAppState((state) => state.draft.scenario.title)
   return (
     <ul className={className} onKeyDown={handleKey}>

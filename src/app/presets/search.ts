@@ -15,7 +15,7 @@ import { openDialog } from '../state/panels.ts'
 import { goToLab, openNewScenario } from '../state/switchLab.ts'
 import { rank, type Searchable } from './ranking.ts'
 
-export type Entry = Searchable & {
+export type SearchEntry = Searchable & {
   /** The title of its lab, if it is shown next to the heading. */
   readonly lab: string
   readonly open: () => void
@@ -24,13 +24,13 @@ export type Entry = Searchable & {
 /** By the name of the lab. */
 export type Pages = { readonly [lab: string]: LabPage | undefined }
 
-export type SearchGroup = Pick<Entry, 'heading' | 'lab'> & { readonly entries: Entry[] }
+export type SearchGroup = Pick<SearchEntry, 'heading' | 'lab'> & { readonly entries: SearchEntry[] }
 
 const labsFrom = (currentLab: string): Lab[] =>
   allOf('lab').sort((a, b) => Number(b.name === currentLab) - Number(a.name === currentLab))
 
 /** In their order. */
-export const questionEntries = (): Entry[] =>
+export const questionEntries = (): SearchEntry[] =>
   allPresets()
     .filter(({ place }) => place)
     .sort((a, b) => Number(a.place) - Number(b.place))
@@ -67,7 +67,7 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
   return [...groups.values()]
 }
 
-function presetEntry({ title, question, id, link, inputs, scenario }: Preset): Entry {
+function presetEntry({ title, question, id, link, inputs, scenario }: Preset): SearchEntry {
   const { problem, keywords, background } = presetTextOf({ id, scenario })
   return {
     heading: problem,
@@ -88,7 +88,7 @@ function presetEntry({ title, question, id, link, inputs, scenario }: Preset): E
 
 const OWN = 'Your own scenario'
 
-const blankEntry = ({ name, title: lab, blank }: Lab): Entry => ({
+const blankEntry = ({ name, title: lab, blank }: Lab): SearchEntry => ({
   heading: OWN,
   lab,
   title: blank.title,
@@ -99,7 +99,7 @@ const blankEntry = ({ name, title: lab, blank }: Lab): Entry => ({
   open: () => void openNewScenario(name),
 })
 
-const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): Entry[] =>
+const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): SearchEntry[] =>
   ordered.flatMap((lab) =>
     [clusterDestination, ...destinationsOf(pages[lab.name]?.sections ?? [])].map(({ title, keywords, open }) => ({
       heading: 'Sections',
@@ -122,7 +122,7 @@ export function openCheck(text: string): void {
     .then(({ checkText }) => checkText(text), reportLoadError)
 }
 
-const checkEntry = (heading: string, title: string, description: string, text: string): Entry => ({
+const checkEntry = (heading: string, title: string, description: string, text: string): SearchEntry => ({
   heading,
   lab: '',
   title,
@@ -138,7 +138,7 @@ const exampleEntries = examples.map(({ title, text }) =>
 )
 
 /** 1 entry if the query starts like a line of a configuration. */
-const settingEntries = (query: string): Entry[] =>
+const settingEntries = (query: string): SearchEntry[] =>
   /^\s*[\w.-]+\s*=\s*\S/.test(query)
     ? [
         checkEntry(
@@ -151,7 +151,7 @@ const settingEntries = (query: string): Entry[] =>
     : []
 
 /** 1 entry if the query has a message of Kafka. */
-const errorEntries = (query: string): Entry[] =>
+const errorEntries = (query: string): SearchEntry[] =>
   readLog(query)
     .occurrences.slice(0, 1)
     .map(({ message }) =>

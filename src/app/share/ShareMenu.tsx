@@ -5,15 +5,15 @@ import { type AppState, appState, useAppState, useIsSweep } from '../state/state
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { AddressForm } from './AddressForm.tsx'
 import { type Copy, copies, type NotCopied } from './copies.ts'
-import { type Download, downloads, type Entry } from './downloads.ts'
+import { type Download, downloads, type ShareEntry } from './downloads.ts'
 import { focusOnMount } from './focusOnMount.ts'
 import { pageAddress, teamAddress } from './pageAddress.ts'
 import { fileName, saveFile } from './saveFile.ts'
 import { sweepCopies, sweepDownloads } from './sweepEntries.ts'
 import './share.css'
 
-export type Status = { readonly text: string; readonly isPending?: boolean }
-type Props = { readonly close: () => void; readonly onStatus: (status: Status) => void }
+export type ShareStatus = { readonly text: string; readonly isPending?: boolean }
+type Props = { readonly close: () => void; readonly onStatus: (status: ShareStatus) => void }
 
 /** The contents of the Share menu. If nothing could be copied, it shows another way instead. */
 export default function ShareMenu({ close, onStatus }: Props) {
@@ -21,7 +21,7 @@ export default function ShareMenu({ close, onStatus }: Props) {
   const [asksAddress, setAsksAddress] = useState(false)
   const [showsMore, setShowsMore] = useState(false)
   const warning = useAppState(editWarning)
-  const finish = (status: Status): void => {
+  const finish = (status: ShareStatus): void => {
     close()
     onStatus(status)
   }
@@ -42,7 +42,7 @@ export default function ShareMenu({ close, onStatus }: Props) {
     )
   const item = (entry: Copy | Download) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
   const isSweep = useIsSweep()
-  const shown = <Kind extends Entry>(ofRun: readonly Kind[], ofSweep: readonly Kind[]): readonly Kind[] =>
+  const shown = <Kind extends ShareEntry>(ofRun: readonly Kind[], ofSweep: readonly Kind[]): readonly Kind[] =>
     isSweep ? [...ofSweep, ...ofRun.filter(({ source }) => source === 'draft')] : ofRun
   if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
   if (asksAddress) return <AddressForm onSaved={() => finish({ text: `Links now use ${pageAddress()}` })} />
@@ -83,7 +83,7 @@ function editWarning({ draft, run }: AppState): string | undefined {
   return Object.keys(draft.invalidInputs).length > 0 ? 'For invalid fields, the last valid value is shared.' : undefined
 }
 
-type ItemProps = { readonly entry: Entry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
+type ItemProps = { readonly entry: ShareEntry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
 
 function Item({ entry: { label, purpose, source }, onClick, ref }: ItemProps) {
   const id = useId()

@@ -8,7 +8,7 @@ import type { SvgImage } from '../../drawing/image/svg.ts'
 import { copyToClipboard } from '../controls/clipboard.ts'
 import { appState } from '../state/state.ts'
 import { fitsLink } from '../state/view/storedView.ts'
-import { currentImage, type Download, type Entry, pngDownload, scenarioDownload } from './downloads.ts'
+import { currentImage, type Download, pngDownload, type ShareEntry, scenarioDownload } from './downloads.ts'
 import { embedCode } from './embedCode.ts'
 import { lengthWarning, localWarning, sharedLink, urlOf } from './link.ts'
 import { toPng } from './png.ts'
@@ -17,7 +17,7 @@ import { currentSnapshot } from './snapshot.ts'
 /** Why nothing was copied, and the text to copy by hand or the file to download instead. */
 export type NotCopied = { readonly problem: string; readonly instead: string | Download }
 type CopyResult = { readonly confirmation: string } | NotCopied
-export type Copy = Entry & { readonly copy: () => Promise<CopyResult> }
+export type Copy = ShareEntry & { readonly copy: () => Promise<CopyResult> }
 
 export const copies: readonly Copy[] = [
   {

@@ -11,7 +11,7 @@ import { toPng } from './png.ts'
 import { collectText } from './saveFile.ts'
 import { currentSnapshot } from './snapshot.ts'
 
-export type Entry = {
+export type ShareEntry = {
   readonly label: string
   readonly purpose: string
   /** Its place in the first list of the menu, from 1. The other entries are under More formats. */
@@ -20,7 +20,7 @@ export type Entry = {
   readonly source: 'draft' | 'run' | 'sweep'
 }
 
-export type Download = Entry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
+export type Download = ShareEntry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
 
 /** Excel needs it to read a file as UTF-8. */
 export const BYTE_ORDER_MARK = '\ufeff'

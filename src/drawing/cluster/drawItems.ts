@@ -4,7 +4,7 @@ import type { Palette } from '../svg/palette.ts'
 import { type Point, path, type Rect, rect } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 import type { Item, NodeState } from './cluster.ts'
-import { centerOf, colorsOf, FONT, LINE_HEIGHT, type Shape, textLines } from './shapes.ts'
+import { type ClusterShape, centerOf, colorsOf, FONT, LINE_HEIGHT, textLines } from './shapes.ts'
 
 const GAP = 2
 const ROW_HEIGHT = LINE_HEIGHT + 2 * GAP
@@ -51,7 +51,7 @@ export function layOutItems({ items, highWatermark }: NodeState, room: number): 
   }
 }
 
-export function drawItems(key: string, { chips, mark }: ItemLayout, origin: Point, palette: Palette): Shape[] {
+export function drawItems(key: string, { chips, mark }: ItemLayout, origin: Point, palette: Palette): ClusterShape[] {
   const shapes = chips.flatMap(({ item, lines, x, y, width, height }, n) => {
     const { fill, ink, stroke } = colorsOf(item.tone, palette)
     const box = { x: origin.x + x, y: origin.y + y, width, height }

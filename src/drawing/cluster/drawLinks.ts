@@ -4,7 +4,7 @@ import type { Point, Rect } from '../svg/shapes.ts'
 import { path, rect, text } from '../svg/shapes.ts'
 import { textWidth } from '../svg/text.ts'
 import { describeLink, describeMessage } from './describe.ts'
-import type { Frame, Shape } from './shapes.ts'
+import type { ClusterShape, Frame } from './shapes.ts'
 import { borderPoint, centerOf, colorsOf, FONT, hitArea, overlap } from './shapes.ts'
 import type { ShownLink, ShownMessage } from './state.ts'
 
@@ -33,7 +33,7 @@ function pointOn([start, control, end]: Course, share: number): Point {
   return { x: mix('x'), y: mix('y') }
 }
 
-export function drawLink(shown: ShownLink, [start, control, end]: Course, { palette }: Frame): Shape[] {
+export function drawLink(shown: ShownLink, [start, control, end]: Course, { palette }: Frame): ClusterShape[] {
   const key = `link ${shown.link.ends}`
   const d = `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}`
   const isPlain = shown.tone === 'plain'
@@ -80,7 +80,7 @@ export function placeMessage(
 }
 
 /** A request is dark and a response is light. */
-export function drawMessage(shown: ShownMessage, { name, box, end }: MessagePlace, { palette }: Frame): Shape[] {
+export function drawMessage(shown: ShownMessage, { name, box, end }: MessagePlace, { palette }: Frame): ClusterShape[] {
   const { message, progress } = shown
   const { isLost, isResponse, row } = message
   const hasEnded = isLost && progress === 1

@@ -5,7 +5,7 @@ import { path, rect, text } from '../svg/shapes.ts'
 import { textWidth, wrap, wrapAtMost } from '../svg/text.ts'
 import type { MachineState } from './cluster.ts'
 import { describeMachine } from './describe.ts'
-import type { Frame, Shape } from './shapes.ts'
+import type { ClusterShape, Frame } from './shapes.ts'
 import { BOLD, borderPoint, centerOf, FONT, hitArea, LINE_HEIGHT, ringOf, textLines } from './shapes.ts'
 
 const STATE_HEIGHT = 22
@@ -24,7 +24,7 @@ export const machineHeight = (machine: MachineState): number =>
   (1 + TRIGGER_LINES) * LINE_HEIGHT + 10 + diagramHeight(machine)
 
 /** `trigger` describes an event. */
-export function drawMachine(machine: MachineState, trigger: string, frame: Frame): Shape[] {
+export function drawMachine(machine: MachineState, trigger: string, frame: Frame): ClusterShape[] {
   const { palette, ...box } = frame
   const words = wrapAtMost(`${machine.title}: ${machine.to}`, FONT, box.width, 2)
   return [
@@ -35,7 +35,7 @@ export function drawMachine(machine: MachineState, trigger: string, frame: Frame
   ]
 }
 
-function drawDiagram(machine: MachineState, trigger: string, { x, y, width, palette }: Frame): Shape[] {
+function drawDiagram(machine: MachineState, trigger: string, { x, y, width, palette }: Frame): ClusterShape[] {
   const { title, diagram, from, to } = machine
   const states = Object.keys(diagram)
   const sizes = states.map((state) => ({ width: textWidth(state, FONT) + 10, height: STATE_HEIGHT }))
@@ -44,7 +44,7 @@ function drawDiagram(machine: MachineState, trigger: string, { x, y, width, pale
   const boxes = ringOf(sizes, area)
   const quiet = { ...FONT, color: palette.ink2 }
   const arrows = states.flatMap((state, n) =>
-    diagram[state].flatMap((next): Shape[] => {
+    diagram[state].flatMap((next): ClusterShape[] => {
       const isLast = state === from && next === to
       const look = { stroke: isLast ? palette.act : palette.edge, 'stroke-width': isLast ? 2 : 0.75 }
       return next === state ? [] : [path(`edge ${state} ${next}`, arrow(boxes[n], boxes[states.indexOf(next)]), look)]

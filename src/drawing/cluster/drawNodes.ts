@@ -7,7 +7,7 @@ import { textWidth, wrap } from '../svg/text.ts'
 import { describeNode } from './describe.ts'
 import type { ItemLayout } from './drawItems.ts'
 import { drawItems, layOutItems } from './drawItems.ts'
-import type { Frame, Shape } from './shapes.ts'
+import type { ClusterShape, Frame } from './shapes.ts'
 import { BOLD, centerOf, colorsOf, FONT, hitArea, LINE_HEIGHT, ringOf, textLines } from './shapes.ts'
 import type { ShownNode } from './state.ts'
 
@@ -91,7 +91,7 @@ export function placeNodes(nodes: readonly ShownNode[], area: Rect): Rect[] {
   return boxes
 }
 
-export function drawNode(shown: ShownNode, box: Rect, { palette }: Frame, isChosen: boolean): Shape[] {
+export function drawNode(shown: ShownNode, box: Rect, { palette }: Frame, isChosen: boolean): ClusterShape[] {
   const { fill, ink, stroke } = colorsOf(shown.tone, palette)
   const { title, lines, items, height } = contentsOf(shown, box.width)
   const key = `node ${shown.node.name}`

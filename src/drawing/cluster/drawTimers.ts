@@ -6,7 +6,7 @@ import { rect } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
 import { describeTimeLeft } from './describe.ts'
 import type { Frame } from './shapes.ts'
-import { BOLD, FONT, hitArea, LINE_HEIGHT, type Shape, textLines } from './shapes.ts'
+import { BOLD, type ClusterShape, FONT, hitArea, LINE_HEIGHT, textLines } from './shapes.ts'
 
 const BAR_HEIGHT = 6
 const BELOW_NAME = BAR_HEIGHT + 4
@@ -15,9 +15,9 @@ const BELOW_NAME = BAR_HEIGHT + 4
 export const timersHeight = (count: number): number => count * (LINE_HEIGHT + BELOW_NAME) + LINE_HEIGHT
 
 /** Draws as many whole rows as fit. `at` is in ms. */
-export function drawTimers(timers: readonly ArmedTimer[], at: number, frame: Frame): Shape[] {
+export function drawTimers(timers: readonly ArmedTimer[], at: number, frame: Frame): ClusterShape[] {
   const { x, width, palette } = frame
-  const shapes: Shape[] = []
+  const shapes: ClusterShape[] = []
   let [y, count] = [frame.y, 0]
   const fits = (height: number): boolean => y + height <= frame.y + frame.height + 0.5
   for (const timer of timers) {

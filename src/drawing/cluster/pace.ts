@@ -12,12 +12,12 @@ const ALL_WAITS_MS = 8000
 const ROUTINE_SHARE = 0.3
 
 /** Simulated instants, and the real time that it takes to reach each. Both ascend, and are in ms. */
-export type Schedule = { readonly simulated: readonly number[]; readonly real: readonly number[] }
+export type PlaybackSchedule = { readonly simulated: readonly number[]; readonly real: readonly number[] }
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
 
 /** A wait gets time by the square root of its length, so that a short one is still seen. */
-export function scheduleOf(messages: readonly ClusterMessage[], { from, to }: Range): Schedule {
+export function scheduleOf(messages: readonly ClusterMessage[], { from, to }: Range): PlaybackSchedule {
   const flights: { from: number; to: number; weight: number }[] = []
   for (const { sentAt, endsAt, isRoutine } of messages.toSorted((a, b) => a.sentAt - b.sentAt)) {
     const last = flights.at(-1)
@@ -38,7 +38,7 @@ export function scheduleOf(messages: readonly ClusterMessage[], { from, to }: Ra
 }
 
 /** The simulated instant that follows `at` after `elapsed` real ms. It stops at the end of the schedule. */
-export function advance({ simulated, real }: Schedule, at: number, elapsed: number): number {
+export function advance({ simulated, real }: PlaybackSchedule, at: number, elapsed: number): number {
   const later = piecewiseLinear(simulated, real)(at) + elapsed
   return later >= real[real.length - 1] ? simulated[simulated.length - 1] : piecewiseLinear(real, simulated)(later)
 }

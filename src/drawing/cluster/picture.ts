@@ -6,7 +6,7 @@ import { courseOf, drawLink, drawMessage, placeMessage } from './drawLinks.ts'
 import { BRIEF_MACHINE_HEIGHT, drawMachine, machineHeight } from './drawMachine.ts'
 import { drawNode, isRing, nodesHeight, placeNodes } from './drawNodes.ts'
 import { drawTimers, timersHeight } from './drawTimers.ts'
-import type { Drawing, Frame, Shape } from './shapes.ts'
+import type { ClusterShape, Drawing, Frame } from './shapes.ts'
 import { colorsOf } from './shapes.ts'
 import type { ClusterState } from './state.ts'
 
@@ -93,7 +93,7 @@ export function drawCluster(
   return { shapes, height: areas.height }
 }
 
-function drawNetwork({ nodes, links }: ClusterState, frame: Frame, chosen: string | undefined): Shape[] {
+function drawNetwork({ nodes, links }: ClusterState, frame: Frame, chosen: string | undefined): ClusterShape[] {
   const boxes = placeNodes(nodes, frame)
   const courses = links.map(({ link }) => {
     const [a, b] = link.ends.map((end) => boxes[nodes.findIndex(({ node }) => node.name === end)])

@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { Palette } from '../svg/palette.ts'
-import type { Shape as ImageShape, Point, Rect } from '../svg/shapes.ts'
+import type { Point, Rect, Shape } from '../svg/shapes.ts'
 import { rect, text } from '../svg/shapes.ts'
 import type { TextStyle } from '../svg/text.ts'
 import type { ShownLink, ShownMessage, ShownNode } from './state.ts'
@@ -15,10 +15,10 @@ export type Target = { readonly row: number } & (
   | { readonly isEvent: true }
 )
 
-export type Shape = ImageShape<Target>
+export type ClusterShape = Shape<Target>
 
 /** A part of the picture. Sizes are in pixels. */
-export type Drawing = { readonly shapes: readonly Shape[]; readonly height: number }
+export type Drawing = { readonly shapes: readonly ClusterShape[]; readonly height: number }
 
 /** Where a part is drawn. */
 export type Frame = Rect & { readonly palette: Palette }
@@ -31,7 +31,7 @@ export const overlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 /** Lines of text below each other. `y` is the top of the first. */
-export const textLines = (key: string, lines: readonly string[], { x, y }: Point, style: TextStyle): Shape[] =>
+export const textLines = (key: string, lines: readonly string[], { x, y }: Point, style: TextStyle): ClusterShape[] =>
   lines.map((line, n) => text(`${key} ${n}`, line, { x, y: y + (n + 0.5) * LINE_HEIGHT }, style))
 
 type Colors = readonly [fill: keyof Palette, ink: keyof Palette, line: keyof Palette]
@@ -57,7 +57,7 @@ export function colorsOf(tone: Tone, palette: Palette): { fill: string; ink: str
 
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 })
 
-export const hitArea = (key: string, box: Rect, target: Target, label: string): Shape => ({
+export const hitArea = (key: string, box: Rect, target: Target, label: string): ClusterShape => ({
   ...rect(`${key} area`, box, { rx: 6, fill: 'transparent' }),
   target,
   label,

@@ -5,20 +5,20 @@ import { element } from '../svg/xml.ts'
 import type { Sheet } from './sheet.ts'
 
 /** A part of an image whose top is at y = 0. The height is in pixels. */
-export type Block = { readonly xml: string; readonly height: number }
+export type ImageBlock = { readonly xml: string; readonly height: number }
 
 /** The space to the left and right of the content, in pixels. */
 export const MARGIN = 16
 /** In ems. */
 const LINE_HEIGHT = 1.35
 
-export const gap = (height: number): Block => ({ xml: '', height })
+export const gap = (height: number): ImageBlock => ({ xml: '', height })
 
 export const moved = (xml: string, x: number, y: number): string =>
   xml && (x || y) ? element('g', { transform: `translate(${x} ${y})` }, xml) : xml
 
 /** Places blocks below each other. */
-export function stack(blocks: readonly Block[]): Block {
+export function stack(blocks: readonly ImageBlock[]): ImageBlock {
   const parts: string[] = []
   let height = 0
   for (const block of blocks) {
@@ -28,12 +28,12 @@ export function stack(blocks: readonly Block[]): Block {
   return { xml: parts.join('\n'), height }
 }
 
-export function textBlock(lines: readonly string[], style: TextStyle, x = MARGIN): Block {
+export function textBlock(lines: readonly string[], style: TextStyle, x = MARGIN): ImageBlock {
   const step = Math.round(style.size * LINE_HEIGHT)
   const xml = lines.map((line, i) => textElement(line, x, (i + 0.5) * step, style)).join('\n')
   return { xml, height: lines.length * step }
 }
 
 /** A text that is wrapped to the width of the image. */
-export const paragraph = (text: string, style: TextStyle, { width }: Sheet): Block =>
+export const paragraph = (text: string, style: TextStyle, { width }: Sheet): ImageBlock =>
   textBlock(wrap(text, style, width - 2 * MARGIN), style)

@@ -6,7 +6,7 @@ import { legendOf } from '../../analysis/results/legend.ts'
 import { tones } from '../../base/core/lanes/lane.ts'
 import { textElement, textWidth } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
-import { type Block, MARGIN, paragraph, stack } from './block.ts'
+import { type ImageBlock, MARGIN, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 
 const SWATCH = { width: 24, height: 14 }
@@ -14,7 +14,7 @@ const LEGEND_ROW_HEIGHT = 22
 /** Nobody would type a longer link from a picture. */
 const MAX_PRINTED_URL_LENGTH = 300
 
-export function legendBlock({ model, shown }: Snapshot, { width, palette, theme }: Sheet): Block {
+export function legendBlock({ model, shown }: Snapshot, { width, palette, theme }: Sheet): ImageBlock {
   const style = { size: 12, color: palette.ink2 }
   const indent = SWATCH.width + 6
   const parts: string[] = []
@@ -33,7 +33,7 @@ export function legendBlock({ model, shown }: Snapshot, { width, palette, theme 
 }
 
 /** The version, the date and the link. The link is also written out, because a PNG or a printout cannot be clicked. */
-export function sourceBlock({ url, date }: Pick<Snapshot, 'url' | 'date'>, sheet: Sheet): Block {
+export function sourceBlock({ url, date }: Pick<Snapshot, 'url' | 'date'>, sheet: Sheet): ImageBlock {
   const style = { size: 12, color: sheet.palette.ink3 }
   const source = paragraph(`Simulated with Timeout Lab ${version} on ${date}`, style, sheet)
   if (url === undefined) return source

@@ -11,14 +11,14 @@ import { STILL } from '../cluster/stillCursor.ts'
 import { shapesToXml } from '../svg/shapes.ts'
 import { textElement, wrapAtMost } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
-import type { Block } from './block.ts'
+import type { ImageBlock } from './block.ts'
 import { MARGIN, moved, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 
 const HEADER_HEIGHT = 36
 const COLUMNS = 2
 
-export function clusterBlock(snapshot: Snapshot, { names }: Summary, sheet: Sheet): Block {
+export function clusterBlock(snapshot: Snapshot, { names }: Summary, sheet: Sheet): ImageBlock {
   const { scenario, model, traces, groups, cursor } = snapshot
   const { palette } = sheet
   const variants = snapshot.shown.flatMap(({ lanes }, variant) => (lanes.length > 0 ? variant : []))

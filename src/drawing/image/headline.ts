@@ -8,14 +8,14 @@ import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Palette, TONE_COLORS } from '../svg/palette.ts'
 import { wrap } from '../svg/text.ts'
 import { element, escapeXml } from '../svg/xml.ts'
-import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
+import { gap, type ImageBlock, MARGIN, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 import { tableBlock } from './table.ts'
 
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(snapshot: Snapshot, { title, table, caveats }: Summary, sheet: Sheet): Block {
+export function headlineBlock(snapshot: Snapshot, { title, table, caveats }: Summary, sheet: Sheet): ImageBlock {
   const style = { size: 13, color: sheet.palette.ink2 }
   const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
   return stack([
@@ -28,7 +28,7 @@ export function headlineBlock(snapshot: Snapshot, { title, table, caveats }: Sum
   ])
 }
 
-export function sentenceBlock(headline: Headline, { width, palette }: Sheet): Block {
+export function sentenceBlock(headline: Headline, { width, palette }: Sheet): ImageBlock {
   const text = headlineText(headline)
   const attributes = { x: MARGIN, y: SIZE, 'font-size': SIZE, fill: palette.ink }
   let to = 0

@@ -3,7 +3,7 @@
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from '../../analysis/export/summary.ts'
 import { element, escapeXml } from '../svg/xml.ts'
-import { type Block, gap, MARGIN, paragraph, stack } from './block.ts'
+import { gap, type ImageBlock, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
 import { clusterBlock } from './cluster.ts'
 import { headlineBlock } from './headline.ts'
@@ -48,7 +48,11 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
 }
 
 /** Puts blocks on a sheet, below each other. The title may be empty. */
-export function svgOf(sheet: Sheet, summary: Pick<Summary, 'title' | 'headline'>, blocks: readonly Block[]): SvgImage {
+export function svgOf(
+  sheet: Sheet,
+  summary: Pick<Summary, 'title' | 'headline'>,
+  blocks: readonly ImageBlock[],
+): SvgImage {
   const { width } = sheet
   const { xml, height } = stack([gap(MARGIN), ...blocks, gap(MARGIN)])
   const content = [

@@ -4,14 +4,14 @@ import type { Summary } from '../../analysis/export/summary.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { type TextStyle, textWidth, wrap } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
-import { type Block, gap, MARGIN, stack, textBlock } from './block.ts'
+import { gap, type ImageBlock, MARGIN, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
 
 const COLUMN_GAP = 16
 const ROW_PADDING = 3
 
 /** Empty if it has only its header. If the columns would break words, the values go below each label. */
-export function tableBlock(table: Summary['table'], { width, palette }: Sheet): Block {
+export function tableBlock(table: Summary['table'], { width, palette }: Sheet): ImageBlock {
   if (table.length < 2) return gap(0)
   const style = { size: 12, color: palette.ink }
   const bold = { ...style, isBold: true }
@@ -48,7 +48,7 @@ function columnWidths(rows: readonly string[][], style: TextStyle, room: number)
   return least.map((each, i) => each + share * (most[i] - each))
 }
 
-function tableRow(cells: readonly string[], widths: readonly number[], style: TextStyle): Block {
+function tableRow(cells: readonly string[], widths: readonly number[], style: TextStyle): ImageBlock {
   let x = MARGIN
   const blocks = cells.map((cell, i) => {
     const block = textBlock(wrap(cell, style, widths[i] - COLUMN_GAP / 2), style, x)

@@ -15,9 +15,9 @@ import { clampView } from '../timeline/axis/view.ts'
 import { markOfRow } from '../timeline/hitTest.ts'
 import { layoutOf, RIGHT_MARGIN } from '../timeline/layout.ts'
 import { outlineOf } from '../timeline/overlay/highlight.ts'
-import { drawScene, type Scene } from '../timeline/scene.ts'
+import { drawScene, type TimelineScene } from '../timeline/scene.ts'
 import { withShownMessages } from '../timeline/shownMessages.ts'
-import { type Block, moved, stack } from './block.ts'
+import { type ImageBlock, moved, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 import { SvgCanvas } from './svgCanvas.ts'
 import { SvgPath } from './svgPath.ts'
@@ -28,7 +28,7 @@ const AXIS_HEIGHT = 32
 const AXIS_FONT = { size: 12 }
 
 /** The axis, and the band and the lanes of each variant. */
-export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet): Block {
+export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet): ImageBlock {
   const { scenario, until, shown, overlay, selected, allMessages } = snapshot
   const layout = layoutOf(shown, { overlay, faults: faultLaneOf(snapshot, shown) })
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
@@ -56,7 +56,7 @@ export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet
   ])
 }
 
-function lanes(scene: Scene, axis: Axis, { theme }: Sheet): string {
+function lanes(scene: TimelineScene, axis: Axis, { theme }: Sheet): string {
   const canvas = new SvgCanvas()
   canvas.rect(-RIGHT_MARGIN / 2, 0, axis.width + 1.5 * RIGHT_MARGIN, scene.bottom)
   canvas.clip()
@@ -92,7 +92,7 @@ function markedRange({ scenario }: Snapshot, axis: Axis, height: number, { palet
   return element('rect', { class: 'marked', x: left, y: -8, width: right - left, height: height + 8, ...look })
 }
 
-function selection({ selected }: Snapshot, scene: Scene, axis: Axis, { palette }: Sheet): string {
+function selection({ selected }: Snapshot, scene: TimelineScene, axis: Axis, { palette }: Sheet): string {
   const mark = selected && markOfRow(scene.groups, selected.variant, selected.row)
   const box = mark && outlineOf(scene, mark, axis)
   if (!box) return ''

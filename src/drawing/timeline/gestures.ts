@@ -8,17 +8,17 @@ import { pan, zoomAt } from './axis/view.ts'
 export type GestureTarget = {
   /** The current axis, including the effect of all earlier gestures. */
   readonly axis: () => Axis
-  readonly point: (event: MouseEvent) => Point
+  readonly point: (event: MouseEvent) => PlotPoint
   /** Returns a handler if something at the point can be dragged. Undefined means that dragging pans the view. */
-  readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
+  readonly grab: (point: PlotPoint, event: PointerEvent) => DragHandler | undefined
   readonly onView: (view: AxisView) => void
   /** Called for a press and release without movement. */
-  readonly onClick: (point: Point, event: PointerEvent) => void
+  readonly onClick: (point: PlotPoint, event: PointerEvent) => void
   /** Called with the pointer position, or with undefined when the pointer leaves. */
-  readonly onHover: (point: Point | undefined) => void
+  readonly onHover: (point: PlotPoint | undefined) => void
 }
 
-export type Point = { readonly x: number; readonly y: number }
+export type PlotPoint = { readonly x: number; readonly y: number }
 
 /**
  * Handles one drag. A press without movement is a click and calls only `cancel`. `cancel` reverts the effect of `move`.
@@ -27,7 +27,7 @@ export type Point = { readonly x: number; readonly y: number }
 export type DragHandler = {
   /** The CSS cursor during the drag. */
   readonly cursor: string
-  readonly move: (point: Point, event: PointerEvent) => void
+  readonly move: (point: PlotPoint, event: PointerEvent) => void
   readonly end: () => void
   readonly cancel: () => void
 }

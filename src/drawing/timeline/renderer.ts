@@ -8,12 +8,12 @@ import { axisLabelsOf } from './axis/ticks.ts'
 import { AxisTransition } from './axis/transition.ts'
 import { clampView } from './axis/view.ts'
 import { CanvasSurface } from './canvas.ts'
-import { attachGestures, type DragHandler, type GestureTarget, type Point } from './gestures.ts'
+import { attachGestures, type DragHandler, type GestureTarget, type PlotPoint } from './gestures.ts'
 import { LINE_HEIGHT } from './labels.ts'
 import { RIGHT_MARGIN } from './layout.ts'
 import { zoomRangeOf } from './marks/span.ts'
 import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
-import type { Layer, LayerFactory, LayerHost } from './overlay/layer.ts'
+import type { LayerFactory, LayerHost, TimelineLayer } from './overlay/layer.ts'
 import { findParts, renderAxis } from './overlay/overlay.ts'
 import { placePlayhead } from './overlay/playhead.ts'
 import type { ZoomLabel } from './scene.ts'
@@ -82,7 +82,11 @@ const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 const foldedLayoutOf = ({ groups, until }: TimelineContent): AxisLayout => axisLayoutOf(foldsOf(groups, until), until)
 
 /** The drag handler of the first layer that accepts the press. */
-function firstDragHandler(layers: Iterable<Layer>, point: Point, event: PointerEvent): DragHandler | undefined {
+function firstDragHandler(
+  layers: Iterable<TimelineLayer>,
+  point: PlotPoint,
+  event: PointerEvent,
+): DragHandler | undefined {
   for (const layer of layers) {
     const grip = layer.grab(point, event)
     if (grip) return grip
@@ -97,7 +101,7 @@ export class TimelineRenderer {
   private readonly highlighter: MarkHighlighter
   private readonly transition = new AxisTransition()
   private readonly abortController = new AbortController()
-  private readonly layers = new Set<Layer>()
+  private readonly layers = new Set<TimelineLayer>()
   private content: TimelineContent
   private foldedLayout: AxisLayout
   private linearLayout: AxisLayout
@@ -255,7 +259,7 @@ export class TimelineRenderer {
   }
 
   /** The drag handler for a press. Undefined means that dragging pans the view. */
-  private startDrag(point: Point, event: PointerEvent): DragHandler | undefined {
+  private startDrag(point: PlotPoint, event: PointerEvent): DragHandler | undefined {
     const onHandle = this.parts.handle.contains(event.target as Node)
     const over = onHandle ? undefined : firstDragHandler(this.layers, point, event)
     // The playhead line crosses all lanes, so a draggable object in a lane takes priority over it.
@@ -284,7 +288,7 @@ export class TimelineRenderer {
     }
   }
 
-  private pointOf(event: MouseEvent): Point {
+  private pointOf(event: MouseEvent): PlotPoint {
     const { left, top } = this.parts.body.getBoundingClientRect()
     return { x: event.clientX - left - this.content.layout.left, y: event.clientY - top }
   }
@@ -293,7 +297,7 @@ export class TimelineRenderer {
     return Math.round(Math.min(Math.max(at, 0), this.content.until))
   }
 
-  private zoomLabelAt(point: Point): ZoomLabel | undefined {
+  private zoomLabelAt(point: PlotPoint): ZoomLabel | undefined {
     const reach = (LINE_HEIGHT * this.content.layout.scale) / 2
     return this.zoomLabels.find(
       ({ x, y, width }) => point.x >= x && point.x <= x + width && Math.abs(point.y - y) <= reach,
@@ -301,7 +305,7 @@ export class TimelineRenderer {
   }
 
   /** A click on a mark selects it, and zooms in if it is too short to see. A click on the background moves the playhead. */
-  private onClick(point: Point, event: PointerEvent): void {
+  private onClick(point: PlotPoint, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
     const label = this.zoomLabelAt(point)
     if (label) return this.content.onView(label.zoom)

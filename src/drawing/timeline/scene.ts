@@ -17,7 +17,7 @@ import { drawMessages } from './marks/message.ts'
 import { drawSawtooth } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
 
-export type Scene = {
+export type TimelineScene = {
   readonly groups: readonly LaneGroup[]
   readonly layout: Layout
   readonly marking: AxisLabels
@@ -50,7 +50,7 @@ const OVER_ARROWS = ['density', 'span', 'bracket', 'message', 'dot'] as const
 export type ZoomLabel = { readonly x: number; readonly y: number; readonly width: number; readonly zoom: Range }
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
-export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): ZoomLabel[] {
+export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: WidthOf): ZoomLabel[] {
   const { groups, faults, scale } = scene.layout
   drawGridlines(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
@@ -76,7 +76,7 @@ export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): Z
   return zoomLabels
 }
 
-function drawGridlines(paint: DrawContext, { marking, top, bottom }: Scene): void {
+function drawGridlines(paint: DrawContext, { marking, top, bottom }: TimelineScene): void {
   const { canvas, theme } = paint
   canvas.fillStyle = theme.line2
   for (const { x } of marking.ticks)

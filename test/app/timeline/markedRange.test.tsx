@@ -18,7 +18,7 @@ import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
 import { setUntil } from '../../../src/base/scenario/edit/edit.ts'
 import { axisLayoutOf, axisOf } from '../../../src/drawing/timeline/axis/axis.ts'
 import { layoutOf } from '../../../src/drawing/timeline/layout.ts'
-import type { Layer, LayerHost } from '../../../src/drawing/timeline/overlay/layer.ts'
+import type { LayerHost, TimelineLayer } from '../../../src/drawing/timeline/overlay/layer.ts'
 import type { TimelineHandle } from '../../../src/drawing/timeline/Timeline.tsx'
 import { openLab, shown } from '../../support/page.ts'
 
@@ -48,7 +48,7 @@ const layout = layoutOf([])
 
 /** A fake timeline that accepts layers. `place` runs their per-frame update. */
 function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
-  const layers = new Set<Layer>()
+  const layers = new Set<TimelineLayer>()
   const under: LayerHost = {
     root,
     body: root,

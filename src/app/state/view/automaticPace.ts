@@ -4,7 +4,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { ClusterMessage } from '../../../drawing/cluster/cluster.ts'
-import type { Schedule } from '../../../drawing/cluster/pace.ts'
+import type { PlaybackSchedule } from '../../../drawing/cluster/pace.ts'
 import { advance, scheduleOf } from '../../../drawing/cluster/pace.ts'
 import { clusterIn } from '../clusters.ts'
 import { comparedIn } from '../results.ts'
@@ -16,7 +16,7 @@ export type Advance = (state: AppState, range: Range, at: number, elapsed: numbe
 /** In real ms. */
 const STEP_DURATION = 1500
 
-const schedulesOf = memoize(() => new Map<string, Schedule>())
+const schedulesOf = memoize(() => new Map<string, PlaybackSchedule>())
 
 export const advanceAutomatically: Advance = ({ run, compared, hideRoutine }, range, at, elapsed) => {
   if (!run) return at

@@ -6,7 +6,7 @@ import { formatNumber } from '../../../base/core/text/number.ts'
 import { type Axis, type AxisSegment, FOLD_WIDTH, type Fold } from './axis.ts'
 
 /** `step` is for runs that count steps instead of time. Its length is the distance between two steps. */
-export type Unit = 'ms' | 's' | 'min' | 'step'
+export type AxisUnit = 'ms' | 's' | 'min' | 'step'
 
 /** A pixel range of the axis that must stay free of labels. */
 export type CoveredRange = { readonly from: number; readonly to: number }
@@ -25,9 +25,13 @@ export type FoldLabel = {
   readonly textX: number
 }
 
-export type AxisLabels = { readonly unit: Unit; readonly ticks: readonly Tick[]; readonly cuts: readonly FoldLabel[] }
+export type AxisLabels = {
+  readonly unit: AxisUnit
+  readonly ticks: readonly Tick[]
+  readonly cuts: readonly FoldLabel[]
+}
 
-const UNIT_LENGTH: Record<Unit, number> = { ms: 1, s: 1000, min: 60_000, step: 1000 }
+const UNIT_LENGTH: Record<AxisUnit, number> = { ms: 1, s: 1000, min: 60_000, step: 1000 }
 /** The distance from a gridline to its label, and the minimum gap between two labels. */
 const INSET = 4
 const GAP = 8
@@ -36,7 +40,7 @@ const FOLD_LABEL_MARGIN = 20
 const MIN_TICK_DISTANCE = 72
 
 /** Milliseconds below 2 s, minutes from 1 hour, and seconds in between, as is usual for Kafka. */
-export function unitOf(span: number): Unit {
+export function unitOf(span: number): AxisUnit {
   if (span < 2000) return 'ms'
   return span < 3_600_000 ? 's' : 'min'
 }
@@ -45,7 +49,7 @@ export function unitOf(span: number): Unit {
 const decimalsOf = (step: number): number => Math.max(0, Math.ceil(-Math.log10(step) - 1e-9))
 
 /** Formats a duration in a unit, such as `126.9 s`. */
-const formatInUnit = (length: number, unit: Unit, decimals: number): string =>
+const formatInUnit = (length: number, unit: AxisUnit, decimals: number): string =>
   `${formatNumber(length / UNIT_LENGTH[unit], decimals)}\u00a0${unit}`
 
 /**
@@ -108,7 +112,7 @@ type Label = { readonly at: number; readonly text: string }
 const WIDE_FOLD = 2 * FOLD_WIDTH
 
 /** Labels at round values in a segment, as close together as their widths allow. */
-function labelsOf(piece: AxisSegment, unit: Unit, widthOf: WidthOf): Label[] {
+function labelsOf(piece: AxisSegment, unit: AxisUnit, widthOf: WidthOf): Label[] {
   const room = piece.right - piece.left
   if (piece.cut && room < WIDE_FOLD) return []
   for (let count = Math.max(1, Math.ceil(room / MIN_TICK_DISTANCE)); count > 1; count--) {
@@ -130,7 +134,7 @@ const CLOCK_BELOW = 300_000
  * About `count` labels at whole milliseconds that are round in the unit. All have the same number of decimals, as few
  * as possible.
  */
-function roundValues(piece: AxisSegment, unit: Unit, count: number): { step: number; labels: Label[] } {
+function roundValues(piece: AxisSegment, unit: AxisUnit, count: number): { step: number; labels: Label[] } {
   const byClock = unit === 'min' && piece.to - piece.from < CLOCK_BELOW
   const length = UNIT_LENGTH[byClock ? 's' : unit]
   const bounds = [piece.from / length, piece.to / length, count] as const

@@ -3,7 +3,7 @@
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { type FindSnapTargets, nearestSnapTarget, roundInstant, type SnapTarget } from '../axis/snap.ts'
-import type { DragHandler, Point } from '../gestures.ts'
+import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LayerHost } from '../overlay/layer.ts'
 import type { FaultActions } from './actions.ts'
 import { createElementWithClass } from './band.ts'
@@ -43,7 +43,7 @@ export class FaultDrag {
   }
 
   /** Starts dragging a part of an existing fault from the point that was pressed. */
-  startDrag({ band, part }: FaultDragTarget, pressed: Point, copies: boolean): DragHandler {
+  startDrag({ band, part }: FaultDragTarget, pressed: PlotPoint, copies: boolean): DragHandler {
     const { timeline, actions, callbacks } = this
     const { of, group, lane } = band
     const offset = pressed.x - timeline.axis().x(edgeOf(of, part, timeline.axis().axisLayout.until))
@@ -77,7 +77,7 @@ export class FaultDrag {
   }
 
   /** Starts drawing a new fault from the pressed point to the pointer, in either direction. */
-  startDrawing(place: FaultLane, pressed: Point): DragHandler {
+  startDrawing(place: FaultLane, pressed: PlotPoint): DragHandler {
     const { timeline, actions, callbacks } = this
     const gesture = callbacks.nextGesture()
     const snaps = actions.snaps(undefined)

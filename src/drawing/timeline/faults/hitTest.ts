@@ -1,6 +1,6 @@
 // Hit testing for faults: finds the lane, the fault and the part of the fault under the pointer.
 
-import type { Point } from '../gestures.ts'
+import type { PlotPoint } from '../gestures.ts'
 import { hitTest } from '../hitTest.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import type { LayerHost } from '../overlay/layer.ts'
@@ -25,7 +25,7 @@ export class FaultHitTester {
     private readonly shown: () => DisplayedBands,
   ) {}
 
-  laneAt({ x, y }: Point): FaultLane | undefined {
+  laneAt({ x, y }: PlotPoint): FaultLane | undefined {
     const { timeline } = this
     if (x < -HIT_MARGIN || x > timeline.axis().width + HIT_MARGIN) return undefined
     // Overlaid groups share the same area, but each has its own lanes in it.
@@ -44,7 +44,7 @@ export class FaultHitTester {
    * With touch, only the selected fault shows handles. Any other fault can be dragged only by its edges, and only if it
    * has an end time, because touching elsewhere pans the view.
    */
-  dragTargetAt(point: Point, place: FaultLane, touch: boolean): FaultDragTarget | undefined {
+  dragTargetAt(point: PlotPoint, place: FaultLane, touch: boolean): FaultDragTarget | undefined {
     const axis = this.timeline.axis()
     const { chosen } = this.shown()
     const here = this.bandsIn(place)
@@ -65,7 +65,7 @@ export class FaultHitTester {
   }
 
   /** The narrowest band at a point. Enabled faults take priority. */
-  bandAt({ x }: Point, place: FaultLane): FaultBand | undefined {
+  bandAt({ x }: PlotPoint, place: FaultLane): FaultBand | undefined {
     const axis = this.timeline.axis()
     const width = (band: FaultBand) => {
       const extent = band.extent(axis)
@@ -76,7 +76,7 @@ export class FaultHitTester {
     return nearest
   }
 
-  markAt({ x, y }: Point): MarkRef | undefined {
+  markAt({ x, y }: PlotPoint): MarkRef | undefined {
     const { timeline } = this
     return hitTest(timeline.groups(), timeline.layout(), timeline.axis(), x, y)
   }
@@ -86,7 +86,7 @@ export class FaultHitTester {
   }
 
   /** Whether there is no mark at the point other than a fault. */
-  isBackground(point: Point): boolean {
+  isBackground(point: PlotPoint): boolean {
     const spot = this.markAt(point)
     return !spot || this.isBand(spot)
   }

@@ -4,10 +4,10 @@
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { roundInstant } from '../axis/snap.ts'
-import type { DragHandler, Point } from '../gestures.ts'
+import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { Layout } from '../layout.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
-import type { Layer, LayerHost } from '../overlay/layer.ts'
+import type { LayerHost, TimelineLayer } from '../overlay/layer.ts'
 import type { FaultActions } from './actions.ts'
 import { createElementWithClass, FaultBand, KEY_HINT_ID, type TimelineFault } from './band.ts'
 import { FaultCommands, KEY_HINT } from './commands.ts'
@@ -22,7 +22,7 @@ const LONG_PRESS_MS = 500
 /** Moving more than this many pixels cancels a long press. */
 const LONG_PRESS_TOLERANCE = 8
 
-export class FaultLayer implements Layer {
+export class FaultLayer implements TimelineLayer {
   private readonly timeline: LayerHost
   private readonly actions: FaultActions
   private readonly abortController = new AbortController()
@@ -135,7 +135,7 @@ export class FaultLayer implements Layer {
     if (this.selected) this.toolbar.place(this.selected, axis)
   }
 
-  grab(point: Point, event: PointerEvent): DragHandler | undefined {
+  grab(point: PlotPoint, event: PointerEvent): DragHandler | undefined {
     const place = this.hitTester.laneAt(point)
     if (!place || event.shiftKey) return undefined
     if (this.drawingMode) return this.drag.startDrawing(place, point)
@@ -145,7 +145,7 @@ export class FaultLayer implements Layer {
     return held && this.drag.startDrag(held, point, event.altKey)
   }
 
-  clicked(point: Point, spot: MarkRef | undefined): void {
+  clicked(point: PlotPoint, spot: MarkRef | undefined): void {
     // The fault of a long press can change the headline, which moves the lanes under the finger.
     const place = this.addedInLane ?? this.hitTester.laneAt(point)
     if (!place) return

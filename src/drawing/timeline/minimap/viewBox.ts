@@ -8,7 +8,7 @@ import { clampView, MIN_VIEW_SPAN, shiftView, wholeRunView } from '../axis/view.
 export type MinimapScale = { readonly until: number; readonly width: number }
 
 /** A range of the minimap, in pixels. */
-export type Box = { readonly left: number; readonly right: number }
+export type ViewBox = { readonly left: number; readonly right: number }
 
 /** The part of the minimap that is pressed. `ground` is the background. */
 export type ViewBoxPart = 'start' | 'end' | 'box' | 'ground'
@@ -30,7 +30,7 @@ export function instantAtX(strip: MinimapScale, x: number): number {
 }
 
 /** The box for a view. A box that is too narrow is widened around its center and kept within the minimap. */
-export function viewBoxOf(strip: MinimapScale, { from, to }: AxisView): Box {
+export function viewBoxOf(strip: MinimapScale, { from, to }: AxisView): ViewBox {
   const left = xOf(strip, from)
   const right = xOf(strip, to)
   const spare = Math.max(MIN_BOX_WIDTH - (right - left), 0)
@@ -41,7 +41,7 @@ export function viewBoxOf(strip: MinimapScale, { from, to }: AxisView): Box {
 /**
  * The part at `x`. A box that fills the minimap cannot move, so it counts as background and dragging draws a new box.
  */
-export function viewBoxPartAt(strip: MinimapScale, box: Box, x: number): ViewBoxPart {
+export function viewBoxPartAt(strip: MinimapScale, box: ViewBox, x: number): ViewBoxPart {
   const { left, right } = box
   const inside = Math.min(EDGE_TOLERANCE_INSIDE, (right - left) / 4)
   if (x >= left - EDGE_TOLERANCE_OUTSIDE && x < left + inside) return 'start'

@@ -4,10 +4,10 @@
 import { rangeBetween } from '../../../base/core/range.ts'
 import type { Axis, AxisView } from '../axis/axis.ts'
 import type { CoveredRange } from '../axis/ticks.ts'
-import type { DragHandler, Point } from '../gestures.ts'
+import type { DragHandler, PlotPoint } from '../gestures.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import type { ViewStateSource } from '../renderer.ts'
-import type { Layer, LayerFactory, LayerHost } from './layer.ts'
+import type { LayerFactory, LayerHost, TimelineLayer } from './layer.ts'
 import { findParts, placeElement } from './overlay.ts'
 
 const PART_NAMES = ['before', 'after', 'start', 'end'] as const
@@ -34,7 +34,7 @@ export const brushLayer =
   (timeline) =>
     new BrushLayer(brushing, timeline)
 
-class BrushLayer implements Layer {
+class BrushLayer implements TimelineLayer {
   private readonly options: BrushOptions
   private readonly parts: Parts
   private readonly timeline: LayerHost
@@ -46,7 +46,7 @@ class BrushLayer implements Layer {
     timeline.root.append(brushing.host)
   }
 
-  grab(point: Point, event: PointerEvent): DragHandler | undefined {
+  grab(point: PlotPoint, event: PointerEvent): DragHandler | undefined {
     const { parts } = this
     const { live } = this.options
     const { marked } = live.get()

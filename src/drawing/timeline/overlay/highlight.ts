@@ -3,7 +3,7 @@
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import type { Point } from '../gestures.ts'
+import type { PlotPoint } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
@@ -38,7 +38,7 @@ const MIN_MESSAGE_WIDTH = 9
 
 export class MarkHighlighter {
   private readonly parts: Parts
-  private pointer: Point | undefined
+  private pointer: PlotPoint | undefined
   private pinned = false
   private dismissed = false
   private found: CachedSelection | undefined
@@ -48,7 +48,7 @@ export class MarkHighlighter {
   }
 
   /** Sets the pointer position in the plot. Undefined means that the pointer has left. */
-  hover(point: Point | undefined): void {
+  hover(point: PlotPoint | undefined): void {
     this.pointer = point
   }
 
@@ -56,7 +56,7 @@ export class MarkHighlighter {
    * Handles a click and returns the clicked mark. A click on a mark pins its tooltip. A click elsewhere hides the
    * tooltip.
    */
-  click(picture: SelectableContent, axis: Axis, point: Point): MarkRef | undefined {
+  click(picture: SelectableContent, axis: Axis, point: PlotPoint): MarkRef | undefined {
     const spot = markAt(picture, axis, point)
     // Marks in several lanes can link to the same event, so remember which one was clicked.
     if (spot) this.found = { selected: spot, groups: picture.groups, spot }
@@ -133,7 +133,7 @@ export class MarkHighlighter {
 const isStillAt = (groups: readonly LaneGroup[], { group, lane, track, index, row }: MarkRef): boolean =>
   groups[group]?.lanes[lane]?.tracks[track]?.row[index] === row
 
-function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: Point): MarkRef | undefined {
+function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: PlotPoint): MarkRef | undefined {
   return x < -RIGHT_MARGIN || x > axis.width + RIGHT_MARGIN ? undefined : hitTest(groups, layout, axis, x, y)
 }
 

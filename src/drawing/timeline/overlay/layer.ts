@@ -3,7 +3,7 @@
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { CoveredRange } from '../axis/ticks.ts'
-import type { DragHandler, Point } from '../gestures.ts'
+import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { Layout } from '../layout.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 
@@ -19,7 +19,7 @@ export type LayerHost = {
   readonly layout: () => Layout
   readonly groups: () => readonly LaneGroup[]
   /** The position of an event in plot pixels. */
-  readonly point: (event: MouseEvent) => Point
+  readonly point: (event: MouseEvent) => PlotPoint
   /**
    * Focuses the playhead. The tooltip stays hidden until the next selection, because it could cover the element that
    * had the focus.
@@ -29,14 +29,14 @@ export type LayerHost = {
   readonly redraw: () => void
 }
 
-export type Layer = {
+export type TimelineLayer = {
   /**
    * Returns a handler if the layer has something to drag at the point. The folds of the axis do not change until the
    * drag ends.
    */
-  readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
+  readonly grab: (point: PlotPoint, event: PointerEvent) => DragHandler | undefined
   /** Called after the timeline has handled a click. `spot` is the clicked mark, if any. */
-  readonly clicked?: (point: Point, spot: MarkRef | undefined) => void
+  readonly clicked?: (point: PlotPoint, spot: MarkRef | undefined) => void
   /** The ranges of the axis that the layer's elements cover, in plot pixels. No axis label is placed there. */
   readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
   /** While this returns true, the axis is linear and has no folds. */
@@ -46,4 +46,4 @@ export type Layer = {
   readonly leave: () => void
 }
 
-export type LayerFactory = (timeline: LayerHost) => Layer
+export type LayerFactory = (timeline: LayerHost) => TimelineLayer
