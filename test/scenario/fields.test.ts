@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatFieldDuration, formatFieldValue } from '../../src/app/controls/values.ts'
+import { validateWithMessages } from '../../src/base/kafka/settings/messages.ts'
 import type { Config, Value } from '../../src/base/kafka/settings/types.ts'
 import { connectTimeoutField, sysctlFields, wheelFields } from '../../src/base/scenario/declared/kernel.ts'
 import { brokerFields } from '../../src/base/scenario/declared/nodes.ts'
@@ -93,7 +94,9 @@ describe('parsing a setting field', () => {
   ])('%s', (_, variant, key, text, value, note) => {
     const parsed = parseSetting(variant, key, text)
     expect('value' in parsed && parsed.value).toBe(value)
-    expect(('note' in parsed && parsed.note) || '').toMatch(note ?? /^$/)
+    const { fields } = validateWithMessages(variant.kafka, { [key]: value })
+    const related = fields.filter((field) => field.key === key || field.rule === 'X1')
+    expect(related.map(({ says }) => says).join('')).toMatch(note ?? /^$/)
   })
 
   // biome-ignore format: a case is one line.

@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { partitionReleases } from '../../../src/base/kafka/releases.ts'
+import { validateWithMessages } from '../../../src/base/kafka/settings/messages.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { parse, salvage } from '../../../src/base/scenario/parse/parse.ts'
@@ -148,7 +149,8 @@ describe('messages about setting values', () => {
     ['2.1', 'unclean.leader.election.enable', 'yes', 'Kafka accepts only these values: true, false.'],
   ])('%s, %s=%s', (kafka, key, text, statement) => {
     const parsed = parseSetting(variant(kafka), key, text, key, 'topic')
-    expect('problem' in parsed ? parsed.problem.what : parsed.note).toContain(statement)
+    const notes = validateWithMessages(kafka, { [key]: text }, 'topic').fields.map(({ says }) => says)
+    expect('problem' in parsed ? parsed.problem.what : notes.join(' ')).toContain(statement)
   })
 
   test.each([

@@ -6,8 +6,7 @@ import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 
 export type Bounds = Quantity & { readonly min: number; readonly max: number }
 
-/** A parsed value or a problem. `note` explains how Kafka treats a value that it accepts. */
-export type Parsed<T> = { readonly value: T; readonly note?: string } | { readonly problem: Problem }
+export type Parsed<T> = { readonly value: T } | { readonly problem: Problem }
 
 const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
 

@@ -3,7 +3,6 @@
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
-import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
@@ -16,7 +15,7 @@ import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { switchesOf, switchNamed } from '../switches.ts'
 import type { FaultIndexMap } from './faults.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
-import { isLongText, notInRelease, rangeHint, rejectionHint, settingProblem } from './settingValues.ts'
+import { conflictProblem, isLongText, notInRelease, rangeHint, settingProblem } from './settingValues.ts'
 import { parseKafkaVersion } from './versions.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -181,8 +180,7 @@ const configOf = (pairs: readonly (readonly [string, Value])[], component: Compo
 const inOrder = (pairs: readonly (readonly [string, Value])[]) =>
   [...pairs].sort(([a], [b]) => settingKeys.indexOf(a) - settingKeys.indexOf(b))
 
-function readConfig(input: unknown, path: string, of: Client, reader: Reader): Config {
-  const { kafka, component } = of
+function readConfig(input: unknown, path: string, { kafka, component }: Client, reader: Reader): Config {
   const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
     const row = settingOf(kafka, key, component)
     if (!row) reader.problems.push(notInRelease(kafka, key, at, component))
@@ -200,35 +198,17 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
     }
     return []
   })
-  return configOf(
-    pairs.filter(([key]) => !reportIfConflicting(of, pairs, key, path, reader)),
-    component,
-  )
-}
-
-/** Reports a problem and returns true if Kafka rejects the value because of other settings. */
-function reportIfConflicting(
-  { kafka, component }: Client,
-  pairs: readonly [string, Value][],
-  key: string,
-  path: string,
-  reader: Reader,
-): boolean {
-  const { fields } = validateWithMessages(kafka, Object.fromEntries(pairs), component)
-  const refusal = fields.find((field) => field.key === key && field.verdict === 'rejected')
-  if (refusal)
-    reader.problems.push({
-      path: reader.settingPath(path, component, key),
-      what: refusal.says,
-      hint: rejectionHint(refusal),
-      kafka: 'refuses',
-    })
-  return refusal !== undefined
+  const given = Object.fromEntries(pairs)
+  const accepted = pairs.filter(([key]) => {
+    const problem = conflictProblem(kafka, component, given, key, reader.settingPath(path, component, key))
+    if (problem) reader.problems.push(problem)
+    return !problem
+  })
+  return configOf(accepted, component)
 }
 
 /** Reads the values kept for other releases. Each must be a known setting that this release lacks. */
-function readParked(input: unknown, path: string, of: Client, reader: Reader): Config | undefined {
-  const { kafka, component } = of
+function readParked(input: unknown, path: string, { kafka, component }: Client, reader: Reader): Config | undefined {
   const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
     if (!settingKeys.includes(key)) reader.problems.push(notInRelease(kafka, key, at, component))
     else if (settingOf(kafka, key, component)) reader.add(at, 'This release has the setting.', 'Move it to "config".')

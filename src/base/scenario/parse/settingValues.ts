@@ -4,6 +4,7 @@ import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'
 import { MAX_TYPED_LENGTH, parseTypedNumber, unitOfSetting } from '../../core/text/typedNumber.ts'
 import { releaseName } from '../../kafka/releases.ts'
+import type { Properties } from '../../kafka/settings/crossValidation.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
 import {
@@ -118,10 +119,7 @@ export function notInRelease(kafka: string, key: string, path: string, component
   return { path, what, hint }
 }
 
-/**
- * Parses the text of a setting field without changing the variant. Accepts unusual values that Kafka accepts, with a
- * note on how Kafka treats them.
- */
+/** Parses the text of a setting field without changing the variant. Accepts unusual values that Kafka accepts. */
 export function parseSetting(
   variant: Pick<Variant, 'kafka' | 'config'>,
   key: string,
@@ -135,15 +133,26 @@ export function parseSetting(
   // Kafka also rejects text that is not a number (ConfigDef.parseType).
   if ('problem' in parsed) return { problem: { ...parsed.problem, kafka: 'refuses' } }
   const { value } = parsed
-  const problem = settingProblem(row, value, path)
-  if (problem) return { problem }
   const given = { ...propertiesOf(variant.config, component), [key]: value }
-  const { fields } = validateWithMessages(variant.kafka, given, component)
-  return withNote(key, value, fields, path)
+  const problem = settingProblem(row, value, path) ?? conflictProblem(variant.kafka, component, given, key, path)
+  return problem ? { problem } : { value }
+}
+
+/** The problem with the value of `key`, if Kafka rejects it because of the other settings in `given`. */
+export function conflictProblem(
+  kafka: string,
+  component: Component,
+  given: Properties,
+  key: string,
+  path: string,
+): Problem | undefined {
+  const { fields } = validateWithMessages(kafka, given, component)
+  const rejected = fields.find((field) => field.key === key && field.verdict === 'rejected')
+  return rejected && { path, what: rejected.says, hint: rejectionHint(rejected), kafka: 'refuses' }
 }
 
 /** How to fix a value that Kafka rejects because of other settings. */
-export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' | 'key'>): string {
+function rejectionHint({ refusal, key }: ExplainedField): string {
   if (refusal === 'ordering') return `Use a whole number of at least ${FETCH_WAIT_MAX}.`
   if (refusal === 'X3') return 'Choose a larger value, or lower session.timeout.ms or fetch.max.wait.ms.'
   if (refusal === 'X4' && key.startsWith('group.')) return 'Set the heartbeat interval lower than the session timeout.'
@@ -175,12 +184,3 @@ export function parseSettingNumber(text: string, name: string, key: string, path
 /** Whether a value is a number that is kept as text. */
 export const isLongText = (value: Value): boolean =>
   typeof value === 'string' && /^\d+$/.test(value) && !Number.isSafeInteger(Number(value))
-
-function withNote(key: string, value: Value, fields: readonly ExplainedField[], path: string): Parsed<Value> {
-  const own = fields.filter((field) => field.key === key && field.says !== '')
-  const rejected = own.find((field) => field.verdict === 'rejected')
-  if (rejected) return { problem: { path, what: rejected.says, hint: rejectionHint(rejected), kafka: 'refuses' } }
-  const others = fields.filter((field) => field.key !== key && field.rule === 'X1')
-  const note = [...own, ...others].map(({ says }) => says).join(' ')
-  return note === '' ? { value } : { value, note }
-}
