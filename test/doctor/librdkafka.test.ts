@@ -3,17 +3,19 @@ import { expect, test } from 'vitest'
 import type { ReadOptions } from '../../src/analysis/doctor/input/context.ts'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { librdkafkaReport } from '../../src/analysis/doctor/librdkafka/report.ts'
-import type { Options, SectionReport } from '../../src/analysis/doctor/report.ts'
+import type { Options, SectionDraft } from '../../src/analysis/doctor/report.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { formatChanges } from '../support/doctor.ts'
 
-const reportsOf = (text: string, options: ReadOptions & Options = {}): SectionReport[] =>
+const reportsOf = (text: string, options: ReadOptions & Options = {}): SectionDraft[] =>
   readInput(text, { library: 'librdkafka', ...options }).sections.map((section) => librdkafkaReport(section, options))
 
-const reportOf = (settings: string, options: ReadOptions & Options = {}): SectionReport =>
+const reportOf = (settings: string, options: ReadOptions & Options = {}): SectionDraft =>
   reportsOf(`bootstrap.servers=k:9092\n${settings.replaceAll(' ', '\n')}`, { syntax: 'properties', ...options })[0]
 
-const summaryOf = ({ findings }: SectionReport): string =>
+const severityOf = (text: string): string => reportsOf(text)[0].findings.at(0)?.severity ?? 'fine'
+
+const summaryOf = ({ findings }: SectionDraft): string =>
   findings.map(({ severity, keys, fix }) => `${severity} ${keys[0]}${fix ? `: ${formatChanges(fix)}` : ''}`).join('; ')
 
 test.each([
@@ -54,7 +56,7 @@ test('a finding names its versions, unless one is given', () => {
   const sentenceOf = (options: Options) => toPlainText(reportOf('retry.backoff.ms=2000', options).findings[0].sentence)
   expect(sentenceOf({})).toContain('2.6.1 and 2.16.0, but not for 1.9.2')
   expect(sentenceOf({ librdkafka: '2.3' })).not.toContain('2.16.0')
-  expect(reportOf('max.poll.records=10', { librdkafka: '2.3' }).headline).toContain('librdkafka 2.6.1 rejects')
+  expect(reportOf('max.poll.records=10', { librdkafka: '2.3' }).verdict.verdict).toBe('rejected')
 })
 
 test('the rows have the given and the used values', () =>
@@ -113,7 +115,7 @@ test.each<[string, string, string[], ReadOptions?]>([
 })
 
 test('a part of a configuration is not broken by a default', () =>
-  expect(reportsOf("consumer_conf = {'max.poll.interval.ms': 9000, 'group.id': g}")[0].severity).toBe('risky'))
+  expect(severityOf("consumer_conf = {'max.poll.interval.ms': 9000, 'group.id': g}")).toBe('risky'))
 
 test.each([
   ["'connection.timeout.ms': 5}", 'broken'],
@@ -124,7 +126,7 @@ test.each([
     'notable',
   ],
 ])('code with %j is %s', (rest, severity) =>
-  expect(reportsOf(`conf = {'bootstrap.servers': b, ${rest}`)[0].severity).toBe(severity),
+  expect(severityOf(`conf = {'bootstrap.servers': b, ${rest}`)).toBe(severity),
 )
 
 test('no secret or host name is in a report', () => {

@@ -9,7 +9,7 @@ import {
   settingKeysIn,
 } from '../../src/base/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/base/kafka/settings/recorded.ts'
-import { defaultOf, settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { settingText, settingTexts } from '../../src/base/kafka/settings/texts.ts'
 import { components } from '../../src/base/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
@@ -114,7 +114,7 @@ describe('settings by release', () => {
     ['and idempotence is on', '3.1', 'enable.idempotence', 'true'],
     ['a batch does not linger in 3.9', '3.9', 'linger.ms', 0],
     ['and does in 4.0', '4.0', 'linger.ms', 5],
-  ])('%s', (_, kafka, key, value) => expect(defaultOf(kafka, key)).toBe(value))
+  ])('%s', (_, kafka, key, value) => expect(settingOf(kafka, key)?.default).toBe(value))
 
   test('a missing setting names the releases that have it', () => {
     expect(describeAvailability('socket.connection.setup.timeout.ms')).toBe('added in Kafka 2.7')

@@ -1,16 +1,15 @@
 // Finds why 2 variants have different results, by carrying their differences over one at a time.
 
 import type { Reading } from '../../base/core/measure.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
-import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../base/scenario/inputs/settings.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../../base/scenario/switches.ts'
-import { formatSwitchValue } from '../../base/scenario/switchLabels.ts'
 import { differenceOf, endAlike } from '../results/measures.ts'
 import { faultsOf } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
@@ -23,9 +22,10 @@ import { isWide, pairsOf, spreadOf, tallyOf, variationIn } from './samples.ts'
 export type GapDifference = {
   readonly id: string
   readonly kind: 'setting' | 'switch' | 'world'
-  readonly label: string
-  /** As text, for both variants. */
-  readonly values: readonly string[]
+  /** Only a switch has it. */
+  readonly label?: string
+  /** For an input: its value in both variants. */
+  readonly values?: readonly (Value | undefined)[]
   /** Whether each value is the release's own. */
   readonly isDefault: boolean
   /** Gives a scenario the value of the variant `from`, which is 0 or 1. */
@@ -164,8 +164,7 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
       {
         id: input.id,
         kind: isSetting ? 'setting' : 'world',
-        label: input.keyIn ? input.id : input.label.toLowerCase(),
-        values: values.map((value = '') => (input.keyIn ? String(value) : formatInputValue(input, value))),
+        values,
         isDefault: isSetting && both.every((each) => defaultValues(each, input).length === 0),
         carry: (to, from) =>
           (isSetting ? settingInput(to, input.id, { isLiteral: true }) : input).set(to, [0], values[from]),
@@ -180,7 +179,6 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
         id: name,
         kind: 'switch',
         label: switchNamed(name).label,
-        values: values.map(formatSwitchValue),
         isDefault: both.every(({ variants }) => variants[0].knobs?.[name] === undefined),
         carry: (to, from) => setSwitch(to, 0, name, values[from]),
       },
@@ -189,8 +187,6 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
   const ofFaults: GapDifference = {
     id: 'faults',
     kind: 'world',
-    label: 'faults',
-    values: [],
     isDefault: false,
     carry: (to, from) => withWorld(to, { faults: both[from].world.faults }),
   }

@@ -42,7 +42,7 @@ export function releaseNoteOf(
   return differences
     .filter(({ isDefault }) => isDefault)
     .slice(0, 2)
-    .map(({ id, kind, label, values }) => {
+    .map(({ id, kind, label, values = [] }) => {
       const references = fixesBetween(id, older, newer).join(', ')
       if (kind !== 'switch')
         return ['new default ', code(`${id}=${values[Number(variant > other)]}`), references && ` (${references})`]

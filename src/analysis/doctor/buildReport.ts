@@ -22,7 +22,7 @@ import { namesCheck } from './names.ts'
 import { ownKeysOf } from './ownKeys.ts'
 import { repair } from './repair.ts'
 import { joinedByFix, withoutRepeats } from './repeats.ts'
-import type { Options, Report, ReportedFinding, SectionReport, UpgradeChange } from './report.ts'
+import type { Options, Report, ReportedFinding, SectionDraft, SectionReport, UpgradeChange } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
 import { streamsFindings } from './streamsRules.ts'
 import { withoutHarm } from './trial.ts'
@@ -36,9 +36,6 @@ import { verifiedRepair } from './verifiedRepair.ts'
 type Subject = { readonly section: Section; readonly config: Configuration }
 type Found = { readonly findings: readonly Finding[]; readonly upgrade: readonly UpgradeChange[] }
 type Frame = Omit<Report, 'sections'>
-
-/** A section's report before its findings are weighed. */
-type Draft = Omit<SectionReport, 'headline' | 'severity'>
 
 function describeMissing({ component, kafka }: GivenConfig): string {
   const releases = releasesOf(component)
@@ -96,7 +93,7 @@ function withDiff(finding: ReportedFinding, section: Section): ReportedFinding {
   return { ...finding, diff: [action && `# ${action}`, diffOf(section, changes)].filter(Boolean).join('\n') }
 }
 
-function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draft {
+function draftOf({ section, config }: Subject, found: Found, frame: Frame): SectionDraft {
   const lines = new Map(section.entries.map(({ key, line }) => [key, line]))
   const lineOf = (keys: readonly string[] = []): { line?: number } => {
     const line = keys.map((key) => lines.get(key)).find(Boolean)
@@ -119,7 +116,12 @@ function draftOf({ section, config }: Subject, found: Found, frame: Frame): Draf
 }
 
 /** Adds what holds for every library: ignored settings, doubts, the checks that the user leaves out, and the headline. */
-function sectionReport(draft: Draft, config: Configuration, frame: Frame, { ignore = [] }: Options): SectionReport {
+function sectionReport(
+  draft: SectionDraft,
+  config: Configuration,
+  frame: Frame,
+  { ignore = [] }: Options,
+): SectionReport {
   const { section } = draft
   const isWanted = (id: string): boolean => !ignore.some((word) => namesCheck(word, id))
   const dropped = ignoredFindings(section, config).map((finding) => withDiff(withoutHarm(finding, config), section))

@@ -69,6 +69,9 @@ export type SectionReport = {
   readonly upgrade: readonly UpgradeChange[]
 }
 
+/** A section's report before its findings are weighed. */
+export type SectionDraft = Omit<SectionReport, 'headline' | 'severity'>
+
 /** All fixes of a report as one change of the file. */
 export type CombinedFix = {
   /** The hunks of a unified diff without context. Text that can hold a secret is `…`. */

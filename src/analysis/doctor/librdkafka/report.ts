@@ -10,9 +10,8 @@ import {
   recordedLibrdkafka,
 } from '../../../base/kafka/librdkafka/versions.ts'
 import { bySeverity } from '../findings.ts'
-import { componentNames } from '../headline.ts'
 import type { Entry, Section } from '../input/types.ts'
-import type { Options, SectionReport, SettingLine } from '../report.ts'
+import type { Options, SectionDraft, SettingLine } from '../report.ts'
 import { barsOf } from './bars.ts'
 import { entryFor, findingsOf } from './findings.ts'
 
@@ -51,7 +50,7 @@ const adjustedIn = (section: Section, { effective }: NativeVerdict): (readonly [
   [...effective].flatMap(([key, used]) => (used === undefined || entryFor(section, key) ? [] : [[key, used] as const]))
 
 /** In the form that the verdicts of the Java clients have. The library has no exceptions. */
-function reportedVerdict(section: Section, verdict: NativeVerdict): SectionReport['verdict'] {
+function reportedVerdict(section: Section, verdict: NativeVerdict): SectionDraft['verdict'] {
   const { rejections, warnings } = verdict
   const adjusted = adjustedIn(section, verdict)
   return {
@@ -73,7 +72,7 @@ function reportedVerdict(section: Section, verdict: NativeVerdict): SectionRepor
 }
 
 /** Never throws. Without `options.librdkafka`, the newest version decides, and findings name the versions that differ. */
-export function librdkafkaReport(section: Section, options: Options): SectionReport {
+export function librdkafkaReport(section: Section, options: Options): SectionDraft {
   const version = librdkafkaVersionOf(options)
   const config: Config = {
     client: section.component === 'consumer' ? 'consumer' : 'producer',
@@ -85,11 +84,8 @@ export function librdkafkaReport(section: Section, options: Options): SectionRep
   const older = options.librdkafka ? [] : librdkafkaVersions.filter((each) => each !== version)
   const isAdmin = section.component === 'admin'
   const findings = bySeverity(findingsOf(section, config, older).filter(({ id }) => !isAdmin || id !== 'M14'))
-  const does = verdict.rejections.length > 0 ? 'rejects' : 'accepts'
   return {
     section,
-    headline: `librdkafka ${version} ${does} this ${componentNames[section.component]} configuration`,
-    severity: findings.at(0)?.severity ?? 'fine',
     verdict: reportedVerdict(section, verdict),
     settings: [
       ...section.entries.map((entry) => lineOf(entry, section, config, verdict)),

@@ -226,9 +226,6 @@ export const settingOf = (kafka: string, key: string, component: Component = 'pr
 export const settingPath = (variant: number, key: string, component: Component = 'producer'): string =>
   `variants.${variant}.config.${component}.${key}`
 
-/** The default of a producer setting in a release, or undefined if the release lacks the setting. */
-export const defaultOf = (kafka: string, key: string): Value | undefined => settingOf(kafka, key)?.default
-
 /** `the default of Kafka 2.7`. */
 export const defaultOrigin = (kafka: string): string => {
   const release = releaseById(kafka)

@@ -72,7 +72,6 @@ export type EffectiveValue = {
   readonly value: Value
   /** `the default of Kafka 2.7`, `changed from 2000`, or the setting that overrides this one. */
   readonly origin: string
-  readonly default: Value
   /** Whether the variant sets it explicitly. */
   readonly changed: boolean
   readonly rule?: FieldValidation['rule']
@@ -100,5 +99,5 @@ export function effectiveValueOf(
     : changed
       ? changedFrom(row.default, value)
       : defaultOrigin(variant.kafka)
-  return { key, value, origin, default: row.default, changed, ...(rule && { rule }) }
+  return { key, value, origin, changed, ...(rule && { rule }) }
 }
