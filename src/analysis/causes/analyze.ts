@@ -5,14 +5,14 @@ import { together } from '../../base/runs/trial.ts'
 import type { Advice, Analysis } from '../results/analysis.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { variantAlone } from '../trials/tester.ts'
+import { withOnlyVariant } from '../trials/tester.ts'
 import { adviceFor } from './advice.ts'
 import type { TestedTable } from './testTable.ts'
 import { testTable } from './testTable.ts'
 
 export function* withAdvice({ model, scenario }: Run, { table, variants }: TestedTable): Experiment<Analysis> {
   function* adviceOf(isTested: boolean, index: number): Experiment<Advice[]> {
-    return isTested ? yield* adviceFor(model, { ...variantAlone(scenario, index), until: scenario.until }) : []
+    return isTested ? yield* adviceFor(model, withOnlyVariant(scenario, index)) : []
   }
   return { ...table, advice: yield* together(variants.map(adviceOf)) }
 }

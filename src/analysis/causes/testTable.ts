@@ -4,7 +4,7 @@ import { code } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
-import { nameCompared, topicsOf, withWorstVariant } from '../results/headline.ts'
+import { headlineVariantsOf, topicsOf } from '../results/headline.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
@@ -30,8 +30,8 @@ export function* testTable(
   compared: Compared,
   onPart?: (analysis: Analysis) => void,
 ): Experiment<TestedTable> {
-  const { model, scenario, until } = run
-  const { variants } = nameCompared(scenario, withWorstVariant(run, compared))
+  const { model, until } = run
+  const variants = headlineVariantsOf(run, compared)
   const indexes = variants.map(({ index }) => index)
   const shareOf = (index: number): number => (indexes.includes(index) ? 1 / indexes.length : OTHER_SHARE)
   const tests = yield* together(run.traces.map((_, index) => VariantTest.begin(run, index, shareOf(index))))

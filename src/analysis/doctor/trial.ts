@@ -15,7 +15,7 @@ import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
 import { firstFix, type Goal } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
-import { trialOf, variantAlone } from '../trials/tester.ts'
+import { trialOf, withOnlyVariant } from '../trials/tester.ts'
 import type {
   CheckResult,
   CheckRunner,
@@ -139,8 +139,6 @@ type Option = {
 
 type Judged = Pick<Run, 'traces' | 'scenario' | 'readings'>
 
-const withOnly = (scenario: Scenario, n: number): Scenario => ({ ...variantAlone(scenario, n), until: scenario.until })
-
 /** Undefined if the changes do harm, or if Kafka or the lab rejects them. */
 function optionOf(
   setup: Setup,
@@ -153,7 +151,7 @@ function optionOf(
   if (objectionTo(given, changes) || verdictOf(config).verdict === 'rejected') return undefined
   const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
   const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
-  return comparison && { fix, config, comparison, scenario: withOnly(comparison, 1) }
+  return comparison && { fix, config, comparison, scenario: withOnlyVariant(comparison, 1) }
 }
 
 /** Resolves to undefined if the lab cannot simulate the configuration. */
@@ -186,7 +184,7 @@ export async function runTrial<Measure = AllReadings>(
       return !!after && works(after, config) && (yield* passes(given.model, scenario, requirements, CASES))
     },
   }
-  const baseline = await performWith(Baseline.of(given.model, withOnly(scenario, 0), CASES), run.trials)
+  const baseline = await performWith(Baseline.of(given.model, withOnlyVariant(scenario, 0), CASES), run.trials)
   const resets = Object.keys(config.given).filter(
     (key) => mayReset && simulates(trial, key) && !objectionTo(config, keepingOwnKeys(config, [{ key }])),
   )

@@ -6,7 +6,7 @@ import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { nameOf } from '../results/analysis.ts'
 import { caveatsOf } from '../results/caveats.ts'
-import { nameCompared, withWorstVariant } from '../results/headline.ts'
+import { headlineVariantsOf } from '../results/headline.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { decidersOf } from '../results/table.ts'
@@ -16,7 +16,7 @@ const MAX_WORDS = 50
 /** It names what decides each problem. Sentences and caveats are added as far as they fit. */
 export function reasonOf(run: Run, compared: Compared): string {
   const { scenario, analysis } = run
-  const { variants } = nameCompared(scenario, withWorstVariant(run, compared))
+  const variants = headlineVariantsOf(run, compared)
   const shared = scenario.world.faults.flatMap((fault, index) =>
     variants.every((each) => isFaultEnabledIn(scenario.variants[each.index], index, fault)) ? index : [],
   )

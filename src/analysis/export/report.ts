@@ -26,8 +26,8 @@ import { version } from './version.ts'
 export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Scenario> {
   const { scenario, traces, model, longer } = run
   const details = run.analysis?.tested
-  const caveats = caveatsOf(run, comparedOf(run)).map((text) => normalizeSpaces(toPlainText(text)))
   const compared = comparedOf(run)
+  const caveats = caveatsOf(run, compared).map((text) => normalizeSpaces(toPlainText(text)))
   const headline = headlineOf(run, compared)
   const short = shortResultsOf(run)
   const note = runLengthNote(run, compared)

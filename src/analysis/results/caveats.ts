@@ -1,17 +1,14 @@
 // What stands next to the answer's table: caveats that change its meaning.
 
 import type { RichTextParts } from '../../base/core/text/richText.ts'
-import { nameCompared, withWorstVariant } from './headline.ts'
-import type { Compared, ComparedVariant } from './result.ts'
+import { headlineVariantsOf } from './headline.ts'
+import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
 import { endsInStream, isEndless, runLengthNote } from './runLength.ts'
 
-const namedIn = (run: Run, compared: Compared): ComparedVariant[] =>
-  nameCompared(run.scenario, withWorstVariant(run, compared)).variants
-
 export const caveatsOf = (run: Run, compared: Compared): readonly RichTextParts[] => [
   ...(run.scenario.note ? [[run.scenario.note]] : []),
-  ...(run.model.remarks?.(run, namedIn(run, compared)) ?? []),
+  ...(run.model.remarks?.(run, headlineVariantsOf(run, compared)) ?? []),
 ]
 
 /** The warning that the run is too short, if it is. */
@@ -20,4 +17,4 @@ export const lengthWarningOf = (run: Run, compared: Compared): string | undefine
 
 /** The lab that simulates what a caveat says is left out. Usually undefined. */
 export const referralOf = (run: Run, compared: Compared): string | undefined =>
-  run.model.referral?.(run, namedIn(run, compared))
+  run.model.referral?.(run, headlineVariantsOf(run, compared))

@@ -39,7 +39,7 @@ export function headlineOf(run: Run, shown: Compared): Headline {
 }
 
 /** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */
-export function withWorstVariant(results: Results, compared: Compared): Compared {
+function withWorstVariant(results: Results, compared: Compared): Compared {
   const { scenario, readings } = results
   const preset = sourcePresetOf(scenario)
   const [first, second] = compared
@@ -51,7 +51,11 @@ export function withWorstVariant(results: Results, compared: Compared): Compared
   return isHidden ? [Math.min(first, worst), Math.max(first, worst)] : compared
 }
 
-export const headlineText = ({ sentence }: Pick<Headline, 'sentence'>): string =>
+/** The variants that the headline is about, under its names for them. */
+export const headlineVariantsOf = (results: Results, compared: Compared): ComparedVariant[] =>
+  nameCompared(results.scenario, withWorstVariant(results, compared)).variants
+
+export const headlineText = ({ sentence }: Headline): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('')
 
 /** One sentence without its period. */

@@ -84,7 +84,8 @@ function rangeLimitsOf({ id }: Input, bounds: Bounds): Bounds {
   return bounds.unit === 'ms' ? { ...limited, max: Math.min(limited.max, limits.untilMs) } : limited
 }
 
-const choicesOf = (input: Input, scenario: Scenario): string[] => [
+/** The values that any variant offers. */
+export const choicesOf = (input: Input, scenario: Scenario): string[] => [
   ...new Set(scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant).map(([id]) => id) ?? [])),
 ]
 

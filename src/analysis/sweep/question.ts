@@ -9,7 +9,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
 import type { Requirement } from '../trials/requirement.ts'
-import { variantAlone } from '../trials/tester.ts'
+import { withOnlyVariant } from '../trials/tester.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, parseAxis, valueAt } from './axis.ts'
 import { parseRequirement } from './parseRequirement.ts'
@@ -53,7 +53,7 @@ export type SweptVariant = {
 
 /** Variants that differ only in the inputs of `axes` count once. Their names do not state a value that is varied. */
 export function sweptVariantsOf(scenario: Scenario, axes: readonly SweepAxis[]): SweptVariant[] {
-  const alone = scenario.variants.map((_, index) => ({ ...variantAlone(scenario, index), until: scenario.until }))
+  const alone = scenario.variants.map((_, index) => withOnlyVariant(scenario, index))
   const at = (of: Scenario, end: 'from' | 'to'): Scenario =>
     axes.reduce((after, axis) => axis.input.set(after, [...of.variants.keys()], valueAt(axis, axis[end])), of)
   const keys = alone.map((each) => {

@@ -119,3 +119,9 @@ export function variantAlone(scenario: Scenario, variant: number): Scenario {
     variants: [own],
   }
 }
+
+/** Like `variantAlone`, but with the end of the scenario. */
+export const withOnlyVariant = (scenario: Scenario, variant: number): Scenario => ({
+  ...variantAlone(scenario, variant),
+  until: scenario.until,
+})

@@ -23,7 +23,7 @@ export type FileRead = ({ readonly scenario: Scenario } | { readonly problems: r
 }
 
 /** Without one of these, any JSON object would be read as the default scenario. */
-const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
+export const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
 
 const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
 

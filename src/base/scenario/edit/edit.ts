@@ -164,7 +164,7 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
 
 /** The variant with only the switches that the release has. */
 function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
-  const there: readonly string[] = Object.keys(labOf(scenario).behaviorOf(kafka))
+  const there = Object.keys(labOf(scenario).behaviorOf(kafka))
   const kept = Object.entries(variant.knobs ?? {}).filter(([name]) => there.includes(name))
   return withChange(variant, {
     knobs: kept.length > 0 ? (Object.fromEntries(kept) as NonNullable<Variant['knobs']>) : undefined,

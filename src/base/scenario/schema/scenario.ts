@@ -12,6 +12,7 @@ import { mapFields } from '../fields/fieldSet.ts'
 import type { Properties } from '../fields/jsonSchema.ts'
 import { definition, described, describedChoice, having, objectSchema, when } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
+import { mainFields } from '../file.ts'
 import type { Lab } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { fieldIn } from '../parse/reader.ts'
@@ -100,7 +101,7 @@ export function scenarioSchema(labs: readonly Lab[], texts: AllSwitchTexts): Sch
       'A scenario of Timeout Lab for Apache Kafka. It needs only what differs from the defaults.',
       objectSchema(commonFields(labs)),
     ),
-    anyOf: ['lab', 'world', 'variants', 'until', 'seed', 'v'].map((field) => ({ required: [field] })),
+    anyOf: mainFields.map((field) => ({ required: [field] })),
     allOf: labs.map((lab, i) =>
       when(i === 0 ? { not: belongsTo(labs.slice(1)) } : belongsTo([lab]), definition(`${lab.name}Lab`)),
     ),

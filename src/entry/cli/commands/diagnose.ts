@@ -3,7 +3,7 @@ import { toJson, toMarkdown, toText } from '../../../analysis/diagnose/formats.t
 import { clients } from '../../../analysis/diagnose/messages.ts'
 import { LogReader } from '../../../analysis/diagnose/readLog.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
+import { choiceOf, choices, describeOptions, formatOption, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
 import { openInput, streamText } from '../readText.ts'
@@ -11,7 +11,7 @@ import { runnerOf } from '../simulate.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson }))
 
-const clientIds = new Map(clients.map(({ id }) => [id, id]))
+const clientIds = choices(clients.map(({ id }) => id))
 
 const options = {
   format: formatOption(formats),

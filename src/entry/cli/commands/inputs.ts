@@ -1,4 +1,5 @@
 import { normalizeSpaces } from '../../../analysis/results/transcript.ts'
+import { choicesOf } from '../../../analysis/sweep/axis.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { inputsOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -36,12 +37,6 @@ export const inputs: Command = {
 
 const valuesOf = (input: Input, scenario: Scenario): (Value | undefined)[] =>
   scenario.variants.map((_, variant) => input.get(scenario, variant))
-
-const choicesOf = (input: Input, scenario: Scenario): string[] => [
-  ...new Set(
-    scenario.variants.flatMap((_, variant) => input.choices?.(scenario, variant) ?? []).map(([value]) => value),
-  ),
-]
 
 function listAsText(scenario: Scenario): string {
   const rows = inputsOf(scenario).map((input) => {
