@@ -203,8 +203,7 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
 function completeRuns(run: CheckRunner): CheckRunner {
   const complete = async (scenario: Scenario): Promise<Run> => {
     const result = await run(scenario)
-    const { traces } = result
-    if (traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
+    if (result.traces.some(({ ended }) => ended === 'rows' || ended === 'steps' || ended === 'events an instant'))
       throw new Error('the run reached an event limit')
     return result
   }

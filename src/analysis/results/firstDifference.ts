@@ -240,7 +240,7 @@ export function describeFirstDifference(
   const both = rows[1] === undefined ? [...ofFirst, ...ofSecond] : [...ofSecond, ...ofFirst]
   return [
     'The first difference is at ',
-    linkedNumber(formatInstantIn(traces[first] as Trace, at), -1),
+    linkedNumber(formatInstantIn(traces[first], at), -1),
     '.',
     ...both,
     ...describeInputDifference(model.events.comparison, traces[first], traces[second], firstDifference),
@@ -256,14 +256,14 @@ const inputDifferenceTexts = {
 /** Notes that the inputs differ earlier, or that only they differ. A fault can start long before it has an effect. */
 function describeInputDifference(
   rules: ComparisonRules | undefined,
-  first: Trace | undefined,
-  second: Trace | undefined,
+  first: Trace,
+  second: Trace,
   { rows: [a, b], given: what }: FirstDifference,
 ): RichTextPart[] {
   if (what === undefined) return []
   const isAlone = [
-    a !== undefined && first && inputKindAt(rules, first, a),
-    b !== undefined && second && inputKindAt(rules, second, b),
+    a !== undefined && inputKindAt(rules, first, a),
+    b !== undefined && inputKindAt(rules, second, b),
   ].some(Boolean)
   return [isAlone ? ' There is no other difference.' : ` Before that, only their ${inputDifferenceTexts[what]}.`]
 }

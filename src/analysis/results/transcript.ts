@@ -98,15 +98,15 @@ export function describeScenario({ scenario, model, until }: Run): string[] {
 
 function describeVariant(scenario: Scenario, index: number): string {
   const variant = scenario.variants[index]
-  const release = releaseName(variant?.kafka ?? '')
-  const settings = Object.values(variant?.config ?? {})
+  const release = releaseName(variant.kafka)
+  const settings = Object.values(variant.config)
     .flatMap(Object.entries<Value>)
     .map(([key, value]) => `${key}=${value}`)
   const world = worldOf(scenario, index)
-  const own = variant?.world?.seed === undefined ? [] : [`seed ${variant.world.seed}`]
+  const own = variant.world?.seed === undefined ? [] : [`seed ${variant.world.seed}`]
   if (world.latency !== scenario.world.latency) own.push(`latency ${formatMillis(world.latency)}`)
   if (world.kernel !== scenario.world.kernel) own.push(describeKernel(world.kernel))
-  for (const [fault, on] of variant?.world?.faults ?? [])
+  for (const [fault, on] of variant.world?.faults ?? [])
     own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
   const differs = [...settings, ...own].join(', ')
   const name = variantName(scenario, index)

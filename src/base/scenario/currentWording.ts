@@ -4,7 +4,7 @@ import { releaseName } from '../kafka/releases.ts'
 import { renameOutdatedVariants } from './edit/variantNames.ts'
 import { relatedPresets, sameWorld } from './findPreset.ts'
 import { presetFormerlyTitled, variantFormerlyNamed } from './formerWording.ts'
-import { stringFieldIn } from './parse/reader.ts'
+import { fieldIn } from './parse/reader.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario, Variant } from './scenario.ts'
 
@@ -74,7 +74,7 @@ export const toStored = (scenario: Scenario): object =>
 /** Splits a stored JSON value into the input for `parse` and the function to apply to the parsed scenario. */
 export function fromStored(stored: unknown): { readonly input: unknown; reword(scenario: Scenario): Scenario } {
   const [key, value] = KEEP_WORDING
-  if (stringFieldIn(stored, key) !== value) return { input: stored, reword: withCurrentWording }
+  if (fieldIn(stored, key) !== value) return { input: stored, reword: withCurrentWording }
   const { [key]: _, ...input } = stored as { readonly [key: string]: unknown }
   return { input, reword: (scenario) => scenario }
 }

@@ -22,13 +22,12 @@ export function setWorldOverrides(
   const { seed, world } = scenario
   const common = { ...world, seed }
   const { kernel } = change
-  const named = Object.entries(change).filter(([part, value]) => value !== common[part as OverrideField])
-  const own = {
-    ...Object.fromEntries(Object.keys(change).map((part) => [part, undefined])),
-    ...Object.fromEntries(named),
-  }
+  const own = Object.entries(change).map(([part, value]) => [
+    part,
+    value === common[part as OverrideField] ? undefined : value,
+  ])
   return setVariantWorld(scenario, variant, {
-    ...own,
+    ...Object.fromEntries(own),
     ...(kernel && sameKernel(kernel, world.kernel) && { kernel: undefined }),
   })
 }

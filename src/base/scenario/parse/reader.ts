@@ -59,13 +59,6 @@ export class Reader {
     this.problems.push({ path, what, hint })
   }
 
-  /** Runs `read` and returns true if it reported no problem. */
-  succeeds(read: () => void): boolean {
-    const before = this.problems.length
-    read()
-    return this.problems.length === before
-  }
-
   /**
    * Looks at a field that decides how its object is read, and reports nothing. Use it instead of accessing the input,
    * because a file may omit the field, or spell its key and its `words` in other ways.
@@ -230,16 +223,7 @@ export function isObject(input: unknown): input is { readonly [key: string]: unk
 
 /** The result of `read`, or undefined if it reported any problem. */
 export function readIfValid<T>(reader: Reader, read: () => T | undefined): T | undefined {
-  let value: T | undefined
-  return reader.succeeds(() => {
-    value = read()
-  })
-    ? value
-    : undefined
-}
-
-/** A string field of an unvalidated value, if it has one. */
-export function stringFieldIn(input: unknown, key: string): string | undefined {
-  const value = fieldIn(input, key)
-  return typeof value === 'string' ? value : undefined
+  const before = reader.problems.length
+  const value = read()
+  return reader.problems.length === before ? value : undefined
 }
