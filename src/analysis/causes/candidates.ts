@@ -18,7 +18,7 @@ import {
   scaledValues,
   weakensGuarantee,
 } from './changes.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
   /** The ids that the lab's statements and the rules of the trace name. */
@@ -41,7 +41,7 @@ export type Candidates = {
   reset(inputs: readonly Input[]): Change[]
 }
 
-export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: Subject): Candidates {
+export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: CauseSubject): Candidates {
   const inForce = (keys: readonly string[]): string[] => [...new Set(keys)].map((key) => idInForce(scenario, key))
   const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ about }) => about))
   const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))

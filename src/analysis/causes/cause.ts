@@ -16,7 +16,7 @@ import { faultId, isLimit, scaledFaults } from './changes.ts'
 import type { Sample } from './samples.ts'
 import type { Effect } from './search.ts'
 import { CLEAR_GAIN, FULL_GAIN, LARGE_GAIN, Search, SMALL_GAIN } from './search.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
 export type CauseFinding = {
   readonly cause: Cause
@@ -59,7 +59,7 @@ export class CauseFinder {
   private leading: Effect | undefined
 
   constructor(
-    private readonly subject: Subject,
+    private readonly subject: CauseSubject,
     private readonly tester: Tester,
   ) {
     this.candidates = candidatesOf(tester.model, subject)
@@ -235,7 +235,7 @@ export class CauseFinder {
 }
 
 /** Whether a change of a setting only makes the same failure happen later. */
-export function delaysFailure({ base, measure }: Subject, { changes, gain, after }: Effect): boolean {
+export function delaysFailure({ base, measure }: CauseSubject, { changes, gain, after }: Effect): boolean {
   const [was, is] = [base.readings[measure], after.readings[measure]]
   const isSameEnd = Boolean(was?.fails && is?.fails)
   return changes[0].kind === 'setting' && gain <= -SMALL_GAIN && isSameEnd
@@ -264,7 +264,7 @@ export function preferring(finding: CauseFinding, ids: readonly string[], isProv
 
 /** The timeout that the trace names for failures, if another value changes when they happen or how many there are. */
 function limitOfFailures(
-  { base, measure }: Subject,
+  { base, measure }: CauseSubject,
   effects: readonly Effect[],
   [named]: readonly Input[],
 ): Effect | undefined {
@@ -278,7 +278,7 @@ function limitOfFailures(
 }
 
 /** Removes faults one after another, and keeps those without which the result is different. */
-function* neededFaults({ scenario, measure, base }: Subject, tester: Tester): Experiment<number[]> {
+function* neededFaults({ scenario, measure, base }: CauseSubject, tester: Tester): Experiment<number[]> {
   const all = faultsOf(scenario)
   let unneeded: number[] = []
   for (const group of all.length > MAX_SEPARATE_FAULTS ? [all] : all.toReversed().map((index) => [index])) {

@@ -11,12 +11,12 @@ import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { formatRange } from '../results/table.ts'
 import { readingGain } from './gain.ts'
-import type { Gap } from './gap.ts'
+import type { VariantGap } from './gap.ts'
 import type { Sample } from './samples.ts'
 import { badRunsOf, spreadOf, spreadsOf, worstOf } from './samples.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
-type Sampled = { readonly subject: Subject; readonly samples: readonly Sample[] }
+type Sampled = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
 
 /** The seed decides a result if the largest value is this many times the smallest. */
 const DECIDING_RATIO = 2
@@ -53,7 +53,7 @@ export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChan
 
 /** A sentence, unless the same variant does better in nearly all runs. */
 export function describeChanceIn(
-  { holds, tally: { wins, runs }, differences }: Gap,
+  { holds, tally: { wins, runs }, differences }: VariantGap,
   variants: readonly ComparedVariant[],
 ): string | undefined {
   if (differences.at(0)?.id === 'seed')
@@ -70,7 +70,7 @@ export function chanceOf(
   run: Run,
   variants: readonly ComparedVariant[],
   sides: readonly Sampled[],
-  gap: Gap | undefined,
+  gap: VariantGap | undefined,
 ): NonNullable<Analysis['tested']> {
   const { scenario, model } = run
   const { measures } = labOf(scenario)
@@ -107,7 +107,7 @@ export function chanceOf(
         : ''
     return { chance: chance + limit, chanceDecides, worst: undefined }
   }
-  const nameOf = ({ index }: Subject): string =>
+  const nameOf = ({ index }: CauseSubject): string =>
     variants.length > 1 ? ` ${withVariant(variants.find((each) => each.index === index)?.name ?? '')}` : ''
   const isShared = varying.length > 1 && varying[0].range === varying[1].range
   const ranges = isShared

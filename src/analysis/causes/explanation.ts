@@ -20,11 +20,11 @@ import type { Change } from './changes.ts'
 import { idInForce, isLimit } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
 import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
 
-export function explanationOf(model: LabModel, subject: Subject, finding: CauseFinding): Explanation {
+export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
   const { cause, main, limit, faults, behavior } = finding
   const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
@@ -78,7 +78,10 @@ export function explanationOf(model: LabModel, subject: Subject, finding: CauseF
 }
 
 /** Undefined if there is nothing to explain. */
-function nameNoCause({ scenario, base, measure, isLonger }: Subject, { isComplete }: CauseFinding): string | undefined {
+function nameNoCause(
+  { scenario, base, measure, isLonger }: CauseSubject,
+  { isComplete }: CauseFinding,
+): string | undefined {
   if (!isBad(base.readings[measure])) return isLonger ? 'the end of the run' : undefined
   if (labOf(scenario).steps) return 'the schedule, not a setting'
   return isComplete ? 'no tested input' : 'no input that the budget allowed to test'
@@ -120,7 +123,7 @@ const formatSetTime = (scenario: Scenario, ms: number): string =>
 
 /** What the runs show not to help. */
 function conclusionOf(
-  subject: Subject,
+  subject: CauseSubject,
   { cause, main, effects, faults, isComplete }: CauseFinding,
 ): string | undefined {
   const { scenario, isTime, isCutOff } = subject

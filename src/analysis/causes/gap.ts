@@ -32,7 +32,7 @@ export type GapDifference = {
   carry(to: Scenario, from: number): Scenario
 }
 
-export type Gap = {
+export type VariantGap = {
   /** The id of the measure that differs. */
   readonly measure: string
   /** 0 or 1: the variant with the worse result in the shown runs. */
@@ -54,7 +54,7 @@ const CONFIRMING_SEEDS = 4
 const MAX_CONFIRMED = 4
 
 /** What the seeds say about a gap. */
-export function judgeGap(sides: readonly Side[], id: string): Omit<Gap, 'differences'> {
+export function judgeGap(sides: readonly Side[], id: string): Omit<VariantGap, 'differences'> {
   const [a, b] = sides
   const measure = labOf(a.scenario).measures[id]
   const worse = Number(readingGain(measure, a.samples[0].readings[id], b.samples[0].readings[id]) < 0)

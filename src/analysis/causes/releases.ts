@@ -16,7 +16,7 @@ import type { Tester } from '../trials/tester.ts'
 import { gainOf } from './gain.ts'
 import type { GapDifference } from './gap.ts'
 import { FULL_GAIN } from './search.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
 /** A longer statement does not fit into a row. */
 const MAX_WORDS = 10
@@ -27,7 +27,7 @@ const MAX_WORDS = 10
  */
 export function releaseNoteOf(
   { scenario, model }: Run,
-  { index: variant, ...subject }: Subject,
+  { index: variant, ...subject }: CauseSubject,
   other: number,
   differences: readonly GapDifference[],
   keys: readonly string[],
@@ -60,7 +60,7 @@ export const latestReleaseOf = ({ world }: Scenario): string =>
 
 /** A behavior that the lab names first for a problem, if the problem is gone with that of the latest release. */
 export function* fixedBehaviorOf(
-  { scenario, trace, measure, base }: Subject,
+  { scenario, trace, measure, base }: CauseSubject,
   tester: Tester,
 ): Experiment<SwitchName | undefined> {
   if (!isBad(base.readings[measure])) return undefined

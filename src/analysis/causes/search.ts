@@ -11,7 +11,7 @@ import type { Change } from './changes.ts'
 import { isLimit } from './changes.ts'
 import { gainOf } from './gain.ts'
 import { type Sample, variationIn } from './samples.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 
 /** A change of 1 input, or of 2 together, and its result. */
 export type Effect = {
@@ -47,7 +47,7 @@ export class Search {
   private unchanged: readonly (Measurement | undefined)[] | undefined
 
   constructor(
-    private readonly subject: Subject,
+    private readonly subject: CauseSubject,
     private readonly tester: Tester,
     /** The inputs whose effect the lab can describe. */
     private readonly described: readonly Input[],

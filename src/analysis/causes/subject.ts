@@ -13,7 +13,7 @@ import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Length } from '../trials/tester.ts'
 import { trialOf, variantAlone } from '../trials/tester.ts'
 
-export type Subject = {
+export type CauseSubject = {
   readonly index: number
   /** The variant alone. */
   readonly scenario: Scenario
@@ -34,7 +34,11 @@ export type Subject = {
 }
 
 /** By the id of each measure that gets a cause. Undefined if the run reaches a limit or has more than `maxEvents` events. */
-export function* subjectsOf(run: Run, index: number, maxEvents: number): Experiment<Map<string, Subject> | undefined> {
+export function* subjectsOf(
+  run: Run,
+  index: number,
+  maxEvents: number,
+): Experiment<Map<string, CauseSubject> | undefined> {
   if (run.events[index] > maxEvents || isStopped(run, index)) return undefined
   const alone = variantAlone(run.scenario, index)
   // A fault after the end of the run has no part in the problems that the run shows.
@@ -50,7 +54,7 @@ export function* subjectsOf(run: Run, index: number, maxEvents: number): Experim
     : [{ events: run.events[index], measured: shown }]
   if (!base) return undefined
   const [worst] = measuresBySeverity({ scenario, readings: [base.readings] })
-  const subjectFor = (id: string): Subject => {
+  const subjectFor = (id: string): CauseSubject => {
     // A pending record ends in another measure, and a single record's count says less than its time.
     const isElsewhere =
       rankOf(base.readings[id]) <= 0 &&

@@ -10,7 +10,7 @@ import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import { Tester } from '../trials/tester.ts'
 import { chanceNoteOf, chanceOf, describeChanceIn } from './chance.ts'
-import type { Gap } from './gap.ts'
+import type { VariantGap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
 import { releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
@@ -58,7 +58,7 @@ export function* testTable(
   return { table, variants: tests.map(Boolean) }
 }
 
-function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<Gap> {
+function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester): Experiment<VariantGap> {
   const pair = sides.map(({ subject, samples }) => ({ scenario: subject.scenario, samples }))
   const judged = judgeGap(pair, measure)
   const proposed = sides.flatMap(({ keys }) => keys)
@@ -71,7 +71,7 @@ function answerOf(
   test: VariantTest | undefined,
   index: number,
   compared: readonly number[],
-  gap: Gap | undefined,
+  gap: VariantGap | undefined,
 ): VariantAnswer {
   if (!test)
     return {

@@ -9,11 +9,11 @@ import { Tester } from '../trials/tester.ts'
 import type { CauseFinding } from './cause.ts'
 import { CauseFinder, preferring } from './cause.ts'
 import { explanationOf } from './explanation.ts'
-import type { Gap } from './gap.ts'
+import type { VariantGap } from './gap.ts'
 import { fixedBehaviorOf } from './releases.ts'
 import type { Sample } from './samples.ts'
 import { addSamples, isWide } from './samples.ts'
-import type { Subject } from './subject.ts'
+import type { CauseSubject } from './subject.ts'
 import { subjectsOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
@@ -32,7 +32,7 @@ export class VariantTest {
   /** `subjects` are by the id of the measure in the table. */
   private constructor(
     private readonly run: Run,
-    private readonly subjects: ReadonlyMap<string, Subject>,
+    private readonly subjects: ReadonlyMap<string, CauseSubject>,
     share: number,
   ) {
     const { length, cost, base, index } = this.subject
@@ -64,7 +64,7 @@ export class VariantTest {
   }
 
   /** That of the variant's main result. */
-  get subject(): Subject {
+  get subject(): CauseSubject {
     return [...this.subjects.values()][0]
   }
 
@@ -77,7 +77,7 @@ export class VariantTest {
   }
 
   /** `gap` is that to the other compared variant. */
-  explanations(gap?: Gap, isWorse = false): VariantAnswer['explanations'] {
+  explanations(gap?: VariantGap, isWorse = false): VariantAnswer['explanations'] {
     const ofGap = gap?.differences.map(({ id }) => id) ?? []
     const ofMain = this.findings.get(this.subject.measure)?.cause.inputs.slice(0, 1) ?? []
     const all = [...this.subjects].map(([id, subject]) => {

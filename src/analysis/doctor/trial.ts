@@ -13,7 +13,7 @@ import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import type { Run } from '../results/run.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
-import { firstFix, type Goal } from '../trials/fix.ts'
+import { type FixGoal, firstFix } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
 import { trialOf, withOnlyVariant } from '../trials/tester.ts'
 import type {
@@ -174,7 +174,7 @@ export async function runTrial<Measure = AllReadings>(
   const before = measureOf(given)
   if (works(given, config)) return { scenario, before }
 
-  const goal: Goal<Option> = {
+  const goal: FixGoal<Option> = {
     // The check has judged its own fault, so what gets worse under that is a cost.
     mayFail: true,
     *screens({ scenario, config }) {

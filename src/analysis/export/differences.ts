@@ -22,7 +22,7 @@ import type { LabModel } from '../results/labModel.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 
-export type Difference = {
+export type InputDifference = {
   readonly label: string
   /** The label is the key of a setting or a sysctl. */
   readonly isKey?: true
@@ -37,7 +37,7 @@ export const MISSING = 'not available'
  * Compares effective values, because defaults differ between releases. A single variant has its release, and the
  * settings and switches that it sets.
  */
-export function differencesOf({ scenario, model }: Pick<Run, 'scenario' | 'model'>): Difference[] {
+export function differencesOf({ scenario, model }: Pick<Run, 'scenario' | 'model'>): InputDifference[] {
   const { variants } = scenario
   const release = { label: 'Release', values: variants.map(({ kafka }) => releaseName(kafka)) }
   const rows = [release, ...settingRows(scenario, model), ...switchRows(scenario)]
@@ -51,12 +51,12 @@ const impliedValue = (key: string): string => (key === PROTOCOL_KEY ? 'classic' 
 /** acks=-1 and acks=all mean the same. */
 const canonicalValue = (key: string, value: string): string => (key === 'acks' && value === '-1' ? 'all' : value)
 
-function settingRows(scenario: Scenario, model: LabModel): Difference[] {
+function settingRows(scenario: Scenario, model: LabModel): InputDifference[] {
   const { variants, world } = scenario
 
   const unused = variants.map((_, index) => model.settingMarks?.(scenario, index).filter(({ isUnused }) => isUnused))
   const keys = settingKeysIn(scenario).filter((key) => !Object.values(formerNames).includes(key))
-  return keys.flatMap((key): Difference[] => {
+  return keys.flatMap((key): InputDifference[] => {
     const settings = variants.map((_, index) => settingValue(scenario, index, key))
     const marks = unused.map((each) => each?.find((mark) => mark.key === key))
     const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
@@ -71,13 +71,13 @@ function settingRows(scenario: Scenario, model: LabModel): Difference[] {
 }
 
 /** Only switches that a variant overrides. The others follow from the release. */
-const switchRows = ({ variants }: Scenario): Difference[] =>
+const switchRows = ({ variants }: Scenario): InputDifference[] =>
   [...new Set(variants.flatMap(changedSwitches))].map((name) => ({
     label: switchNamed(name).label,
     values: variants.map((variant) => formatSwitchValue(switchValue(variant, name) ?? MISSING)),
   }))
 
-function worldRows(scenario: Scenario): Difference[] {
+function worldRows(scenario: Scenario): InputDifference[] {
   const { variants, world, lab } = scenario
   const worlds = variants.map((_, index) => worldOf(scenario, index))
   return [
@@ -92,13 +92,13 @@ function worldRows(scenario: Scenario): Difference[] {
   ]
 }
 
-function kernelRows(kernels: readonly Kernel[]): Difference[] {
+function kernelRows(kernels: readonly Kernel[]): InputDifference[] {
   const linux = kernels.map((kernel) => ('release' in kernel ? kernel : undefined))
   const changed = new Set(linux.flatMap((kernel) => (kernel ? changedSysctls(kernel) : [])))
   return [
     { label: 'Kernel', values: kernels.map(kernelSummary) },
     ...[...changed].map(
-      (sysctl): Difference => ({
+      (sysctl): InputDifference => ({
         label: sysctlNames[sysctl],
         isKey: true,
         values: linux.map((kernel) =>

@@ -11,7 +11,7 @@ import type { Run } from '../results/run.ts'
 import { tableTextOf } from '../results/tableText.ts'
 import { describeScenario } from '../results/transcript.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
-import { type Difference, differencesOf, sharedValuesOf } from './differences.ts'
+import { differencesOf, type InputDifference, sharedValuesOf } from './differences.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** Not escaped. The title can be empty. */
@@ -24,7 +24,7 @@ export type Summary = {
   /** The cluster, the workload, the faults and the changed values that all variants share. */
   readonly setup: readonly string[]
   readonly names: readonly string[]
-  readonly differences: readonly Difference[]
+  readonly differences: readonly InputDifference[]
 }
 
 export function summaryOf(snapshot: Snapshot): Summary {

@@ -11,13 +11,13 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Moments, Source } from './values.ts'
 import { amountIn, isTrue, withValues } from './values.ts'
 
-export type Scene = {
+export type LessonScene = {
   /** As in a scenario file, with 1 or 2 variants. */
   readonly scenario: object
   readonly moments?: Moments
 }
 
-export type Choice = {
+export type PredictionChoice = {
   readonly label: string
   /** It is the right choice if this comparison is true in the run. */
   readonly when: string
@@ -27,7 +27,7 @@ export type Choice = {
 
 export type Prediction = {
   readonly prompt: string
-  readonly choices: readonly Choice[]
+  readonly choices: readonly PredictionChoice[]
   /** The moment that the picture goes on to after the answer. */
   readonly showsAt: string
 }
@@ -42,7 +42,7 @@ export type Task = {
 }
 
 export type Step = {
-  readonly scene: Scene
+  readonly scene: LessonScene
   /** The moment that it shows, as an expression. By default, the end of the run. */
   readonly at?: string
   /** One idea in at most 25 words, with the prompt of its prediction. */
@@ -72,7 +72,7 @@ export type Lesson = {
 }
 
 /** The same object for each call. Throws if the scene is not valid. */
-export const scenarioOfScene = memoize((scene: Scene): Scenario => {
+export const scenarioOfScene = memoize((scene: LessonScene): Scenario => {
   const read = fromValue(scene.scenario)
   assert(
     'scenario' in read && !read.warnings,

@@ -67,13 +67,13 @@ export type Verification = {
   /** A sentence if the value of a setting works in the runs, but lacks the margin that the lab knows it needs. */
   cautionFor?(key: string): string | undefined
   /** The other ways in which the same cluster can be set up, such as with another leader. */
-  readonly arrangements?: readonly Condition[]
+  readonly arrangements?: readonly Arrangement[]
   /** The faults under which a change can have a cost. */
   readonly usualFaults: readonly UsualFault[]
 }
 
 /** A condition under which a change is run. */
-export type Condition = {
+export type Arrangement = {
   /** As it starts a sentence: `with n2 as the leader`. */
   readonly label: string
   apply(scenario: Scenario): Scenario

@@ -5,7 +5,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { formatPosition } from './axis.ts'
 import type { Line } from './findRanges.ts'
-import type { Point } from './points.ts'
+import type { SweepPoint } from './points.ts'
 import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
 
@@ -14,7 +14,7 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
   const safe = line.spansOf()
   const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
   const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
-  const marksOf = (point: Point): string[] =>
+  const marksOf = (point: SweepPoint): string[] =>
     checksOf([point])
       .slice(0, 1)
       .flatMap(({ scenario }) =>

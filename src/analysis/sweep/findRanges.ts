@@ -8,7 +8,7 @@ import { runJobs } from '../trials/check.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
 import { gridOf } from './grid.ts'
-import type { Point, Points } from './points.ts'
+import type { Points, SweepPoint } from './points.ts'
 import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
 
 /** About the most values that a line starts with. */
@@ -24,11 +24,11 @@ export type Span = { readonly from: number; readonly to: number }
 
 export class Line {
   /** The variant with its own values. */
-  readonly own: Point
+  readonly own: SweepPoint
   readonly ownPosition: number | undefined
   /** False if the search ran out of events, so that a boundary is known only roughly. */
   isExact = true
-  private readonly tested = new Map<number, Point>()
+  private readonly tested = new Map<number, SweepPoint>()
   private readonly grid: readonly number[]
   private readonly requirements: readonly number[]
 
@@ -44,7 +44,7 @@ export class Line {
   }
 
   /** The tested positions in ascending order, each with its point. */
-  get entries(): (readonly [position: number, point: Point])[] {
+  get entries(): (readonly [position: number, point: SweepPoint])[] {
     return [...this.tested].sort(([a], [b]) => a - b)
   }
 
@@ -65,7 +65,7 @@ export class Line {
   /** Whether a range is the narrower of 2, with only values between them that fail in a minority of the cases. */
   private isLuckNextTo(span: Span, other: Span, requirements: readonly number[]): boolean {
     const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
-    const isRare = ({ rejection, checks }: Point): boolean =>
+    const isRare = ({ rejection, checks }: SweepPoint): boolean =>
       rejection === undefined &&
       requirements.every((n) => checks[n].every(({ tallies }) => tallies[n].failed < tallies[n].runs / 2))
     const isNarrower = (span.to - span.from - (other.to - other.from) || other.from - span.from) < 0
@@ -155,7 +155,7 @@ export class Line {
     return this.spansOf().flatMap(({ from, to }) => this.grid.filter((at) => at > from && at < to))
   }
 
-  private untested(positions: readonly number[]): Point[] {
+  private untested(positions: readonly number[]): SweepPoint[] {
     return positions.flatMap((at) => this.tested.get(at) ?? []).filter((point) => undecidedChecksOf(point).length > 0)
   }
 
@@ -172,7 +172,7 @@ export class Line {
     )
   }
 
-  private *testFully(points: readonly Point[]): Experiment<void> {
+  private *testFully(points: readonly SweepPoint[]): Experiment<void> {
     const { entries } = this
     const hintsOf = (check: CaseCheck) => {
       const n = entries.findIndex(([, point]) => checksOf([point]).includes(check))
@@ -184,5 +184,5 @@ export class Line {
 }
 
 /** The checks that lack a full test. One that has failed in every run needs none. */
-const undecidedChecksOf = ({ checks }: Point): CaseCheck[] =>
+const undecidedChecksOf = ({ checks }: SweepPoint): CaseCheck[] =>
   checks.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))

@@ -4,7 +4,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { runJobs } from '../trials/check.ts'
 import { gridOf } from './grid.ts'
-import type { Point, Points } from './points.ts'
+import type { Points, SweepPoint } from './points.ts'
 import { checksOf, holdsAt, witnessesOf } from './points.ts'
 
 const MOST_COLUMNS = 31
@@ -20,7 +20,7 @@ export class MapSearch {
   readonly columns: readonly number[]
   readonly rows: readonly number[]
   /** By row and column. Undefined until a cell has been run. */
-  readonly cells: (Point | undefined)[][]
+  readonly cells: (SweepPoint | undefined)[][]
 
   constructor(
     private readonly points: Points,
@@ -49,7 +49,7 @@ export class MapSearch {
     yield* this.testBorder()
   }
 
-  private get tested(): Point[] {
+  private get tested(): SweepPoint[] {
     return this.cells.flat().filter((cell) => cell !== undefined)
   }
 

@@ -15,7 +15,7 @@ import { merged } from '../trials/tally.ts'
 import { withPosition } from './axis.ts'
 import type { Question } from './question.ts'
 
-export type Point = {
+export type SweepPoint = {
   /** Why the values cannot be run. The point then has no checks. */
   readonly rejection?: string
   /** For each requirement, the checks in which it must hold. */
@@ -51,7 +51,7 @@ export class Points {
   }
 
   /** `variant` is a scenario with 1 variant. An axis without a position keeps the variant's own value. */
-  at(variant: Scenario, positions: readonly (number | undefined)[]): Point {
+  at(variant: Scenario, positions: readonly (number | undefined)[]): SweepPoint {
     const placed = this.placed(variant, positions)
     const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
     if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
@@ -61,7 +61,7 @@ export class Points {
     return { checks: this.question.requirements.map(checksOf) }
   }
 
-  findingOf({ rejection, checks }: Point): PointFinding {
+  findingOf({ rejection, checks }: SweepPoint): PointFinding {
     const tallies = checks.map((each, n) =>
       each.map((check) => check.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
     )
@@ -95,16 +95,16 @@ export class Points {
   }
 }
 
-export const checksOf = (points: readonly Point[]): CaseCheck[] => [
+export const checksOf = (points: readonly SweepPoint[]): CaseCheck[] => [
   ...new Set(points.flatMap(({ checks }) => checks.flat())),
 ]
 
 /** Whether a requirement has held in all runs so far. */
-export const holdsAt = ({ rejection, checks }: Point, requirement: number): boolean =>
+export const holdsAt = ({ rejection, checks }: SweepPoint, requirement: number): boolean =>
   rejection === undefined && checks[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
 
 /** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
-export const witnessesOf = ({ checks }: Point, requirement: number): Case[] =>
+export const witnessesOf = ({ checks }: SweepPoint, requirement: number): Case[] =>
   checks[requirement]?.flatMap(({ tallies, failing }) => {
     const { failed, worst } = tallies[requirement]
     const all = failing[requirement].toSorted((a, b) => a.arrangement - b.arrangement || a.delay - b.delay)
@@ -118,7 +118,10 @@ export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
 }
 
 /** Runs each point as it is, and then up to `count` cases within `events`. */
-export function* sampleAll(points: readonly Point[], [count, events]: readonly [number, number]): Experiment<void> {
+export function* sampleAll(
+  points: readonly SweepPoint[],
+  [count, events]: readonly [number, number],
+): Experiment<void> {
   const checks = checksOf(points)
   yield* runJobs(checks.flatMap((check) => check.first()))
   yield* runJobs(checks.flatMap((check) => check.sample(count, events)))

@@ -12,7 +12,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { changedSwitches, switchValue } from '../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../base/scenario/switchLabels.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import { type Difference, differencesOf, MISSING } from '../export/differences.ts'
+import { differencesOf, type InputDifference, MISSING } from '../export/differences.ts'
 import type { Sweep } from './sweep.ts'
 
 /** The cluster, the faults by number, and each variant's release and changed values. */
@@ -54,7 +54,7 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
 
 /** A variant's settings among `differences`, as `key=value`. A setting that was renamed has both keys in its label. */
 const unstatedSettings = (
-  differences: readonly Difference[],
+  differences: readonly InputDifference[],
   variant: number,
   isStated: (key: string) => boolean,
 ): string[] =>

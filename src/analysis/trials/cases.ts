@@ -7,7 +7,7 @@ import type { Trial } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Condition, LabModel } from '../results/labModel.ts'
+import type { Arrangement, LabModel } from '../results/labModel.ts'
 import { faultsOf, withFaultsLater } from './faults.ts'
 import { trialOf } from './tester.ts'
 
@@ -47,7 +47,7 @@ export class Cases {
   readonly lateDelay: number
   /** The delays of `first` are below this. */
   readonly span: number
-  readonly arrangements: readonly Condition[]
+  readonly arrangements: readonly Arrangement[]
   readonly hasSeeds: boolean
   private readonly hasFixedLength: boolean
 

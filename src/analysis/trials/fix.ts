@@ -10,7 +10,7 @@ import type { Remedy, UsualFault } from '../results/remedy.ts'
 import { Baseline, endingOf, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
 
-export type Goal<Tried> = Pick<Remedy, 'exposes' | 'mayFail'> & {
+export type FixGoal<Tried> = Pick<Remedy, 'exposes' | 'mayFail'> & {
   /** A test with few runs, before the comparison. */
   screens?(candidate: Tried): Experiment<boolean>
   /** The test of a candidate that does no harm. */
@@ -25,7 +25,7 @@ const OTHER_CASES = 4
 export function* firstFix<Tried extends { readonly scenario: Scenario }>(
   own: Baseline,
   candidates: Iterable<Tried>,
-  goal: Goal<Tried>,
+  goal: FixGoal<Tried>,
 ): Experiment<Fixed<Tried> | undefined> {
   const { model, scenario } = own.cases
   const fails = ({ id, isWorse, was, is }: Move): boolean =>

@@ -2,7 +2,7 @@
 
 import type { Reading } from '../../base/core/measure.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Condition } from '../results/labModel.ts'
+import type { Arrangement } from '../results/labModel.ts'
 import type { Case } from './cases.ts'
 import type { Requirement } from './requirement.ts'
 import { excessOf, holds } from './requirement.ts'
@@ -11,7 +11,7 @@ export type TestedRun = Case & {
   /** Undefined if the run reached a limit, or if the measure does not apply to it. */
   readonly reading: Reading | undefined
   readonly reachesLimit: boolean
-  readonly condition: Condition | undefined
+  readonly condition: Arrangement | undefined
   /** This run with its length, as a scenario with 1 variant. */
   scenario(): Scenario
 }

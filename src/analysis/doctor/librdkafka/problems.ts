@@ -3,7 +3,7 @@
 import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config, NativeVerdict, Rejection, Warning } from '../../../base/kafka/librdkafka/types.ts'
+import type { Config, NativeRejection, NativeVerdict, NativeWarning } from '../../../base/kafka/librdkafka/types.ts'
 import { numberOf } from '../../../base/kafka/librdkafka/values.ts'
 import type { CheckTexts, SettingChange, Severity } from '../check.ts'
 import { intendedLibrdkafkaKey, isJavaClientKey } from '../input/keys.ts'
@@ -19,7 +19,7 @@ export type NativeProblem = {
   /** The fixes to try, the best first. */
   readonly candidates: readonly (readonly SettingChange[])[]
   /** The rejection that it reports. */
-  readonly rejection?: Rejection
+  readonly rejection?: NativeRejection
 }
 
 const WORDS = new Map([
@@ -63,7 +63,7 @@ function hintFor(key: string, meant: string | undefined): RichTextParts {
   return isJavaClientKey(key) && !definitionOf(key) ? [' It is a setting of the Java clients.'] : []
 }
 
-function unknownProblem(rejection: Rejection, config: Config): NativeProblem {
+function unknownProblem(rejection: NativeRejection, config: Config): NativeProblem {
   const [key] = rejection.keys
   const meant = definitionOf(key) ? undefined : intendedLibrdkafkaKey(key)
   const text = textIn(config, key)
@@ -80,7 +80,7 @@ function unknownProblem(rejection: Rejection, config: Config): NativeProblem {
   }
 }
 
-export function rejectionProblem(rejection: Rejection, config: Config): NativeProblem {
+export function rejectionProblem(rejection: NativeRejection, config: Config): NativeProblem {
   const { reason, keys, says, remedy } = rejection
   if (reason === 'unknown') return unknownProblem(rejection, config)
   const [key] = keys
@@ -119,7 +119,7 @@ export function misreadNumbers({ given, version }: Config, { rejections }: Nativ
 }
 
 /** An application can share one configuration between its clients, so a warning has no fix. */
-export function warningProblem({ kind, keys, says }: Warning): NativeProblem {
+export function warningProblem({ kind, keys, says }: NativeWarning): NativeProblem {
   const advice = keys[0] === 'auto.commit.enable' ? ' A consumer in a group uses enable.auto.commit instead.' : ''
   const sentence = [`librdkafka logs a warning. ${says}${kind === 'deprecated' ? advice : ''}`]
   return { texts: texts.warning, severity: 'notable', keys, sentence, candidates: [] }

@@ -1,8 +1,8 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const MIN_ISR = 'min.insync.replicas'
 
-const sceneOf = (schedule: string, ...variants: readonly object[]): Scene => ({
+const sceneOf = (schedule: string, ...variants: readonly object[]): LessonScene => ({
   scenario: { lab: 'replication', world: { workload: { schedule } }, variants },
   moments: {
     start: 'RUN',

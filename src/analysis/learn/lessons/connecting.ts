@@ -1,4 +1,4 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const SETUP = 'socket.connection.setup.timeout.ms'
 const world = { latency: 50, firstBroker: 0 }
@@ -6,20 +6,23 @@ const unreachable = { ...world, faults: [{ kind: 'black hole', node: 0 }] }
 const [old, current] = [{ kafka: '2.6' }, { kafka: '4.4' }]
 const moments = { syn: 'SYN', repeated: 'SYN, #3', next: 'CONNECT, #2', metadata: 'METADATA, updated' }
 
-const healthy: Scene = {
+const healthy: LessonScene = {
   scenario: { lab: 'client', until: 400, world, variants: [current] },
   moments: { ...moments, connected: 'CONNECTED', ready: 'STATE, READY' },
 }
-const fault: Scene = { scenario: { lab: 'client', until: '35 s', world: unreachable, variants: [current] }, moments }
-const before: Scene = {
+const fault: LessonScene = {
+  scenario: { lab: 'client', until: '35 s', world: unreachable, variants: [current] },
+  moments,
+}
+const before: LessonScene = {
   scenario: { lab: 'client', until: '140 s', world: unreachable, variants: [old] },
   moments: { ...moments, failed: 'UNBLOCKED, TimeoutException' },
 }
-const both: Scene = {
+const both: LessonScene = {
   scenario: { lab: 'client', until: '140 s', world: unreachable, variants: [old, current] },
   moments: { repeated: 'SYN, #8' },
 }
-const task: Scene = {
+const task: LessonScene = {
   scenario: {
     lab: 'client',
     until: '12 s',

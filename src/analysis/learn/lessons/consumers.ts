@@ -1,10 +1,10 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const [SESSION, POLL] = ['session.timeout.ms', 'max.poll.interval.ms']
 const crashes = { kind: 'crash', node: 1, at: 10_000 }
 const batchOf = (length: number): object => ({ kind: 'slow batch', node: 1, at: 10_000, until: 10_000 + length })
 
-const sceneOf = (until: string, faults: readonly object[], releases = ['4.4'], knobs = {}): Scene => ({
+const sceneOf = (until: string, faults: readonly object[], releases = ['4.4'], knobs = {}): LessonScene => ({
   scenario: {
     lab: 'groups',
     until,

@@ -1,4 +1,4 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const workload = { kind: 'produce', partitions: 1, topicKnown: true, calls: [{ what: 'send', at: 0 }] }
 const world = { nodes: 1, latency: 50, workload }
@@ -12,19 +12,19 @@ const moments = {
 /** It starts after the handshake, so the response that is lost is that of the record. */
 const lostResponse = { kind: 'cut link', way: 'from broker', node: 0, at: 230, until: 30_100 }
 
-const sceneOf = (...variants: readonly object[]): Scene => ({
+const sceneOf = (...variants: readonly object[]): LessonScene => ({
   scenario: { lab: 'requests', until: '40 s', world: { ...world, faults: [lostResponse] }, variants },
   moments,
 })
 
-const healthy: Scene = {
+const healthy: LessonScene = {
   scenario: { lab: 'requests', until: 400, world, variants: [{ kafka: '4.4' }] },
   moments,
 }
 const noRetries = sceneOf({ kafka: '4.4', name: 'Kafka 4.4, retries=0', config: { retries: 0 } })
 const off = { kafka: '4.4', name: 'Kafka 4.4, idempotence off', config: { 'enable.idempotence': 'false' } }
 const plainRetry = sceneOf(off)
-const both: Scene = {
+const both: LessonScene = {
   ...sceneOf(off, { kafka: '4.4', name: 'Kafka 4.4, idempotence on' }),
   moments: { ...moments, idempotentRetry: 'v2, SEND, PRODUCE, #2' },
 }

@@ -1,10 +1,10 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const SESSION = 'session.timeout.ms'
 const REQUEST = 'request.timeout.ms'
 const CONSUMER_REQUEST = 'consumer.request.timeout.ms'
 
-const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): Scene => ({
+const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): LessonScene => ({
   scenario: {
     lab: 'failover',
     until,

@@ -1,9 +1,9 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const SESSION = 'broker.session.timeout.ms'
 const REQUEST = 'request.timeout.ms'
 
-const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): Scene => ({
+const sceneOf = (until: string, faults: readonly object[], ...variants: readonly object[]): LessonScene => ({
   scenario: { lab: 'failover', until, world: { faults }, variants },
   moments: {
     fault: 'FAULT',

@@ -1,4 +1,4 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const world = { latency: 100 }
@@ -14,8 +14,8 @@ const moments = {
   announced: 'SENT, BeginQuorumEpoch, after won',
 }
 
-const healthy: Scene = { scenario: { lab: 'quorum', until: 1500, world, variants: [{ kafka: '4.4' }] }, moments }
-const crash: Scene = {
+const healthy: LessonScene = { scenario: { lab: 'quorum', until: 1500, world, variants: [{ kafka: '4.4' }] }, moments }
+const crash: LessonScene = {
   scenario: {
     lab: 'quorum',
     until: 6000,
@@ -24,12 +24,12 @@ const crash: Scene = {
   },
   moments: { ...moments, crash: 'FAULT' },
 }
-const tooShort: Scene = { scenario: { lab: 'quorum', until: 4000, world, variants: [short('4.4')] }, moments }
-const both: Scene = {
+const tooShort: LessonScene = { scenario: { lab: 'quorum', until: 4000, world, variants: [short('4.4')] }, moments }
+const both: LessonScene = {
   scenario: { lab: 'quorum', until: 10_000, world, variants: [short('3.9'), short('4.4')] },
   moments: { asks: 'v2, SENT, PreVote' },
 }
-const task: Scene = {
+const task: LessonScene = {
   scenario: {
     lab: 'quorum',
     until: 6000,

@@ -1,4 +1,4 @@
-import type { Lesson, Scene } from '../lesson.ts'
+import type { Lesson, LessonScene } from '../lesson.ts'
 
 const [old, current] = [{ kafka: '0.8.2' }, { kafka: '4.4' }]
 const sending = (...times: number[]): object => ({
@@ -11,7 +11,7 @@ const cluster = { nodes: 1, latency: 50 }
 const mute = { kind: 'mute', node: 0, at: 1000, answers: 'all but PRODUCE' }
 const failing = { ...cluster, workload: sending(0, 2000), faults: [mute] }
 
-const healthy: Scene = {
+const healthy: LessonScene = {
   scenario: {
     lab: 'requests',
     until: 1200,
@@ -20,7 +20,7 @@ const healthy: Scene = {
   },
   moments: { called: 'ASKED', appended: 'APPEND', sent: 'SEND, PRODUCE', acknowledged: 'RECEIVE, PRODUCE' },
 }
-const fault: Scene = {
+const fault: LessonScene = {
   scenario: { lab: 'requests', until: '130 s', world: failing, variants: [current] },
   moments: {
     called: 'ASKED, #2',
@@ -29,8 +29,8 @@ const fault: Scene = {
     retry: 'SEND, PRODUCE, #3',
   },
 }
-const both: Scene = { scenario: { lab: 'requests', until: '10 min', world: failing, variants: [old, current] } }
-const task: Scene = {
+const both: LessonScene = { scenario: { lab: 'requests', until: '10 min', world: failing, variants: [old, current] } }
+const task: LessonScene = {
   scenario: {
     lab: 'requests',
     until: '65 s',

@@ -6,7 +6,7 @@ import { type LibrdkafkaVersion, librdkafkaVersions } from './versions.ts'
 /** An admin client is a producer to the library. */
 export type Client = 'producer' | 'consumer'
 
-export type Definition = {
+export type NativeDefinition = {
   /** The main name, also if it was looked up by an alias. */
   readonly name: string
   /** Absent if both clients use it. */
@@ -19,9 +19,9 @@ export type Definition = {
   readonly deprecated?: true
 }
 
-type Row = { readonly definition: Definition; readonly aliasOf?: string; readonly versions?: readonly string[] }
+type Row = { readonly definition: NativeDefinition; readonly aliasOf?: string; readonly versions?: readonly string[] }
 
-function parseMark(mark: string): Partial<Definition & Row> {
+function parseMark(mark: string): Partial<NativeDefinition & Row> {
   const rest = mark.slice(1)
   const [min, max] = mark.replace('max', '2147483647').split('..').map(Number)
   if (mark[0] === '=') return { default: rest }
@@ -30,7 +30,7 @@ function parseMark(mark: string): Partial<Definition & Row> {
   if (mark === 'P' || mark === 'C') return { client: mark === 'P' ? 'producer' : 'consumer' }
   if (mark === 'deprecated') return { deprecated: true }
   if (mark.includes('|')) return { type: 'enum', words: mark.split('|') }
-  return max === undefined ? { type: mark as Definition['type'] } : { type: 'integer', min, max }
+  return max === undefined ? { type: mark as NativeDefinition['type'] } : { type: 'integer', min, max }
 }
 
 const rows = new Map<string, Row[]>()
@@ -50,7 +50,7 @@ const TOPIC_NAME =
 const isTopicName = (name: string): boolean => TOPIC_NAME.test(name.replace(/^topic\./, ''))
 
 /** Undefined if the version has no such name. Without a version, the newest that has it. Names are case-sensitive. */
-export function definitionOf(name: string, version?: LibrdkafkaVersion): Definition | undefined {
+export function definitionOf(name: string, version?: LibrdkafkaVersion): NativeDefinition | undefined {
   // Among the topic settings, this name is an alias of the legacy consumer's setting.
   if (name === 'topic.enable.auto.commit') return definitionOf('auto.commit.enable', version)
   const row = rows

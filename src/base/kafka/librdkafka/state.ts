@@ -1,9 +1,9 @@
 import { definitionOf } from './definitions.ts'
-import type { Config, Rejection } from './types.ts'
+import type { Config, NativeRejection } from './types.ts'
 
 /** The values of one client while the rules are checked. An unknown number is NaN, so each comparison with it is false. */
 export class ClientState {
-  readonly rejections: Rejection[] = []
+  readonly rejections: NativeRejection[] = []
   readonly effective: Map<string, string | undefined>
   readonly config: Config
   private readonly set: ReadonlySet<string>

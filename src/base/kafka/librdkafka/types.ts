@@ -15,7 +15,7 @@ export type Config = {
   readonly given: readonly Given[]
 }
 
-export type Rejection = {
+export type NativeRejection = {
   readonly reason: 'unknown' | 'value' | 'conflict'
   /** The settings that the library's message names, the one to change first. */
   readonly keys: readonly string[]
@@ -24,7 +24,7 @@ export type Rejection = {
   readonly remedy?: { readonly key: string; readonly value?: string }
 }
 
-export type Warning = {
+export type NativeWarning = {
   readonly kind: 'other-client' | 'deprecated' | 'experimental' | 'conflict'
   readonly keys: readonly string[]
   readonly says: string
@@ -32,8 +32,8 @@ export type Warning = {
 
 export type NativeVerdict = {
   /** The library reports the first. */
-  readonly rejections: readonly Rejection[]
-  readonly warnings: readonly Warning[]
+  readonly rejections: readonly NativeRejection[]
+  readonly warnings: readonly NativeWarning[]
   /** The given settings, and the timeouts and retry settings that the library adjusts. Undefined if not known. */
   readonly effective: ReadonlyMap<string, string | undefined>
 }

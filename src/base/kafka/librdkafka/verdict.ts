@@ -5,7 +5,7 @@
 import { definitionOf, mainNameOf } from './definitions.ts'
 import { checkRules } from './rules.ts'
 import { ClientState } from './state.ts'
-import type { Config, Given, NativeVerdict, Rejection, Warning } from './types.ts'
+import type { Config, Given, NativeRejection, NativeVerdict, NativeWarning } from './types.ts'
 import { describeAllowed, parseValue } from './values.ts'
 import { isAddedAfter } from './versions.ts'
 
@@ -15,7 +15,7 @@ const JAVA_ONLY = new Map([
   ['ssl.truststore.location', 'ssl.ca.location'],
 ])
 
-function rejectionOf([name, text]: Given, { version, actual = version }: Config): Rejection | undefined {
+function rejectionOf([name, text]: Given, { version, actual = version }: Config): NativeRejection | undefined {
   const definition = definitionOf(name, version)
   const instead = JAVA_ONLY.get(name)
   if (instead) return { reason: 'value', keys: [name], says: `${name} is for Java. librdkafka has ${instead}.` }
@@ -25,10 +25,10 @@ function rejectionOf([name, text]: Given, { version, actual = version }: Config)
   return { reason: 'value', keys: [definition.name], says: `${name} takes ${describeAllowed(definition)}.` }
 }
 
-function warningsOf(state: ClientState): Warning[] {
+function warningsOf(state: ClientState): NativeWarning[] {
   const { client, version, given } = state.config
-  const warnings: Warning[] = []
-  const warn = (kind: Warning['kind'], keys: string[], says: string) => warnings.push({ kind, keys, says })
+  const warnings: NativeWarning[] = []
+  const warn = (kind: NativeWarning['kind'], keys: string[], says: string) => warnings.push({ kind, keys, says })
   for (const [key, name] of new Map(given.map(([name]) => [mainNameOf(name), name]))) {
     const { deprecated, client: owner = client } = definitionOf(key, version) ?? {}
     if (deprecated) warn('deprecated', [key], `${key} is deprecated.`)

@@ -8,12 +8,12 @@ import { clientSettings } from './declared/client.ts'
 import { consumerSettings } from './declared/consumer.ts'
 import { controllerSettings } from './declared/controller.ts'
 import { groupSettings } from './declared/group.ts'
-import type { Setting, Settings } from './declared/setting.ts'
+import type { DeclaredSettings, Setting } from './declared/setting.ts'
 import { topicSettings } from './declared/topic.ts'
 import { DRAFT_KEY, releasesWith, type SettingRow, settingOf } from './settings.ts'
 import type { Component, Config, Value } from './types.ts'
 
-const declared: Settings = {
+const declared: DeclaredSettings = {
   ...clientSettings,
   ...controllerSettings,
   ...topicSettings,

@@ -49,18 +49,18 @@ export const numberOf = (judgment: Judgment, key: string): number => Number(text
 export const itemsOf = (text = ''): readonly string[] => (text === '' ? [] : text.split(',').map((item) => item.trim()))
 
 /** By default, the configuration class throws a ConfigException that names all involved keys. */
-export type Refusal = Pick<Rejection, 'shape' | 'involved' | 'says'> &
+export type RejectionDraft = Pick<Rejection, 'shape' | 'involved' | 'says'> &
   Partial<Pick<Rejection, 'stage' | 'keys' | 'exception'>> & { readonly throws?: string }
 
 /** What is wrong with a single value. The caller adds its key. */
-export type ValueError = Omit<Refusal, 'involved'>
+export type ValueError = Omit<RejectionDraft, 'involved'>
 
 /** A form shows its message beside the setting. A rejection is also shown alone, so it names the setting. */
-const sentenceOf = ({ says, involved: [key] }: Refusal): string =>
+const sentenceOf = ({ says, involved: [key] }: RejectionDraft): string =>
   says.includes(key) ? says : `For ${key}, ${says.replace(/^(?!Kafka|KRaft)./, (first) => first.toLowerCase())}`
 
 /** Adds a rejection, unless it rests on an invalid value. Since 0.9, a constructor wraps what it throws. */
-export function reject(judgment: Judgment, refusal: Refusal): void {
+export function reject(judgment: Judgment, refusal: RejectionDraft): void {
   const { throws = 'ConfigException', stage = 'config', ...rest } = refusal
   if (rest.involved.some((key) => judgment.invalid.has(key))) return
   const exception = stage === 'constructor' && isSince(judgment, '0.9') ? ['KafkaException', throws] : [throws]
@@ -77,7 +77,7 @@ const violates = {
 type Ordering = readonly [key: string, relation: keyof typeof violates, other: string]
 
 /** The rejection of 2 settings in the wrong order. */
-export const orderRefusal = (judgment: Judgment, [key, relation, other]: Ordering): Refusal => ({
+export const orderRefusal = (judgment: Judgment, [key, relation, other]: Ordering): RejectionDraft => ({
   shape: 'ordering',
   throws: ILLEGAL_ARGUMENT,
   keys: [key, other],
@@ -85,7 +85,7 @@ export const orderRefusal = (judgment: Judgment, [key, relation, other]: Orderin
   says: `${key} (${textOf(judgment, key)}) must be ${relation} ${other} (${textOf(judgment, other)}).`,
 })
 
-export function requireOrder(judgment: Judgment, ordering: Ordering, details: Partial<Refusal> = {}): void {
+export function requireOrder(judgment: Judgment, ordering: Ordering, details: Partial<RejectionDraft> = {}): void {
   const [key, relation, other] = ordering
   if (violates[relation](numberOf(judgment, key), numberOf(judgment, other)))
     reject(judgment, { ...orderRefusal(judgment, ordering), ...details })
@@ -96,7 +96,7 @@ export function requireWord(
   judgment: Judgment,
   key: string,
   words: readonly string[],
-  details: Partial<Refusal>,
+  details: Partial<RejectionDraft>,
 ): void {
   if (!isSet(judgment, key) || words.includes(judgment.values[key])) return
   const says = `Kafka accepts only these values: ${words.join(', ')}.`

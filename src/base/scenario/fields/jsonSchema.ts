@@ -2,10 +2,10 @@
 
 import type { Schema } from './field.ts'
 
-export type Properties = { readonly [field: string]: Schema }
+export type SchemaProperties = { readonly [field: string]: Schema }
 
 /** An object that has no other fields. */
-export const objectSchema = (properties: Properties, required: readonly string[] = []): Schema => ({
+export const objectSchema = (properties: SchemaProperties, required: readonly string[] = []): Schema => ({
   type: 'object',
   properties,
   ...(required.length > 0 && { required }),

@@ -9,7 +9,7 @@ import { firstBrokerField, networkFields, seedField, untilField } from '../decla
 import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
 import { mapFields } from '../fields/fieldSet.ts'
-import type { Properties } from '../fields/jsonSchema.ts'
+import type { SchemaProperties } from '../fields/jsonSchema.ts'
 import { definition, described, describedChoice, having, objectSchema, when } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
 import { mainFields } from '../file.ts'
@@ -23,7 +23,7 @@ import { variantsSchema } from './variants.ts'
 
 const WORLD = 'The cluster, the network, the faults and the workload. All variants share them.'
 
-const commonFields = (labs: readonly Lab[]): Properties => ({
+const commonFields = (labs: readonly Lab[]): SchemaProperties => ({
   $schema: { description: 'The path or URL of this schema, for editors.', type: 'string' },
   v: { description: 'The version of the file format.', enum: [1] },
   lab: describedChoice(

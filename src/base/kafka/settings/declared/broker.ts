@@ -1,8 +1,8 @@
 // The settings that decide how a failed broker is detected.
 
-import { MINUTE, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
 
-export const brokerSettings: Settings = {
+export const brokerSettings: DeclaredSettings = {
   'broker.session.timeout.ms': {
     label: 'Broker session',
     labs: { failover: 'main' },

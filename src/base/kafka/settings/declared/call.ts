@@ -1,8 +1,8 @@
 // The settings of a consumer’s or an admin client’s calls, and of a producer’s memory.
 
-import { MINUTE, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
 
-export const callSettings: Settings = {
+export const callSettings: DeclaredSettings = {
   'default.api.timeout.ms': {
     label: 'API timeout',
     labs: { requests: 'main', groups: 'advanced', failover: 'advanced' },

@@ -1,8 +1,8 @@
 // The settings of a client’s connections and of a producer’s records.
 
-import { MINUTE, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
 
-export const clientSettings: Settings = {
+export const clientSettings: DeclaredSettings = {
   'socket.connection.setup.timeout.ms': {
     label: 'Setup timeout',
     labs: { client: 'main', requests: 'advanced', failover: 'advanced' },

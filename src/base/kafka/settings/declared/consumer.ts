@@ -2,11 +2,11 @@
 
 import { consumerKey, prefixedKeys } from '../consumerKeys.ts'
 import { clientSettings } from './client.ts'
-import { MINUTE, type Setting, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE, type Setting } from './setting.ts'
 
 const main = ['request.timeout.ms', 'metadata.max.age.ms']
 
-export const consumerSettings: Settings = {
+export const consumerSettings: DeclaredSettings = {
   ...Object.fromEntries(
     prefixedKeys.map((key): [string, Setting] => [
       consumerKey(key),

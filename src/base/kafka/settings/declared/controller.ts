@@ -1,8 +1,8 @@
 // The settings of a KRaft controller.
 
-import type { Settings } from './setting.ts'
+import type { DeclaredSettings } from './setting.ts'
 
-export const controllerSettings: Settings = {
+export const controllerSettings: DeclaredSettings = {
   'controller.quorum.fetch.timeout.ms': {
     label: 'Fetch timeout',
     labs: { quorum: 'main' },

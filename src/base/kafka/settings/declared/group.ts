@@ -1,8 +1,8 @@
 // The settings of a consumer group and its coordinator.
 
-import { MINUTE, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
 
-export const groupSettings: Settings = {
+export const groupSettings: DeclaredSettings = {
   'max.poll.interval.ms': {
     label: 'Max poll interval',
     labs: { groups: 'main', failover: 'advanced' },

@@ -18,6 +18,6 @@ export type Setting = {
 }
 
 /** By key. Links and files list settings in this order, so add a new one at the end. */
-export type Settings = { readonly [key: string]: Setting }
+export type DeclaredSettings = { readonly [key: string]: Setting }
 
 export const MINUTE = 60_000

@@ -1,8 +1,8 @@
 // The settings of a replicated partition.
 
-import { MINUTE, type Settings } from './setting.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
 
-export const topicSettings: Settings = {
+export const topicSettings: DeclaredSettings = {
   'request.required.acks': {
     weakens: (_, to) => to !== 'all',
     label: 'acks',

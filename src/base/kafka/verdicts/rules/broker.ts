@@ -9,7 +9,7 @@ import {
   type Judgment,
   numberOf,
   orderRefusal,
-  type Refusal,
+  type RejectionDraft,
   reject,
   requireOrder,
 } from '../judgment.ts'
@@ -26,7 +26,7 @@ const GROUP_SESSION = 'group.consumer.session.timeout.ms'
 const IDLE = 'connections.max.idle.ms'
 
 /** 0.8 reports some orderings as the range of one setting. */
-const rangeOf = (judgment: Judgment, key: string): Partial<Refusal> =>
+const rangeOf = (judgment: Judgment, key: string): Partial<RejectionDraft> =>
   hasConfigDef(judgment) ? {} : { shape: 'out-of-range', keys: [key] }
 
 function checkReplicaFetcher(judgment: Judgment): void {
