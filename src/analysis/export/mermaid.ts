@@ -26,10 +26,7 @@ const GAP_WIDTH = 26
 
 type Section = Sequence & { readonly variant: number }
 
-/**
- * One diagram without a code fence, with a section for each compared variant. Its last note says what is left out.
- * The details of the lab must be loaded.
- */
+/** One diagram without a code fence, with a section for each compared variant. Its last note says what is left out. */
 export function toMermaid(snapshot: Snapshot): string {
   const title = shownTitle(snapshot.scenario)
   const [{ rows }, results] = [tableOf(snapshot), shortResultsOf(snapshot)]

@@ -35,7 +35,7 @@ export type Prediction = {
 export type Task = {
   /** The ids of the inputs that the learner can change. */
   readonly inputs: readonly string[]
-  /** The checklist: a line, and the requirement that judges it (sweep/requirement.ts). */
+  /** The checklist: a line, and the requirement that judges it (trials/requirement.ts). */
   readonly checks: readonly (readonly [label: string, requirement: string])[]
   /** Values that pass, as they are typed, by input. */
   readonly solution: { readonly [id: string]: string }

@@ -72,7 +72,7 @@ export type Verification = {
   readonly usualFaults: readonly UsualFault[]
 }
 
-/** A condition under which a change is run. */
+/** Another way to set up the same cluster. */
 export type Arrangement = {
   /** As it starts a sentence: `with n2 as the leader`. */
   readonly label: string

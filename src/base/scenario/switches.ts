@@ -9,7 +9,7 @@ import type { Patch, Scenario, SwitchName, Variant } from './scenario.ts'
 const labWith = (...names: SwitchName[]): Lab =>
   loadedLabs().find(({ switches }) => names.every((name) => Object.hasOwn(switches, name))) ?? loadedLabs()[0]
 
-/** The texts and allowed values of a switch. */
+/** The label and allowed values of a switch. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => labWith(name).switches[name]
 
 /** The switches that a release has in a lab, in a fixed order. */

@@ -1,4 +1,4 @@
-// The table of commands. A new command is a file in commands/ and a row here. Each file in a lab's cli/ adds one too.
+// The table of commands. A new command is a file in commands/ and a row here.
 
 import { version } from '../../analysis/export/version.ts'
 import { formatList } from '../../base/core/text/grammar.ts'

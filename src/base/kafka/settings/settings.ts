@@ -1,5 +1,5 @@
 // The settings table, shared by the form, the parser, validation, the compiler and links. The definitions per release
-// are in recorded.ts. Labels and help texts are in declared/, and form.ts looks them up.
+// are in recorded.ts. Labels are in declared/, where form.ts looks them up. Help texts are in texts.ts.
 
 import type { Problem } from '../../core/problem.ts'
 import {

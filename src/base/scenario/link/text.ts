@@ -1,4 +1,4 @@
-// Reads and writes single values in link parameters. Used by shared code and by the labs.
+// Reads and writes single values in link parameters.
 
 import type { Value } from '../../kafka/settings/types.ts'
 

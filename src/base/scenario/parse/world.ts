@@ -1,4 +1,4 @@
-// Parses a scenario's world from untrusted input. Each lab parses its own fields.
+// Parses a scenario's world from untrusted input. Each lab declares its own fields.
 
 import { firstBrokerField, networkFields, overrideFields } from '../declared/world.ts'
 import type { FieldValues, Place } from '../fields/field.ts'
