@@ -150,3 +150,9 @@ test('a setting that only moves a record into a fault is not its cause', () => {
   expect(variants[0].cause.inputs).not.toContain('linger.ms')
   expect(reason).toMatch(/Kafka 2.8: .*latency/)
 })
+
+test('a fault after the end of the run is not part of the cause', () => {
+  const early = [0, 1].map((node) => ({ kind: 'stop', node, at: 1000, until: 31_000 }))
+  const causeWith = (faults) => analyze({ lab: 'quorum', until: 50_000, world: { faults } }).variants[0].cause
+  expect(causeWith([...early, { kind: 'pause', node: 2, at: 90_000, until: 95_000 }])).toEqual(causeWith(early))
+})

@@ -44,7 +44,7 @@ export function* subjectsOf(
   // A fault after the end of the run has no part in the problems that the run shows.
   const hasProblem = Object.values(run.readings[index]).some(isBad)
   const later = faultsOf(alone).filter((fault) => hasProblem && alone.world.faults[fault].at > run.until)
-  const scenario = withoutFaults(alone, later)
+  const scenario = variantAlone(withoutFaults(alone, later), 0)
   const length = later.length > 0 ? { until: run.until, extend: true } : lengthOf(run, index)
 
   const shown = { readings: run.readings[index], until: run.until, isSettled: 'settledAt' in run.progress[index] }

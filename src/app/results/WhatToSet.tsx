@@ -6,6 +6,7 @@ import { limits } from '../../base/scenario/limits.ts'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis, useRunCount } from '../state/analysis.ts'
+import { reportLoadError } from '../state/loadError.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -68,14 +69,24 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
           type="button"
           className="link"
           title={run.traces.length < limits.variants ? undefined : 'Replaces a variant that is not compared'}
-          onClick={async () => (await import('../state/suggestedEdits.ts')).addChange(run, variant, advice)}
+          onClick={() =>
+            import('../state/suggestedEdits.ts').then(
+              ({ addChange }) => addChange(run, variant, advice),
+              reportLoadError,
+            )
+          }
         >
           {advice.settings[0].input.isShared ? 'Apply' : 'Compare'}
         </button>
         <button
           type="button"
           className="link"
-          onClick={async () => (await import('../state/findSafeRange.ts')).findSafeRange(run, variant, advice)}
+          onClick={() =>
+            import('../state/findSafeRange.ts').then(
+              ({ findSafeRange }) => findSafeRange(run, variant, advice),
+              reportLoadError,
+            )
+          }
         >
           Find the safe range
         </button>

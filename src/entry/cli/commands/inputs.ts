@@ -66,6 +66,11 @@ function listAsJson(scenario: Scenario): string {
       : { choices: choicesOf(input, scenario) }
     return { id, label, values: valuesOf(input, scenario), ...allowed }
   })
-  const measures = Object.entries(labOf(scenario).measures).map(([id, measure]) => ({ id, ...measure }))
+  const measures = Object.entries(labOf(scenario).measures).map(([id, { label, unit, better }]) => ({
+    id,
+    label,
+    unit,
+    better,
+  }))
   return JSON.stringify({ inputs: rows, measures }, null, 2)
 }

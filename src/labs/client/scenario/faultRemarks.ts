@@ -8,7 +8,7 @@ import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultR
 import { type Fault, linkDirections } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
-import { drops, faultPrecedence, takesPrecedence } from '../../../models/client/compile/hostConditions.ts'
+import { drops, faultPrecedence, refuses, takesPrecedence } from '../../../models/client/compile/hostConditions.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
 
@@ -113,7 +113,7 @@ function describeBlocking(fault: Fault): string | undefined {
   if (out && back) return 'blocks both directions'
   if (out || fault.kind === 'unreachable') return 'blocks packets to the broker'
   if (back) return 'blocks packets from the broker'
-  if (fault.kind === 'refuse' || fault.kind === 'stop') return 'closes the port'
+  if (refuses(fault)) return 'closes the port'
   return fault.kind === 'backlog full' ? 'blocks new connections' : undefined
 }
 
@@ -127,12 +127,12 @@ function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undef
   if (fault.kind === 'answer error' && cover.kind === 'mute') return 'prevents responses to PRODUCE'
   if (!takesPrecedence(cover, fault)) return undefined
   if (fault.kind === cover.kind && oncePerCondition.includes(fault.kind)) return sameKindMaskingReason(fault, cover)
-  const pathOnly = !['refuse', 'stop', 'forget connections'].includes(fault.kind)
+  const pathOnly = !refuses(fault) && fault.kind !== 'forget connections'
   const covered = linkDirections.every((way) => drops(cover, way))
   if (covered) return pathOnly ? describeBlocking(cover) : undefined
   const sameWay = fault.kind === 'cut link' && linkDirections.every((way) => drops(cover, way) === drops(fault, way))
   if (sameWay) return describeBlocking(cover)
-  const before = drops(cover, 'to broker') || ['unreachable', 'refuse', 'stop'].includes(cover.kind)
+  const before = drops(cover, 'to broker') || cover.kind === 'unreachable' || refuses(cover)
   return before && behindListener.includes(fault.kind) ? describeBlocking(cover) : undefined
 }
 

@@ -155,7 +155,7 @@ function LossyCrashMenu({ shown, step, broker }: Pick<Props, 'shown' | 'step'> &
     <select
       aria-label={`${broker}: crash with loss`}
       value=""
-      disabled={found.size === 0}
+      disabled={found.size === 0 || step >= limits.steps}
       onChange={(event) => takeStep(event.target.value)}
     >
       <option value="">crash with loss</option>

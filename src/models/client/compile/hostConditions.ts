@@ -27,7 +27,7 @@ function servedRequests(mute: readonly Fault[]): HostCondition['answers'] {
   return stillServedRequests.find((served) => mute.some(({ answers }) => answers === served)) ?? 'all'
 }
 
-const refuses = (fault: Fault): boolean => ['refuse', 'stop', 'new address'].includes(fault.kind)
+export const refuses = (fault: Fault): boolean => ['refuse', 'stop', 'new address'].includes(fault.kind)
 
 /** Fault kinds in order of precedence. Faults that drop packets come before all of these. */
 const kindsByPrecedence = [

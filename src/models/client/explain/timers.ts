@@ -105,7 +105,13 @@ class TimerCollector {
     const subject = subjectOf(trace, row)
     switch (what) {
       case kind.BLOCKED:
-        this.arm('blocked', ruleOf(trace, row).setting ?? 'send()', row, fieldOf(trace, row, 'deadline'), 'setting')
+        this.arm(
+          'blocked',
+          ruleOf(trace, row).setting ?? wordAt(trace, row, 'what'),
+          row,
+          fieldOf(trace, row, 'deadline'),
+          'setting',
+        )
         break
       case kind.UNBLOCKED:
         this.end('blocked', row)

@@ -8,12 +8,11 @@ import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { WAIT_NOTHING } from '../trace/rules.ts'
-import { describeClientEvent } from './sentences.ts'
 
 type LineWriter = (at: number, who: string, text: string) => void
 
 export function transcript(sentence: LabEvents['sentence'], trace: Trace, line: LineWriter): void {
-  const polls = new PollSeries((at, text) => line(at, 'client', text))
+  const polls = new PollSeries(sentence, (at, text) => line(at, 'client', text))
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
@@ -39,7 +38,10 @@ class PollSeries {
   private term: unknown
   private length = 0
 
-  constructor(private readonly line: (at: number, text: string) => void) {}
+  constructor(
+    private readonly sentence: LabEvents['sentence'],
+    private readonly line: (at: number, text: string) => void,
+  ) {}
 
   add(trace: Trace, row: number): void {
     const term = ruleOf(trace, row)
@@ -53,7 +55,7 @@ class PollSeries {
     this.from = timeOfRow(trace, row)
     this.term = term
     this.length = length
-    this.line(this.from, describeClientEvent(trace, row))
+    this.line(this.from, this.sentence(trace, row))
   }
 
   /** Ends the series, and prints its count if it had more than one poll. */
