@@ -52,7 +52,7 @@ test.each(compared)(
 test.each(compared)('the timeline of $id has the figures of its headline', ({ scenario }) => {
   const run = snapshotFor(scenario)
   const { xml } = timelineBlock(run, { names: run.traces.map(() => 'variant') }, sheetOf('light', 750))
-  const labels = xml.match(/[^<>]+(?=<\/text>)/g).join(' | ')
+  const labels = xml.match(/(?<=>)[^<>]+(?=<\/text>)/g).join(' | ')
   const missing = statedMeasures(run, run.compared).flatMap((id) =>
     run.compared.flatMap((variant) => {
       const { value, predicate, noun, isEndless } = run.readings[variant][id]

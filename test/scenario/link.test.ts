@@ -160,7 +160,7 @@ describe('link format', () => {
   test('a preset link has at most 16 characters, and under 300 with an edit', () => {
     for (const { scenario } of presets) {
       expect(encode(scenario).length).toBeLessThanOrEqual(16)
-      for (const edited of editsOf(scenario)) expect(encode(edited).length, encode(edited)).toBeLessThan(300)
+      for (const link of editsOf(scenario).map(encode)) expect(link.length, link).toBeLessThan(300)
     }
   })
 

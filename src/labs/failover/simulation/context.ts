@@ -51,7 +51,7 @@ export class Context {
   record(subject: number, kind: number, rule: number, cause: number, fields: readonly number[], armedBy = -1): number {
     const { writer } = this.tracing
     const row = writer.row(this.now, subject, kind, rule, cause, armedBy)
-    for (const field of fields) writer.field(field)
+    for (let n = 0; n < fields.length; n++) writer.field(fields[n])
     return row
   }
 

@@ -66,10 +66,10 @@ export class ConsumerNetworkClient extends NetworkClient {
   unsent: Pending[] = []
   /** Its latest WAIT_EXPIRED row, until it has new metadata. Otherwise -1. */
   expiredRow = -1
-  private readonly sent = new Map<number, Pending>()
+  /** By the id of the request. A Map would allocate a new table every few requests. */
+  private readonly sent: (Pending | undefined)[] = []
   /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
-  private readonly unread = new Map<number, ConsumerCall>()
-  private requests = 0
+  private readonly unread: (ConsumerCall | undefined)[] = []
   private readonly retry: Backoff
 
   constructor(
@@ -97,8 +97,8 @@ export class ConsumerNetworkClient extends NetworkClient {
       canWait: true,
       metadata: (answer) => cluster.metadata(answer),
       serve: ({ channel, request: { request = -1 } }, respond) => {
-        const [call, broker] = [this.unread.get(request), cluster.processes[channel.host]]
-        this.unread.delete(request)
+        const [call, broker] = [this.unread[request], cluster.processes[channel.host]]
+        this.unread[request] = undefined
         if (call && broker.isListening && channel.forgotten === undefined) group.serve(call, broker, respond)
       },
     }
@@ -144,9 +144,9 @@ export class ConsumerNetworkClient extends NetworkClient {
     this.unsent = this.unsent.filter((pending) => {
       const node = pending.node ?? this.leastLoaded()
       if (node === undefined || !this.ready(node, 0)) return true
-      this.sent.set(this.requests, pending)
-      this.unread.set(this.requests, pending.call)
-      this.sendUser(node, this.requests++, pending.timeout)
+      const request = this.sent.push(pending) - 1
+      this.unread[request] = pending.call
+      this.sendUser(node, request, pending.timeout)
       return false
     })
   }
@@ -163,8 +163,8 @@ export class ConsumerNetworkClient extends NetworkClient {
   }
 
   completed({ request, outcome }: Completion): void {
-    const pending = this.sent.get(request)
-    this.sent.delete(request)
+    const pending = this.sent[request]
+    this.sent[request] = undefined
     pending?.done(outcome === 'response' ? outcome : 'disconnected')
   }
 
@@ -199,7 +199,7 @@ export class ConsumerNetworkClient extends NetworkClient {
     if (wait) {
       const broker = this.network.hosts.hostOf(node)
       const oldest = this.inFlight.get(node)?.[0]
-      const api = this.sent.get(oldest?.request ?? -1)?.call.api ?? oldest?.api ?? 'setup'
+      const api = this.sent[oldest?.request ?? -1]?.call.api ?? oldest?.api ?? 'setup'
       this.expiredRow = write(this.self, WAIT_EXPIRED, oldest ? NO_RESPONSE : NO_CONNECTION, this.faultRowOf(broker), [
         broker,
         word(api),

@@ -326,9 +326,10 @@ export class MetadataUpdater {
   private drawRetry(failures: number, b: Backoff, lastRefreshAt: Instant): Ms {
     if (b.exponentMax === 0) return ms(b.initial)
     const { client } = this
+    if (client.world.metadata.draws !== 'once') return client.drawBackoff('metadata', NONE, failures, b)
     if (lastRefreshAt !== this.cachedSince) this.cachedDraws.clear()
     this.cachedSince = lastRefreshAt
-    const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
+    const kept = this.cachedDraws.get(failures)
     if (kept !== undefined) return kept
     const value = client.drawBackoff('metadata', NONE, failures, b)
     this.cachedDraws.set(failures, value)

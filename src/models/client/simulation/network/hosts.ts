@@ -161,7 +161,8 @@ export class Hosts {
 
   /** The content of a metadata response written at `at`: the scripted entry, or else all brokers. */
   metadataAt(at: Instant): Pick<MetadataResponse, 'brokers' | 'rebootstrapRequired'> {
-    const scripted = this.world.metadata.answers.findLast((answer) => answer.at <= at)
+    const { answers } = this.world.metadata
+    const scripted = answers.length > 0 ? answers.findLast((answer) => answer.at <= at) : undefined
     return scripted ?? { brokers: this.brokers, rebootstrapRequired: false }
   }
 
