@@ -91,8 +91,8 @@ function note(name, good, counts, time) {
 
 const report = (file) => JSON.parse(readFileSync(join(root, results, file), 'utf8'))
 
-function vitestCounts() {
-  const { testResults } = report('vitest.json')
+function vitestCounts(file) {
+  const { testResults } = report(file)
   for (const { name, startTime, endTime } of testResults) addTime(relative(root, name), endTime - startTime)
   const tests = testResults.flatMap((file) => file.assertionResults)
   // A file that cannot be loaded has no tests, but counts as a failure.
@@ -118,14 +118,14 @@ const colors = process.stdout.isTTY ? '' : ' --colors=off'
 // than to run one after the other.
 const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
 
-function checkUnits() {
+/** `selection` is the arguments that choose the tests, and `file` the name of their report. */
+function checkUnits(name, selection, file) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
-  const options = `--update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`
-  const files = isQuick ? `--project=core ${QUICK_TESTS.join(' ')}` : ''
-  return check('unit tests', `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${files} ${options}`, {
-    count: vitestCounts,
+  const options = `--update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/${file}`
+  return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
+    count: () => vitestCounts(file),
     also: { VITEST_MAX_WORKERS: String(workers) },
     printsLater: true,
   })
@@ -151,7 +151,15 @@ async function checkPage() {
   })
 }
 
-await Promise.all([checkSource(), checkUnits(), isQuick || checkPage()])
+if (isQuick)
+  await Promise.all([checkSource(), checkUnits('unit tests', `--project=core ${QUICK_TESTS.join(' ')}`, 'core.json')])
+else
+  await Promise.all([
+    checkSource(),
+    checkUnits('unit tests of the core', '--project=core', 'core.json'),
+    // The browser tests end first, and the other projects need workers of their own anyway.
+    checkPage().then(() => checkUnits('other unit tests', '--project=!core', 'others.json')),
+  ])
 
 console.log(`\nThe ${SLOWEST_FILES} slowest files:`)
 for (const [file, ms] of [...fileTimes].sort(([, a], [, b]) => b - a).slice(0, SLOWEST_FILES))

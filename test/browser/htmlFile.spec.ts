@@ -114,7 +114,7 @@ test('a damaged file says so, and still shows its result', async ({ browser }) =
 })
 
 test('the file of a sweep opens the sweep, the course and the configuration check', async ({ page, browser }) => {
-  await openLab(page)
+  await openLab(page, 'c1.five.1')
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await page.locator('.sweep[aria-busy=false]').waitFor()
   const answer = await headline(page).textContent()
