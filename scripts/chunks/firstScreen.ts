@@ -29,6 +29,19 @@ function importsOf(modules: Modules, ...files: string[]): Set<string> {
   return found
 }
 
+const LAB_CODE = /\/src\/(labs|models)\//
+
+/** What the page can load at any time, except through the code of a lab. */
+function sharedModules(modules: Modules): Set<string> {
+  const found = new Set([normalizePath(PAGE_ENTRY)])
+  for (const id of found) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = modules.getModuleInfo(id) ?? {}
+    for (const imported of [...importedIds, ...dynamicallyImportedIds])
+      if (!LAB_CODE.test(imported)) found.add(imported)
+  }
+  return found
+}
+
 function scriptNames(modules: Modules): Map<string, string> {
   const start = importsOf(modules, PAGE_ENTRY)
   // A worker also loads jobs later, and cannot run a script that has code for the DOM.
@@ -50,6 +63,7 @@ function scriptNames(modules: Modules): Map<string, string> {
     fileOf('failover', partFiles.consumersModel),
     fileOf('failover', partFiles.consumersEngine),
   )
+  const shared = sharedModules(modules)
   const all = new Set(screens.flatMap(({ page, worker }) => [...page, ...worker]))
   // WebKit runs a worker's entry a second time if a later script imports from it. So the entries stay alone.
   for (const entry of [PAGE_ENTRY, WORKER_ENTRY]) all.delete(normalizePath(entry))
@@ -57,9 +71,12 @@ function scriptNames(modules: Modules): Map<string, string> {
     const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
     const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), forWorkers.has(id)]
     const labs = start.has(id) ? 'start' : users.length >= MOST_LABS ? 'all' : users.map(({ lab }) => lab).join('-')
+    const threads = inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'
+    // A view or a dialog that needs this module in any lab must not load the labs whose first screens have it.
+    if (shared.has(id) && users.length < MOST_LABS) return `${threads}-views-${labs}`
     // A failover with consumers shares some modules with another lab, and must not load the rest of it.
     const isBorrowed = ofConsumers.has(id) && users.length < MOST_LABS && users.every(({ lab }) => lab !== 'failover')
-    return `${inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'}-${labs}${isBorrowed ? '-consumers' : ''}`
+    return `${threads}-${labs}${isBorrowed ? '-consumers' : ''}`
   }
   return new Map([...all].map((id) => [id, nameOf(id)]))
 }

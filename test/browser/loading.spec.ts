@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { figure, holdTrials, OLD, openAllSettings, openLab } from './lab.ts'
+import { figure, framesLater, holdTrials, OLD, openAllSettings, openLab, releaseTrials } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.describe(() => {
@@ -100,4 +100,27 @@ test('the code of the consumers loads when a scenario gets some, and explains th
   await field.press('Enter')
   await expect(page.locator('h1')).toContainText('Reads stop')
   await expect(page.locator('.answer-table[data-complete]')).toContainText('broker.session.timeout.ms')
+})
+
+test('the lab that a result refers to loads after the table, and opens the scenario', async ({ page }) => {
+  await holdTrials({ page })
+  const requested = []
+  page.on('request', (request) => requested.push(request.url()))
+  await openLab(page, 'c1.no-response.1')
+  await framesLater(page)
+  expect(requested.filter((url) => url.includes('page-failover'))).toEqual([])
+  await releaseTrials(page)
+  await page.getByRole('button', { name: 'Show this in Broker failover' }).click()
+  await expect(page.locator('.answer-table')).toContainText('Writes stop')
+})
+
+test('a sweep and the settings load no other lab', async ({ page }) => {
+  await holdTrials({ page })
+  const requested = []
+  page.on('request', (request) => requested.push(request.url()))
+  await openLab(page, 'c1.slow-batch.2')
+  await (await openAllSettings(page)).getByRole('button', { name: 'Done' }).click()
+  await page.getByRole('tab', { name: 'Sweep' }).click()
+  await page.locator('.sweep').waitFor()
+  expect(requested.filter((url) => /\/(page|engine)-(?!start|all|views|[a-z-]*groups)/.test(url))).toEqual([])
 })

@@ -223,3 +223,10 @@ function remainingFailureOf(question: Question, variant: VariantSweep, startAt: 
     ? [{ text: `${startAt(value.at)}a run that meets the requirements still has a failure: ${failure}.` }]
     : []
 }
+
+/** `Both requirements hold from 1381 ms to 2930 ms.` Empty if the variant lacks the input. */
+export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
+  const holding = describeHolding(question)
+  const start = question.requirements.length > 1 ? capitalize(holding) : holding
+  return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
+}

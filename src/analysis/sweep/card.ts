@@ -1,6 +1,5 @@
 // The review card of a sweep, and its plain text. Markdown and the image show the same card.
 
-import { capitalize } from '../../base/core/text/grammar.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -8,7 +7,7 @@ import { headlineText } from '../results/headline.ts'
 import type { Requirement } from '../trials/requirement.ts'
 import { formatCondition } from '../trials/requirement.ts'
 import type { Remark } from './answer.ts'
-import { describeHolding, describeOwnValue, formatSpans, remarksOf, summaryOfSweep, sweepHeadlineOf } from './answer.ts'
+import { describeOwnValue, describeRange, remarksOf, summaryOfSweep, sweepHeadlineOf } from './answer.ts'
 import { formatValues } from './axis.ts'
 import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
@@ -30,13 +29,6 @@ export function describeRequirement({ scenario: { world, lab } }: Question, requ
   const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
   const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
   return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`
-}
-
-/** `Both requirements hold from 1381 ms to 2930 ms.` Empty if the variant lacks the input. */
-export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
-  const holding = describeHolding(question)
-  const start = question.requirements.length > 1 ? capitalize(holding) : holding
-  return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
 }
 
 export function cardOf(sweep: Sweep): Card {

@@ -1,8 +1,9 @@
 import { useMemo } from 'react'
 import { referralOf } from '../../analysis/results/caveats.ts'
-import { labOf } from '../../base/scenario/labs.ts'
+import { isLoaded, labOf } from '../../base/scenario/labs.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 
@@ -10,7 +11,9 @@ import { type Run, useAppState } from '../state/state.ts'
 export function Referral({ run }: { readonly run: Run }) {
   const compared = useAppState((state) => comparedIn(run, state.compared))
   const lab = useMemo(() => referralOf(run, compared), [run, compared])
-  const convert = useLabPart(lab, 'convert')
+  const hasTable = useAnalysis(({ analysis, isTesting }) => analysis?.tested !== undefined || !isTesting)
+  // Only the other lab knows whether it can run the scenario. Its scripts must not delay the answer.
+  const convert = useLabPart(lab && (hasTable || isLoaded(lab, 'convert')) ? lab : undefined, 'convert')
   const scenario = useMemo(() => convert?.(run.scenario), [convert, run])
   if (!scenario) return null
   return (

@@ -1,6 +1,5 @@
 import type { Remark } from '../../analysis/sweep/answer.ts'
-import { describeOwnValue, remarksOf } from '../../analysis/sweep/answer.ts'
-import { describeRange } from '../../analysis/sweep/card.ts'
+import { describeOwnValue, describeRange, remarksOf } from '../../analysis/sweep/answer.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import { describeTests } from '../../analysis/sweep/scope.ts'
