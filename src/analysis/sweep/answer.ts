@@ -3,11 +3,12 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Headline } from '../results/result.ts'
 import { formatVariantNames } from '../results/variantNames.ts'
-import { formatRequirement } from '../trials/requirement.ts'
+import { formatCondition, formatRequirement, type Requirement } from '../trials/requirement.ts'
 import type { SweepAxis } from './axis.ts'
 import { formatPosition, ownPositionOf } from './axis.ts'
 import type { Span } from './findRanges.ts'
@@ -229,4 +230,11 @@ export function describeRange(question: Question, { safe, hasInput }: VariantSwe
   const holding = describeHolding(question)
   const start = question.requirements.length > 1 ? capitalize(holding) : holding
   return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
+}
+
+/** `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
+export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
+  const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
+  const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
+  return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`
 }

@@ -1,15 +1,18 @@
 // The review card of a sweep, and its plain text. Markdown and the image show the same card.
 
-import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { headlineText } from '../results/headline.ts'
-import type { Requirement } from '../trials/requirement.ts'
-import { formatCondition } from '../trials/requirement.ts'
 import type { Remark } from './answer.ts'
-import { describeOwnValue, describeRange, remarksOf, summaryOfSweep, sweepHeadlineOf } from './answer.ts'
+import {
+  describeOwnValue,
+  describeRange,
+  describeRequirement,
+  remarksOf,
+  summaryOfSweep,
+  sweepHeadlineOf,
+} from './answer.ts'
 import { formatValues } from './axis.ts'
-import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
 import { assumptionsOf, describeTests } from './scope.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
@@ -23,13 +26,6 @@ export type Card = {
 
 /** Where a card's links lead, and its date as YYYY-MM-DD. `urlOf` is undefined if a scenario is too long for a link. */
 export type CardOptions = { readonly date: string; urlOf(scenario: Scenario): string | undefined }
-
-/** `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
-export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
-  const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
-  const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
-  return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`
-}
 
 export function cardOf(sweep: Sweep): Card {
   const { question, variants } = sweep

@@ -1,7 +1,7 @@
 // Draws the measure of a requirement along the first axis: a line for each variant, in a band from best to worst run.
 
 import { scaleLinear } from 'd3'
-import { describeRequirement } from '../../analysis/sweep/card.ts'
+import { describeRequirement } from '../../analysis/sweep/answer.ts'
 import { describePositions, scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import type { Sweep, TestedValue, VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { safeRangesOf } from '../../analysis/sweep/sweep.ts'
