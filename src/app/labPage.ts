@@ -16,13 +16,13 @@ export type LabPage = {
   /** Takes the place of the faults in the scenario panel, in a lab that has none. */
   readonly Schedule?: ComponentType
   /** The lab's sections below the timeline. They are closed at first. */
-  readonly sections: readonly Section[]
+  readonly sections: readonly PageSection[]
   readonly help: LabHelp
   /** The shared code for `model.realRuns`. `loadPage` adds it, so that other labs do not download it. */
   readonly evidence?: { readonly hasRealRun: typeof hasRealRun; readonly withRealRuns: typeof withRealRuns }
 }
 
-export type Section = {
+export type PageSection = {
   readonly id: string
   readonly title: string
   /** Further words that the search matches. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Configuration, Severity } from '../../src/analysis/doctor/check.ts'
+import type { Configuration, FindingSeverity } from '../../src/analysis/doctor/check.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { applyFix, configOf, examine, formatChanges } from '../support/doctor.ts'
 
@@ -10,7 +10,14 @@ const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
 const producer = configOf.bind(undefined, 'producer')
 
-type Case = readonly [id: string, name: string, config: Configuration, severity?: Severity, says?: string, fix?: string]
+type Case = readonly [
+  id: string,
+  name: string,
+  config: Configuration,
+  severity?: FindingSeverity,
+  says?: string,
+  fix?: string,
+]
 
 // biome-ignore format: one line a case
 const cases: readonly Case[] = [

@@ -1,12 +1,12 @@
 // Tests a check of the configuration check with a table of cases.
 
 import { expect, test } from 'vitest'
-import type { Configuration, Severity } from '../../src/analysis/doctor/check.ts'
+import type { Configuration, FindingSeverity } from '../../src/analysis/doctor/check.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { applyFix, examine, formatChanges } from './doctor.ts'
 
 /** Without a severity, the check does not apply. `fix` is written as `key=value key=value`. */
-type Case = readonly [name: string, config: Configuration, severity?: Severity, says?: string, fix?: string]
+type Case = readonly [name: string, config: Configuration, severity?: FindingSeverity, says?: string, fix?: string]
 
 /** A fix must come with a run, and the check must find the fixed configuration fine. */
 export function testCheck(id: string, cases: readonly Case[]): void {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { Line } from '../../src/analysis/sweep/findRanges.ts'
+import { SweepLine } from '../../src/analysis/sweep/findRanges.ts'
 import { checksOf, Points } from '../../src/analysis/sweep/points.ts'
 import { readQuestion } from '../../src/analysis/sweep/question.ts'
 import { modelOf } from '../support/run.ts'
@@ -12,7 +12,7 @@ test('without events for a search, a range still ends only at values that pass t
   // Values up to 1380 ms fail at so few start times that a sample misses it.
   const scenario = { ...quorum(), vary: [`${FETCH}=1300..1620`], requirements: ['elections=0'] }
   const question = readQuestion(modelOf(scenario), scenario)
-  const line = new Line(new Points(question), scenario, question.axes[0])
+  const line = new SweepLine(new Points(question), scenario, question.axes[0])
   perform(line.survey())
   expect(line.spansOf()[0].from).toBeLessThan(1381)
 

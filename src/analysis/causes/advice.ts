@@ -14,7 +14,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isProblem } from '../results/measures.ts'
-import { MARGIN, type Remedy, type Values } from '../results/remedy.ts'
+import { MARGIN, type Remedy, type RemedyValues } from '../results/remedy.ts'
 import { describeValue } from '../results/variantNames.ts'
 import type { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
@@ -53,7 +53,7 @@ export function* adviceFor(model: LabModel, scenario: Scenario): Experiment<Advi
 }
 
 /** Undefined if it changes nothing, if Kafka rejects it, or if the lab has a new warning about it. */
-function optionOf({ model, scenario }: Cases, inputs: readonly Input[], values: Values): Option | undefined {
+function optionOf({ model, scenario }: Cases, inputs: readonly Input[], values: RemedyValues): Option | undefined {
   const all = Object.entries(values).map(([key, to]) => {
     const input = inputs.find(({ id }) => id === key)
     const from = input?.get(scenario, 0)

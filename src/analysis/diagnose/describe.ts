@@ -8,7 +8,7 @@ import { code, joinRichText } from '../../base/core/text/richText.ts'
 import { BROKER_IDLE } from './clients/events.ts'
 import { clientOf } from './messages.ts'
 import type { Occurrence } from './readLog.ts'
-import type { Attempt } from './reproduce.ts'
+import type { ReproductionAttempt } from './reproduce.ts'
 import type { MessageFacts, Values } from './types.ts'
 
 export const ABOUT_COMMANDS =
@@ -77,7 +77,7 @@ export function describeCount({ count, first, last, line }: Occurrence): string 
 }
 
 /** What a run has shown, or why there is none. */
-export function describeAttempt(attempt: Attempt): string {
+export function describeAttempt(attempt: ReproductionAttempt): string {
   if (attempt === 'not simulated') return 'Not simulated.'
   if (attempt === 'differs') return 'Simulated with these settings, this cause does not give the error.'
   return `Simulated${attempt.isStandIn ? ' with the Java client in its place' : ''}, at ${formatPreciseDuration(attempt.at)}: ${attempt.sentence}`

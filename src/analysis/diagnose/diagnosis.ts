@@ -8,7 +8,7 @@ import { describeAmbiguity, describeTimer, describeWriter } from './describe.ts'
 import { possibleCauses, weigh } from './evidence.ts'
 import { clientOf } from './messages.ts'
 import type { Log, Occurrence } from './readLog.ts'
-import { type Attempt, type CauseRunner, reproduce } from './reproduce.ts'
+import { type CauseRunner, type ReproductionAttempt, reproduce } from './reproduce.ts'
 import type { MessageFacts, Values } from './types.ts'
 import { exactly } from './values.ts'
 
@@ -21,7 +21,7 @@ export type ListedCause = {
   /** Whether a longer timeout helps, as a sentence. Absent if no timer expired. */
   readonly longer?: string
   /** Absent until the runs are made. */
-  readonly attempt?: Attempt
+  readonly attempt?: ReproductionAttempt
 }
 
 export type Match = Occurrence & {
@@ -112,8 +112,8 @@ function describeUnknown({ count, lines }: Log['unknown']): string {
 
 /** Makes 1 run for each cause. It has all values that the log has for its client, and ends in that client's error. */
 export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<Diagnosis> {
-  const attempts = new Map<string, Attempt>()
-  const attemptOf = async (match: Match, id: CauseId): Promise<Attempt> => {
+  const attempts = new Map<string, ReproductionAttempt>()
+  const attemptOf = async (match: Match, id: CauseId): Promise<ReproductionAttempt> => {
     const own = diagnosis.matches.filter(
       (other) => other === match || (other.message.id !== match.message.id && isSameWriter(match, other)),
     )

@@ -4,14 +4,14 @@ import { formatCount } from '../../base/core/text/grammar.ts'
 import { strong, toPlainText } from '../../base/core/text/richText.ts'
 import { runLink } from '../doctor/formats/format.ts'
 import { blocksToMarkdown } from '../doctor/formats/markdown.ts'
-import type { Block, Item } from '../doctor/formats/outline.ts'
+import type { ReportBlock, ReportItem } from '../doctor/formats/outline.ts'
 import { blocksToText } from '../doctor/formats/text.ts'
 import { ABOUT_COMMANDS, describeAttempt, describeCount } from './describe.ts'
 import { type Diagnosis, FIRST_CAUSES, type ListedCause } from './diagnosis.ts'
 
 const runOf = ({ attempt }: ListedCause) => (typeof attempt === 'object' ? attempt : undefined)
 
-function causeItems(cause: ListedCause, index: number): Item[] {
+function causeItems(cause: ListedCause, index: number): ReportItem[] {
   const { text, evidence, confirm, longer, attempt } = cause
   return [
     {
@@ -22,13 +22,13 @@ function causeItems(cause: ListedCause, index: number): Item[] {
   ]
 }
 
-const furtherItems = ({ length }: readonly ListedCause[]): Item[] =>
+const furtherItems = ({ length }: readonly ListedCause[]): ReportItem[] =>
   length > 0 ? [{ text: [`The page and --format json list ${formatCount(length, 'more cause')}.`] }] : []
 
-const outlineOf = ({ headline, summary, matches }: Diagnosis): Block[] => [
+const outlineOf = ({ headline, summary, matches }: Diagnosis): ReportBlock[] => [
   { kind: 'title', text: headline },
   ...(summary ? [{ kind: 'paragraph', text: [summary] } as const] : []),
-  ...matches.flatMap((match): Block[] => [
+  ...matches.flatMap((match): ReportBlock[] => [
     { kind: 'heading', text: match.message.title },
     { kind: 'paragraph', text: [`${match.writer}. ${describeCount(match)}.`] },
     { kind: 'paragraph', text: [`${match.message.meaning} `, ...match.timer] },

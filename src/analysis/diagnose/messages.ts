@@ -9,9 +9,9 @@ import { networkMessages } from './java/network.ts'
 import { withRequestTimeout } from './java/parts.ts'
 import { producerMessages } from './java/producer.ts'
 import { frameworkMessages, serverMessages } from './java/servers.ts'
-import type { Client, JavaMessage, Message, Process } from './types.ts'
+import type { Client, JavaMessage, KnownMessage, LoggingProcess } from './types.ts'
 
-const loggedBy = (process: Process, list: readonly JavaMessage[]): JavaMessage[] =>
+const loggedBy = (process: LoggingProcess, list: readonly JavaMessage[]): JavaMessage[] =>
   list.map((message) => ({ process, ...message }))
 
 /** Puts a variant for the releases without default.api.timeout.ms before the messages with these ids. */
@@ -40,4 +40,4 @@ export const clients: readonly Client[] = [java, librdkafka, kafkaPython, aiokaf
 
 export const clientOf = (id: string): Client => clients.find((client) => client.id === id) ?? java
 
-export const messages: readonly Message[] = clients.flatMap((client) => client.messages)
+export const messages: readonly KnownMessage[] = clients.flatMap((client) => client.messages)

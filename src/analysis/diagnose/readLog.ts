@@ -9,7 +9,7 @@ import { continues, type Line, LineSplitter } from './log/lines.ts'
 import { type SettingList, SettingLists } from './log/settingLists.ts'
 import { clients } from './messages.ts'
 import { signs } from './signs.ts'
-import type { Message, MessageFacts, Process, Values } from './types.ts'
+import type { KnownMessage, LoggingProcess, MessageFacts, Values } from './types.ts'
 
 export type LoggedSettings = { readonly [key: string]: string }
 
@@ -17,8 +17,8 @@ export type LoggedSettings = { readonly [key: string]: string }
 export type Occurrence = {
   readonly message: MessageFacts
   /** The kind of process, if the text shows it, and the one that the runs take. */
-  readonly role: Process | undefined
-  readonly process: Process
+  readonly role: LoggingProcess | undefined
+  readonly process: LoggingProcess
   /** A number for each client ID in its lines. */
   readonly instances: readonly number[]
   /** The type of the request, such as `Produce`. */
@@ -59,7 +59,7 @@ export type Log = {
 /** An occurrence while the log is read. `writers` are the ids of the clients that can have written its lines. */
 type Tally = Pick<Occurrence, 'line' | 'first' | 'role' | 'request'> & {
   readonly clientIds: Set<string>
-  readonly message: Message
+  readonly message: KnownMessage
   readonly writers: readonly string[]
   readonly list: SettingList | undefined
   readonly addresses: readonly string[]
@@ -97,7 +97,7 @@ function addressesIn(text: string): string[] {
 export class LogReader {
   private readonly splitter = new LineSplitter((line) => this.readLine(line))
   private readonly lists = new SettingLists()
-  private readonly found = new Map<Message, Tally[]>()
+  private readonly found = new Map<KnownMessage, Tally[]>()
   /** The clients that some line names, or that alone have one of the messages. */
   private readonly named = new Set<string>()
   private readonly versions: { [client: string]: string | undefined } = {}
@@ -281,7 +281,7 @@ export class LogReader {
   }
 }
 
-const factsOf = ({ applies: _, values: __, ...facts }: Message): MessageFacts => facts
+const factsOf = ({ applies: _, values: __, ...facts }: KnownMessage): MessageFacts => facts
 
 const matchedLength = (hits: readonly Hit[]): number => hits.reduce((sum, { length }) => sum + length, 0)
 

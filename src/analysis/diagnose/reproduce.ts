@@ -32,7 +32,7 @@ export type Reproduction = {
 }
 
 /** `differs`: the cause was simulated, but no run has the event. */
-export type Attempt = Reproduction | 'not simulated' | 'differs'
+export type ReproductionAttempt = Reproduction | 'not simulated' | 'differs'
 
 /** What is known about the process that logged a message. */
 export type Known = { readonly kafka: string | undefined; readonly config: { readonly [key: string]: string | number } }
@@ -51,8 +51,8 @@ export async function reproduce(
   cause: UsualCause,
   known: Known,
   run: CauseRunner,
-): Promise<Attempt> {
-  let attempt: Attempt = 'not simulated'
+): Promise<ReproductionAttempt> {
+  let attempt: ReproductionAttempt = 'not simulated'
   const { endsIn = [] } = occurrence.message.run ?? {}
   const isStandIn = occurrence.message.client !== 'java'
   if (isStandIn && occurrence.alternatives.length > 0) return attempt

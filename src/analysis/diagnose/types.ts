@@ -4,7 +4,7 @@ import type { CauseId } from './causes.ts'
 import type { SituationId } from './situations.ts'
 
 /** The kind of process that logs a message. */
-export type Process = 'producer' | 'consumer' | 'admin' | 'server'
+export type LoggingProcess = 'producer' | 'consumer' | 'admin' | 'server'
 
 /** What a message or a log implies about a setting. */
 export type ValueRange = {
@@ -19,7 +19,7 @@ export type ValueRange = {
 export type Values = { readonly [key: string]: ValueRange }
 
 /** What tells apart the messages that have the same pattern. */
-export type Context = {
+export type DiagnosisContext = {
   /** The numbers that the pattern captures. */
   readonly numbers: readonly number[]
   /** The line around the match. */
@@ -37,7 +37,7 @@ export type Context = {
 /** An event of a run, by the name of its kind, the id of its rule, and a word that one of its fields has. */
 export type Symptom = { readonly kind?: string; readonly rule?: string; readonly word?: string }
 
-export type Message = {
+export type KnownMessage = {
   readonly id: string
   /** The id of its client. Brokers and frameworks count as `java`. */
   readonly client: string
@@ -47,13 +47,13 @@ export type Message = {
   readonly pattern?: RegExp
   /** Other software prints it too, so the line must name the client, or at least Kafka. */
   readonly isGeneric?: true
-  applies?(context: Context): boolean
+  applies?(context: DiagnosisContext): boolean
   /** The message, without names and numbers. */
   readonly title: string
   /** The class of Kafka or the client that has the text. */
   readonly source: string
   /** Absent if any client logs it. The line then says which. */
-  readonly process?: Process
+  readonly process?: LoggingProcess
   /** The settings whose timer can have expired, the most likely one first. */
   readonly settings: readonly string[]
   values?(...numbers: number[]): Values
@@ -74,9 +74,9 @@ export type Message = {
 }
 
 /** The part of a message that can be passed between threads. */
-export type MessageFacts = Omit<Message, 'applies' | 'values'>
+export type MessageFacts = Omit<KnownMessage, 'applies' | 'values'>
 
-export type JavaMessage = Omit<Message, 'client'>
+export type JavaMessage = Omit<KnownMessage, 'client'>
 
 export type Client = {
   readonly id: string
@@ -95,5 +95,5 @@ export type Client = {
   readonly javaConfig?: { readonly [key: string]: string | number }
   /** Those of the causes that depend on a client's design which it can have. */
   readonly specialCauses: readonly CauseId[]
-  readonly messages: readonly Message[]
+  readonly messages: readonly KnownMessage[]
 }

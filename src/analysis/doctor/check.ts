@@ -51,9 +51,9 @@ export type CheckRunner = {
 }
 
 export const severities = ['broken', 'risky', 'notable', 'fine'] as const
-export type Severity = (typeof severities)[number]
+export type FindingSeverity = (typeof severities)[number]
 
-export const isAtLeast = (severity: Severity, least: Severity): boolean =>
+export const isAtLeast = (severity: FindingSeverity, least: FindingSeverity): boolean =>
   severities.indexOf(severity) <= severities.indexOf(least)
 
 /** Without a value, the key is removed. */
@@ -70,7 +70,7 @@ export type Fix = {
 }
 
 export type CheckResult = {
-  readonly severity: Severity
+  readonly severity: FindingSeverity
   /** The settings concerned. The first that the file sets gives the line. */
   readonly keys: readonly string[]
   readonly sentence: RichTextParts

@@ -6,9 +6,9 @@ import {
   type CheckRunner,
   type Configuration,
   type Finding,
+  type FindingSeverity,
   type LabDoctor,
   type Setup,
-  type Severity,
   severities,
 } from './check.ts'
 import { describeSources, isSetByFile } from './frameworkDefaults.ts'
@@ -25,7 +25,7 @@ export type RunContext = {
 }
 
 /** The most severe first, otherwise in the same order. */
-export const bySeverity = <Item extends { readonly severity: Severity }>(items: readonly Item[]): Item[] =>
+export const bySeverity = <Item extends { readonly severity: FindingSeverity }>(items: readonly Item[]): Item[] =>
   severities.flatMap((severity) => items.filter((item) => item.severity === severity))
 
 export const baselinesOf = (config: Configuration, { doctors }: RunContext): readonly Setup[] =>
@@ -35,7 +35,7 @@ export const smokeTestsOf = (config: Configuration, { doctors }: RunContext): re
   doctors.flatMap((doctor) => doctor.smokeTests(config))
 
 /** A risk that comes with the defaults of Kafka or of a framework is not a mistake of the file. */
-function severityOf({ severity, keys }: CheckResult, config: Configuration): Severity {
+function severityOf({ severity, keys }: CheckResult, config: Configuration): FindingSeverity {
   const defaults = withChanges(
     config,
     Object.keys(config.given).map((key) => ({ key })),

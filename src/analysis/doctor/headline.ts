@@ -2,7 +2,7 @@
 
 import { formatList, withArticle } from '../../base/core/text/grammar.ts'
 import type { ConfigComponent, GivenConfig } from '../../base/kafka/verdicts/types.ts'
-import type { Severity } from './check.ts'
+import type { FindingSeverity } from './check.ts'
 import type { FrameworkId } from './input/context.ts'
 import { frameworkNames } from './input/context.ts'
 import type { Report, SectionReport } from './report.ts'
@@ -23,7 +23,7 @@ export const componentNames: { readonly [component in ConfigComponent]: string }
 export const componentWithArticle = (component: ConfigComponent): string => withArticle(componentNames[component])
 
 /** `1 risky and 2 notable findings`. Undefined if all are fine. */
-export function countFindings(findings: readonly { readonly severity: Severity }[]): string | undefined {
+export function countFindings(findings: readonly { readonly severity: FindingSeverity }[]): string | undefined {
   const counts = ['broken', 'risky', 'notable']
     .map((word) => ({ word, count: findings.filter(({ severity }) => severity === word).length }))
     .filter(({ count }) => count > 0)
@@ -35,7 +35,7 @@ export function countFindings(findings: readonly { readonly severity: Severity }
 /** These have their own validation, poll loop or releases. */
 const APPROXIMATED: readonly FrameworkId[] = ['streams', 'quarkus', 'strimzi', 'connect', 'mirror-maker']
 
-const isBroken = ({ severity }: { readonly severity: Severity }): boolean => severity === 'broken'
+const isBroken = ({ severity }: { readonly severity: FindingSeverity }): boolean => severity === 'broken'
 
 type Judged = Pick<SectionReport, 'section' | 'verdict' | 'findings' | 'upgrade'>
 

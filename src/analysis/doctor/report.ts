@@ -3,7 +3,7 @@
 import type { RichTextParts } from '../../base/core/text/richText.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Assumptions, Finding, Severity } from './check.ts'
+import type { Assumptions, Finding, FindingSeverity } from './check.ts'
 import type { FileContext, InputNote, Section } from './input/types.ts'
 
 export type Options = {
@@ -51,7 +51,7 @@ export type UpgradeChange = {
   readonly kind: 'verdict' | 'default' | 'range' | 'behavior'
   /** The settings concerned. The first that the file sets gives the line. */
   readonly keys?: readonly string[]
-  readonly severity: Severity
+  readonly severity: FindingSeverity
   readonly sentence: RichTextParts
   readonly line?: number
   readonly scenario?: Scenario
@@ -60,7 +60,7 @@ export type UpgradeChange = {
 export type SectionReport = {
   readonly section: Section
   readonly headline: string
-  readonly severity: Severity
+  readonly severity: FindingSeverity
   readonly verdict: Verdict
   readonly settings: readonly SettingLine[]
   readonly bars: readonly BarGroup[]

@@ -8,7 +8,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { fromValue } from '../../base/scenario/file.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Moments, Source } from './values.ts'
+import type { Moments, ValueSource } from './values.ts'
 import { amountIn, isTrue, withValues } from './values.ts'
 
 export type LessonScene = {
@@ -41,7 +41,7 @@ export type Task = {
   readonly solution: { readonly [id: string]: string }
 }
 
-export type Step = {
+export type LessonStep = {
   readonly scene: LessonScene
   /** The moment that it shows, as an expression. By default, the end of the run. */
   readonly at?: string
@@ -68,7 +68,7 @@ export type Lesson = {
   readonly title: string
   /** The settings that it explains. */
   readonly settings: readonly string[]
-  readonly steps: readonly Step[]
+  readonly steps: readonly LessonStep[]
 }
 
 /** The same object for each call. Throws if the scene is not valid. */
@@ -82,16 +82,16 @@ export const scenarioOfScene = memoize((scene: LessonScene): Scenario => {
 })
 
 /** In ms. */
-export const instantOf = (expression: string | undefined, source: Source): number =>
+export const instantOf = (expression: string | undefined, source: ValueSource): number =>
   expression === undefined ? source.run.until : amountIn(expression, source).value
 
-export const rightChoiceOf = ({ choices }: Prediction, source: Source): number =>
+export const rightChoiceOf = ({ choices }: Prediction, source: ValueSource): number =>
   choices.findIndex(({ when }) => isTrue(when, source))
 
 export type TextPart = { readonly text: string; readonly isCode?: boolean; readonly tone?: Tone }
 
 /** A text with the numbers of the run, in its parts. */
-export const partsOf = (text: string, source: Source): TextPart[] =>
+export const partsOf = (text: string, source: ValueSource): TextPart[] =>
   withValues(text, source)
     .split(/(\[[^\]]+\|\w+\]|`[^`]+`)/)
     .filter(Boolean)

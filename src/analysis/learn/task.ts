@@ -32,7 +32,7 @@ export function withTyped(
   return problem ? { problem: { ...problem, hint: '' } } : { scenario: changed }
 }
 
-export type Judgment = {
+export type TaskJudgment = {
   readonly runs: number
   /** One per line of the checklist. `outcome` is a clause about its worst run. */
   readonly checks: readonly {
@@ -42,7 +42,7 @@ export type Judgment = {
   }[]
 }
 
-export function* judge(model: LabModel, scenario: Scenario, { checks }: Task): Experiment<Judgment> {
+export function* judge(model: LabModel, scenario: Scenario, { checks }: Task): Experiment<TaskJudgment> {
   const question = readQuestion(model, { ...scenario, requirements: checks.map(([, requirement]) => requirement) })
   assert(!('problems' in question), 'a requirement of the task is not valid')
   const sweep = yield* sweepOf(question)

@@ -40,11 +40,11 @@ export const runsAlike = (a: Scenario, b: Scenario): boolean =>
   !differsFromPreset(a, b) &&
   (['lab', 'seed', 'until', 'vary', 'requirements'] as const).every((field) => isEqual(a[field], b[field]))
 
-export type Edit = ThingToTry['apply']
+export type SuggestedEdit = ThingToTry['apply']
 
 /** Sets an input in these variants, or in all. Undefined empties it. */
 export const set =
-  (id: string, value: Value | undefined, variants?: readonly number[]): Edit =>
+  (id: string, value: Value | undefined, variants?: readonly number[]): SuggestedEdit =>
   (scenario) => {
     const input = inputOf(scenario, id)
     assert(input !== undefined, `there is no input ${id}`)
@@ -53,30 +53,30 @@ export const set =
 
 /** Sets the shared seed. A variant with its own seed keeps it. */
 export const seed =
-  (value: number): Edit =>
+  (value: number): SuggestedEdit =>
   (scenario) =>
     setSeed(scenario, value)
 
 export const release =
-  (kafka: string, variant: number): Edit =>
+  (kafka: string, variant: number): SuggestedEdit =>
   (scenario) =>
     setKafkaRelease(scenario, variant - 1, kafka)
 
 export const behavior =
-  (name: SwitchName, value: string, variant: number): Edit =>
+  (name: SwitchName, value: string, variant: number): SuggestedEdit =>
   (scenario) =>
     setSwitch(scenario, variant - 1, name, value)
 
 export const changeFault =
-  (fault: number, change: Patch<Fault>): Edit =>
+  (fault: number, change: Patch<Fault>): SuggestedEdit =>
   (scenario) =>
     updateFault(scenario, fault - 1, change)
 
 /** For an edit whose run is not over at the preset's length. The page would otherwise change the length itself. */
-export const untilKnown: Edit = (scenario) => setUntil(scenario, 'auto')
+export const untilKnown: SuggestedEdit = (scenario) => setUntil(scenario, 'auto')
 
 export const all =
-  (...edits: readonly Edit[]): Edit =>
+  (...edits: readonly SuggestedEdit[]): SuggestedEdit =>
   (scenario) =>
     edits.reduce((edited, edit) => edit(edited), scenario)
 

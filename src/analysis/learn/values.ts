@@ -26,7 +26,7 @@ import type { Run } from '../results/run.ts'
 export type Moments = { readonly [name: string]: string }
 
 /** A run, and the names for its events. */
-export type Source = { readonly run: Run; readonly moments?: Moments | undefined }
+export type ValueSource = { readonly run: Run; readonly moments?: Moments | undefined }
 
 /** What a pattern can name. */
 function termsOf(trace: Trace, row: number): string[] {
@@ -36,7 +36,7 @@ function termsOf(trace: Trace, row: number): string[] {
 }
 
 /** Throws if the run has no such event. */
-export function eventOf(name: string, source: Source): EventRef {
+export function eventOf(name: string, source: ValueSource): EventRef {
   const parts = source.moments?.[name]?.split(', ')
   assert(parts !== undefined, `there is no moment ${name}`)
   const take = (pattern: RegExp): string | undefined => {
@@ -55,7 +55,7 @@ export function eventOf(name: string, source: Source): EventRef {
 }
 
 /** In ms. */
-function timeOf(name: string, source: Source): number {
+function timeOf(name: string, source: ValueSource): number {
   const { variant, row } = eventOf(name, source)
   return timeOfRow(source.run.traces[variant], row)
 }
@@ -63,7 +63,7 @@ function timeOf(name: string, source: Source): number {
 export type Amount = { readonly value: number; readonly isTime: boolean; readonly atLeast?: boolean }
 
 /** Evaluates an expression. Throws if the run has no value for it. */
-export function amountIn(expression: string, source: Source): Amount {
+export function amountIn(expression: string, source: ValueSource): Amount {
   const [, left, operator, right] = /^(.+) ([+-]) (.+)$/.exec(expression) ?? []
   if (operator) {
     const [a, b] = [amountIn(left, source), amountIn(right, source)]
@@ -89,7 +89,7 @@ export function amountIn(expression: string, source: Source): Amount {
 }
 
 /** Replaces each `{expression}`. A time of 10 s or more is rounded to whole seconds. */
-export const withValues = (text: string, source: Source): string =>
+export const withValues = (text: string, source: ValueSource): string =>
   text.replace(/\{([^}]+)\}/g, (_, expression: string) => {
     const { value, isTime, atLeast } = amountIn(expression, source)
     const time = value < 10_000 ? value : 1000 * (atLeast ? Math.floor : Math.round)(value / 1000)
@@ -97,7 +97,7 @@ export const withValues = (text: string, source: Source): string =>
   })
 
 /** Whether a comparison of 2 expressions is true: `v1.metadata > v2.metadata`. `~` means equal within 5%. */
-export function isTrue(comparison: string, source: Source): boolean {
+export function isTrue(comparison: string, source: ValueSource): boolean {
   const [left, operator, right] = comparison.split(/ ([=<>~]) /)
   const [a, b] = [left, right].map((expression) => amountIn(expression, source).value)
   if (operator === '~') return Math.abs(a - b) <= 0.05 * Math.max(a, b)

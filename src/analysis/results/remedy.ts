@@ -5,14 +5,14 @@ import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 
 /** By the id of the input. The first is the point of the change. The others are left out if the release lacks them. */
-export type Values = { readonly [id: string]: Value }
+export type RemedyValues = { readonly [id: string]: Value }
 
 /** `label` starts a sentence: `if the leader stops`. `measure` is the id of the one that shows its effect best. */
 export type UsualFault = { readonly label: string; readonly fault: Fault; readonly measure: string }
 
 export type Remedy = {
   /** The smallest change first. None may give up a guarantee, or be risky by the configuration check. */
-  readonly options: readonly Values[]
+  readonly options: readonly RemedyValues[]
   /** The measures whose problem it can remove, and those that it can make smaller. */
   readonly avoids?: readonly string[]
   readonly reduces?: readonly string[]
@@ -39,16 +39,16 @@ export const longer = (
   now: Present,
   id: string,
   [least, most]: readonly number[],
-  others?: (ms: number) => Values,
-): Values[] =>
+  others?: (ms: number) => RemedyValues,
+): RemedyValues[] =>
   ROUND_TIMES.filter((ms) => ms > now(id) && ms >= least && ms <= most).map((ms) => ({ [id]: ms, ...others?.(ms) }))
 
 /** Those of `values` that are clearly below the present one. */
-export const shorter = (now: Present, id: string, values: readonly number[], others?: Values): Values[] =>
+export const shorter = (now: Present, id: string, values: readonly number[], others?: RemedyValues): RemedyValues[] =>
   values.filter((value) => MARGIN * value < now(id)).map((value) => ({ [id]: value, ...others }))
 
-export const atLeast = (now: Present, id: string, value: number): Values => ({ [id]: Math.max(now(id), value) })
-export const atMost = (now: Present, id: string, value: number): Values => ({ [id]: Math.min(now(id), value) })
+export const atLeast = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.max(now(id), value) })
+export const atMost = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.min(now(id), value) })
 
 /** A fault of a given length. `label` ends before that length. */
 export const lasting = (label: string, kind: string, ms: number, measure: string, node = 0): UsualFault => ({

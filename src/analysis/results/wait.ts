@@ -7,7 +7,12 @@ import { code, joinWithAnd, linkedNumber, type RichTextParts } from '../../base/
 import type { Rule } from '../../base/core/trace/rules.ts'
 
 /** A running timeout. Times are in ms. */
-export type Timer = { readonly key: string; readonly armedAt: number; readonly deadline: number; readonly to: number }
+export type WaitTimer = {
+  readonly key: string
+  readonly armedAt: number
+  readonly deadline: number
+  readonly to: number
+}
 
 /** Times are in ms. */
 export type WaitPart = {
@@ -20,7 +25,7 @@ export type WaitPart = {
   /** What ends it, or would. */
   readonly rule: Rule
   /** The timeout that limits it, which can have started earlier. */
-  readonly timer?: Timer | undefined
+  readonly timer?: WaitTimer | undefined
   /** Replaces the color that follows from the rule. */
   readonly tone?: Tone | undefined
 }

@@ -4,13 +4,13 @@ import { toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { formatPosition } from './axis.ts'
-import type { Line } from './findRanges.ts'
+import type { SweepLine } from './findRanges.ts'
 import type { SweepPoint } from './points.ts'
 import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
-export function* caveatsOf({ model, axes: [axis], requirements }: Question, line: Line): Experiment<string[]> {
+export function* caveatsOf({ model, axes: [axis], requirements }: Question, line: SweepLine): Experiment<string[]> {
   const safe = line.spansOf()
   const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
   const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)

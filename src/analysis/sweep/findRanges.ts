@@ -22,7 +22,7 @@ const BETWEEN_EVENTS = 1_500_000
 /** Both positions are part of it. */
 export type Span = { readonly from: number; readonly to: number }
 
-export class Line {
+export class SweepLine {
   /** The variant with its own values. */
   readonly own: SweepPoint
   readonly ownPosition: number | undefined

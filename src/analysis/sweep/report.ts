@@ -16,14 +16,14 @@ import { scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 import { rareFailuresOf, safeRangesOf } from './sweep.ts'
-import type { Row } from './table.ts'
+import type { SweepRow } from './table.ts'
 import { lineRowsOf, mapRowsOf, spreadOfTally } from './table.ts'
 import type { PointReport, SafeRange, SweepReport, SweepValue, VerifyReport } from './types.ts'
 
 /** The scenario that opens with this sweep. */
 export const scenarioOfSweep = ({ question }: Sweep): Scenario => ({ ...question.scenario, view: { tab: 'sweep' } })
 
-function pointReportOf(question: Question, row: Row): PointReport {
+function pointReportOf(question: Question, row: SweepRow): PointReport {
   const { positions, rejection, tallies } = row
   const values = question.axes.flatMap((axis, n) =>
     positions[n] === undefined ? [] : [[axis.input.id, valueAt(axis, positions[n])]],

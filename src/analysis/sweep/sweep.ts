@@ -7,7 +7,7 @@ import type { CaseCheck } from '../trials/check.ts'
 import { hasInput } from './axis.ts'
 import { caveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
-import { Line } from './findRanges.ts'
+import { SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import type { PointFinding } from './points.ts'
@@ -64,7 +64,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
   const points = new Points(question)
   const variants = sweptVariantsOf(scenario, axes)
   const grids = axes.length > 1 ? variants.map((variant) => new MapSearch(points, variant.scenario)) : []
-  const lines: Line[] = []
+  const lines: SweepLine[] = []
   const caveats: string[][] = []
   let suggested: number | undefined
 
@@ -101,7 +101,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
   if (grids.length > 0) report()
   for (const grid of grids) yield* grid.refine(report)
   for (const variant of variants) {
-    const line = new Line(points, variant.scenario, axes[0])
+    const line = new SweepLine(points, variant.scenario, axes[0])
     yield* line.survey()
     lines.push(line)
     report()

@@ -9,18 +9,18 @@ import type { PointFinding, PointVerdict } from './points.ts'
 import type { Question } from './question.ts'
 import type { VariantSweep } from './sweep.ts'
 
-export type Row = PointFinding & {
+export type SweepRow = PointFinding & {
   /** One per axis. Undefined for a variant's own value that is not on the axis. */
   readonly positions: readonly (number | undefined)[]
 }
 
 /** The values along the first axis. */
-export function lineRowsOf({ axes }: Question, { values, scenario }: VariantSweep): Row[] {
+export function lineRowsOf({ axes }: Question, { values, scenario }: VariantSweep): SweepRow[] {
   const others = axes.slice(1).map((axis) => ownPositionOf(axis, scenario, 0))
   return values.map((value) => ({ ...value, positions: [value.at, ...others] }))
 }
 
-export const mapRowsOf = ({ map }: VariantSweep): Row[] =>
+export const mapRowsOf = ({ map }: VariantSweep): SweepRow[] =>
   map?.cells.flatMap((cells, row) =>
     cells.flatMap((cell, column) => (cell ? { ...cell, positions: [map.columns[column], map.rows[row]] } : [])),
   ) ?? []

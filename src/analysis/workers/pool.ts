@@ -9,7 +9,7 @@ export type PoolWorker = { post(request: JobRequest): void; terminate(): void }
 /** `onError` is for what the worker cannot report itself, such as running out of memory. */
 export type Spawn = (onResponse: (response: JobResponse) => void, onError: (message: string) => void) => PoolWorker
 
-export type Task<Result> = {
+export type PoolTask<Result> = {
   /** Rejects if the job fails or is canceled. */
   readonly result: Promise<Result>
   setPaused(isPaused: boolean): void
@@ -45,7 +45,7 @@ export class Pool {
     job: Name,
     input: Jobs[Name]['input'],
     { signal, onProgress }: TaskOptions<Jobs[Name]['progress']> = {},
-  ): Task<Jobs[Name]['result']> {
+  ): PoolTask<Jobs[Name]['result']> {
     const id = ++this.lastId
     const [idlest] = this.members.toSorted((a, b) => a.tasks.size - b.tasks.size)
     const isEnough = idlest && (idlest.tasks.size === 0 || this.members.length >= this.size)

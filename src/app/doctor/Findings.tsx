@@ -1,7 +1,7 @@
 // Findings and upgrade changes, each with its severity and its run.
 
 import { useEffect, useRef } from 'react'
-import type { Fix, Severity } from '../../analysis/doctor/check.ts'
+import type { FindingSeverity, Fix } from '../../analysis/doctor/check.ts'
 import { nameOf } from '../../analysis/doctor/names.ts'
 import type { ReportedFinding, UpgradeChange } from '../../analysis/doctor/report.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
@@ -13,14 +13,14 @@ import { useDoctor } from '../state/doctor.ts'
 import { CopyButton } from './CopyButton.tsx'
 import { LineLink } from './TextBox.tsx'
 
-const tones: Record<Severity, string> = { broken: 'bad', risky: 'kernel', notable: 'setting', fine: 'good' }
+const tones: Record<FindingSeverity, string> = { broken: 'bad', risky: 'kernel', notable: 'setting', fine: 'good' }
 
 const verifications: Record<Fix['verifiedBy'], string> = {
   run: 'Fix, verified by a run',
   verdict: 'Fix, verified against the validation rules',
 }
 
-export function SeverityLabel({ severity }: { readonly severity: Severity }) {
+export function SeverityLabel({ severity }: { readonly severity: FindingSeverity }) {
   return <span className={`doctor-severity tone-${tones[severity]}`}>{severity}</span>
 }
 

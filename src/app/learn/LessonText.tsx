@@ -1,11 +1,11 @@
 import { partsOf } from '../../analysis/learn/lesson.ts'
-import type { Source } from '../../analysis/learn/values.ts'
+import type { ValueSource } from '../../analysis/learn/values.ts'
 import { colorsOf } from '../../drawing/cluster/shapes.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { palette } from '../controls/shapes.ts'
 
 /** A text of a lesson with the run's numbers. A term has the color of its part of the picture. */
-export const LessonText = ({ text, source }: { readonly text: string; readonly source: Source }) =>
+export const LessonText = ({ text, source }: { readonly text: string; readonly source: ValueSource }) =>
   partsOf(text, source).map(({ text, isCode, tone }, n) => {
     const words = isCode ? (
       <code>

@@ -1,6 +1,6 @@
 import type { Prediction } from '../../analysis/learn/lesson.ts'
 import { rightChoiceOf } from '../../analysis/learn/lesson.ts'
-import type { Source } from '../../analysis/learn/values.ts'
+import type { ValueSource } from '../../analysis/learn/values.ts'
 import { LessonText } from './LessonText.tsx'
 
 /** The answer of a learner who wants to see the result without guessing. */
@@ -8,7 +8,7 @@ export const SKIPPED = -1
 
 type Props = {
   readonly prediction: Prediction
-  readonly source: Source
+  readonly source: ValueSource
   readonly chosen: number | undefined
   onChoose(choice: number): void
 }

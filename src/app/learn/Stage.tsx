@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import type { Step } from '../../analysis/learn/lesson.ts'
+import type { LessonStep } from '../../analysis/learn/lesson.ts'
 import { formatClockInstant, isStepBased } from '../../analysis/results/instantText.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import { STILL } from '../../drawing/cluster/stillCursor.ts'
@@ -13,7 +13,7 @@ import { isAmong, shownState } from './stageView.ts'
 
 type Props = {
   readonly run: Run
-  readonly step: Step
+  readonly step: LessonStep
   /** It plays from `from` to `to`, in ms, and again when `replays` changes. */
   readonly from: number
   readonly to: number

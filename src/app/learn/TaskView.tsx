@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Task } from '../../analysis/learn/lesson.ts'
-import type { Judgment, Typed } from '../../analysis/learn/task.ts'
+import type { TaskJudgment, Typed } from '../../analysis/learn/task.ts'
 import { judge, withTyped } from '../../analysis/learn/task.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
@@ -22,7 +22,7 @@ export function TaskView({ task, start: { scenario, model }, onRun }: Props) {
   const changed = useMemo(() => withTyped(scenario, typed), [scenario, typed])
   const [judged, setJudged] = useState<{
     readonly of: unknown
-    readonly judgment?: Judgment
+    readonly judgment?: TaskJudgment
     readonly error?: string
   }>()
   useEffect(() => {

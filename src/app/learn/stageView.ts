@@ -1,14 +1,14 @@
 // What the picture of a step shows.
 
-import type { Step } from '../../analysis/learn/lesson.ts'
+import type { LessonStep } from '../../analysis/learn/lesson.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
 import type { ClusterState } from '../../drawing/cluster/state.ts'
 
-export const isAmong = ({ text }: ClusterMessage, names: Step['messages'] = []): boolean =>
+export const isAmong = ({ text }: ClusterMessage, names: LessonStep['messages'] = []): boolean =>
   names.some((name) => text.toLowerCase().includes(name.toLowerCase()))
 
 /** The state of the cluster, without the parts that the step has not introduced or that give its answer away. */
-export const shownState = (state: ClusterState, { machine, timers, messages }: Step): ClusterState => ({
+export const shownState = (state: ClusterState, { machine, timers, messages }: LessonStep): ClusterState => ({
   ...state,
   nodes: state.nodes.map(({ facts: _, highWatermark: __, ...node }) => node),
   links: state.links.map((link) => ({

@@ -1,13 +1,13 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
 import { lazy } from 'react'
-import type { Section } from '../labPage.ts'
+import type { PageSection } from '../labPage.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, usePanels } from '../state/panels.ts'
 import { setAppState } from '../state/state.ts'
 
-const general: readonly Section[] = [
+const general: readonly PageSection[] = [
   {
     id: 'explanation',
     title: 'Explanation and things to try',
@@ -31,11 +31,11 @@ const general: readonly Section[] = [
 ]
 
 /** The sections that are not about a single run. */
-export const sweepSections: readonly Section[] = general.filter(({ id }) => id !== 'results')
+export const sweepSections: readonly PageSection[] = general.filter(({ id }) => id !== 'results')
 
-export const sectionsOf = (own: readonly Section[]): readonly Section[] => [...general, ...own]
+export const sectionsOf = (own: readonly PageSection[]): readonly PageSection[] => [...general, ...own]
 
-type Destination = Pick<Section, 'title' | 'keywords'> & { readonly open: () => void }
+type Destination = Pick<PageSection, 'title' | 'keywords'> & { readonly open: () => void }
 
 /** What has no other place on the page. */
 export const menuDestinations: readonly Destination[] = [
@@ -48,7 +48,7 @@ export const menuDestinations: readonly Destination[] = [
 ]
 
 /** Everything in a lab that is closed at first. */
-export const destinationsOf = (own: readonly Section[]): readonly Destination[] => [
+export const destinationsOf = (own: readonly PageSection[]): readonly Destination[] => [
   ...sectionsOf(own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
     title: 'All settings',

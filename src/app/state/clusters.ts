@@ -2,13 +2,13 @@
 
 import { memoize } from '../../base/core/memoize.ts'
 import { buildCluster } from '../../drawing/cluster/build.ts'
-import type { Cluster } from '../../drawing/cluster/cluster.ts'
+import type { ClusterHistory } from '../../drawing/cluster/cluster.ts'
 import { stateReader } from '../../drawing/cluster/state.ts'
 import type { Run } from './state.ts'
 
-const built = memoize(() => new Map<number, Cluster>())
+const built = memoize(() => new Map<number, ClusterHistory>())
 
-export function clusterIn(run: Run, variant: number): Cluster {
+export function clusterIn(run: Run, variant: number): ClusterHistory {
   const cluster = built(run).get(variant) ?? buildCluster(run, variant, run.variants[variant].group)
   built(run).set(variant, cluster)
   return cluster

@@ -3,7 +3,7 @@ import { verdictOf } from '../../analysis/sweep/points.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
-import type { Row } from '../../analysis/sweep/table.ts'
+import type { SweepRow } from '../../analysis/sweep/table.ts'
 import { formatCell, lineRowsOf, mapRowsOf, verdictTexts } from '../../analysis/sweep/table.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -38,7 +38,7 @@ export function SweepTable({ sweep: { question, variants }, onOpen }: Opener & {
   ))
 }
 
-function TableRow({ question, row, onOpen }: Opener & { readonly question: Question; readonly row: Row }) {
+function TableRow({ question, row, onOpen }: Opener & { readonly question: Question; readonly row: SweepRow }) {
   const { axes, requirements } = question
   const { positions, tallies, rejection } = row
   return (

@@ -8,11 +8,11 @@ import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { ruleOf } from '../../base/core/trace/trace.ts'
 import { basePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
-import type { Cluster, ClusterTimer } from './cluster.ts'
+import type { ClusterHistory, ClusterTimer } from './cluster.ts'
 import { counterAt } from './counters.ts'
 
 /** `group` has the lanes of the variant. */
-export function buildCluster(run: Run, variant: number, group: LaneGroup): Cluster {
+export function buildCluster(run: Run, variant: number, group: LaneGroup): ClusterHistory {
   const { model, scenario, traces } = run
   const trace = traces[variant]
   const { messages } = sequenceOf(model, trace, group)

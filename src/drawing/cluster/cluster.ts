@@ -7,7 +7,7 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 /** Exported as `clusterOf` by each lab's `cluster.ts`. */
-export type ClusterBuilder = (source: ClusterSource) => Cluster
+export type ClusterBuilder = (source: ClusterSource) => ClusterHistory
 
 export type ClusterSource = {
   readonly scenario: Scenario
@@ -18,7 +18,7 @@ export type ClusterSource = {
   readonly messages: readonly SequenceMessage[]
 }
 
-export type Cluster = {
+export type ClusterHistory = {
   /** The hubs are on the left and the others on the right. Without a hub, the nodes form a ring. */
   readonly nodes: readonly ClusterNode[]
   readonly links: readonly ClusterLink[]
@@ -26,7 +26,7 @@ export type Cluster = {
   /** The most important first. Absent in a lab without time. */
   timersAt?(at: number): readonly ClusterTimer[]
   /** What the measures with these ids amount to so far. `buildCluster` adds it. */
-  countersAt?(at: number, ids: readonly string[]): readonly Item[]
+  countersAt?(at: number, ids: readonly string[]): readonly NodeItem[]
 }
 
 /** `key` is that of its setting, if its name lacks it. */
@@ -54,10 +54,10 @@ export type ClusterNode = {
 }
 
 /** One with the tone `failed` is drawn even if others must be left out. */
-export type Item = { readonly label: string; readonly tone: Tone }
+export type NodeItem = { readonly label: string; readonly tone: Tone }
 
 /** A marked item, unless `count` is 0. */
-export const marked = (count: number, label: string): Item[] => (count > 0 ? [{ label, tone: 'failed' }] : [])
+export const marked = (count: number, label: string): NodeItem[] => (count > 0 ? [{ label, tone: 'failed' }] : [])
 
 export type NodeState = {
   readonly state: string
@@ -67,7 +67,7 @@ export type NodeState = {
   /** Further facts. The first is drawn if it fits. */
   readonly facts?: readonly string[]
   /** Its records or partitions. */
-  readonly items?: readonly Item[]
+  readonly items?: readonly NodeItem[]
   /** The number of items that are below the high watermark. */
   readonly highWatermark?: number
 }

@@ -8,10 +8,10 @@ import { countUpTo } from '../../base/core/binarySearch.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { Item } from './cluster.ts'
+import type { NodeItem } from './cluster.ts'
 
 /** `Writes stop: 25 s so far`. `at` is in ms. Undefined if the measure does not apply. */
-export function counterAt(run: Run, variant: number, id: string, at: number): Item | undefined {
+export function counterAt(run: Run, variant: number, id: string, at: number): NodeItem | undefined {
   const reading = run.readings[variant][id]
   if (!reading) return undefined
   const { column, unit, isFlag } = labOf(run.scenario).measures[id]
@@ -19,7 +19,7 @@ export function counterAt(run: Run, variant: number, id: string, at: number): It
   const end = value === 0 ? 0 : run.until
   const { from, to } = extentOf(run, variant, id) ?? { from: end, to: end }
   const tone = at >= from && (fails || toneOf(run, id, variant) === 'bad') ? 'failed' : 'plain'
-  const counter = (amount: string): Item => ({ label: `${column}: ${amount}`, tone })
+  const counter = (amount: string): NodeItem => ({ label: `${column}: ${amount}`, tone })
   if (isFlag) return counter(value > 0 && at >= from ? 'yes' : 'no')
   if (unit === 'count') {
     const times = countedAt(run, variant, id)

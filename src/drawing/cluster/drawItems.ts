@@ -3,7 +3,7 @@
 import type { Palette } from '../svg/palette.ts'
 import { type Point, path, type Rect, rect } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
-import type { Item, NodeState } from './cluster.ts'
+import type { NodeItem, NodeState } from './cluster.ts'
 import { type ClusterShape, centerOf, colorsOf, FONT, LINE_HEIGHT, textLines } from './shapes.ts'
 
 const GAP = 2
@@ -12,12 +12,12 @@ const MAX_ROWS = 2
 /** No box has room for more. */
 const MAX_ITEMS = 16
 
-type Chip = Rect & { readonly item: Item; readonly lines: readonly string[] }
+type Chip = Rect & { readonly item: NodeItem; readonly lines: readonly string[] }
 
 /** Places are relative to the top left of the items. `mark` is that of the high watermark. */
 export type ItemLayout = { readonly chips: readonly Chip[]; readonly height: number; readonly mark?: Point }
 
-function flow(items: readonly Item[], room: number): Chip[] {
+function flow(items: readonly NodeItem[], room: number): Chip[] {
   let [x, y, below] = [0, GAP / 2, GAP / 2]
   return items.map((item) => {
     const lines = wrap(item.label, FONT, room - 2 * GAP)
@@ -41,7 +41,7 @@ export function layOutItems({ items, highWatermark }: NodeState, room: number): 
   const byWeight = items.toSorted((a, b) => Number(a.tone === 'failed') - Number(b.tone === 'failed'))
   for (let hidden = Math.max(items.length - MAX_ITEMS, 0); ; hidden++) {
     const kept = byWeight.slice(hidden)
-    const rest: Item[] = hidden > 0 ? [{ label: `+${hidden}`, tone: 'plain' }] : []
+    const rest: NodeItem[] = hidden > 0 ? [{ label: `+${hidden}`, tone: 'plain' }] : []
     const chips = flow([...rest, ...items.filter((item) => kept.includes(item))], room)
     if (new Set(chips.map(({ y }) => y)).size > MAX_ROWS) continue
     const height = Math.max(ROW_HEIGHT, ...chips.map((chip) => chip.y + chip.height + GAP / 2))

@@ -3,13 +3,13 @@
 import type { ArmedTimer } from '../../analysis/results/result.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import type {
-  Cluster,
+  ClusterHistory,
   ClusterLink,
   ClusterMessage,
   ClusterNode,
-  Item,
   LinkState,
   MachineState,
+  NodeItem,
   NodeState,
 } from './cluster.ts'
 
@@ -32,7 +32,7 @@ export type ClusterState = {
   readonly at: number
   readonly nodes: readonly ShownNode[]
   readonly links: readonly ShownLink[]
-  readonly counters: readonly Item[]
+  readonly counters: readonly NodeItem[]
   /** The diagram of a chosen one is drawn even if the picture must grow for it. */
   readonly machine: (MachineState & { readonly isChosen?: true }) | undefined
   /** Undefined in a lab without timers. */
@@ -51,7 +51,7 @@ const LOSS_SHOWN_MS = 500
 const keyOf = (ends: readonly string[]): string => ends.toSorted().join('\n')
 
 /** Prepares a cluster for queries at any instant in ms. A fraction of a ms only moves the messages. */
-export function stateReader(cluster: Cluster): (at: number, choice: ClusterChoice) => ClusterState {
+export function stateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
   const nodes = summarized(cluster.nodes)
   const links = cluster.links.filter(({ ends }) => ends.every((end) => nodes.some(({ name }) => name === end)))
   const traffic = new Map(links.map(({ ends }) => [keyOf(ends), [] as ClusterMessage[]]))

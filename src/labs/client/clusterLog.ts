@@ -3,7 +3,7 @@
 import { memoize } from '../../base/core/memoize.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { fieldOf, kindOf, rowsOfKind, subjectAt, subjectOf, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
-import type { ClusterSource, Item, NodeState } from '../../drawing/cluster/cluster.ts'
+import type { ClusterSource, NodeItem, NodeState } from '../../drawing/cluster/cluster.ts'
 import { recordIndexOf } from '../../models/client/results/recordIndex.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../models/client/trace/producerEvents.ts'
 
@@ -31,7 +31,7 @@ export function logViewer({ trace }: ClusterSource, host: number): (at: number) 
   const rows = [APPENDED, KNOWN_AGAIN]
     .flatMap((kind) => rowsOfKind(trace, kind))
     .filter((row) => subjectAt(trace, row).host === host)
-  const itemOf = (row: number): Item => {
+  const itemOf = (row: number): NodeItem => {
     const batch = fieldOf(trace, row, 'batch')
     const sequence = sequencesOf(trace).at(batch)
     if (kindOf(trace, row) === KNOWN_AGAIN)

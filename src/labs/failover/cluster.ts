@@ -16,14 +16,14 @@ import type {
   ClusterSource,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
-import { type Item, marked } from '../../drawing/cluster/cluster.ts'
+import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
 import { isConsumerFault } from './consumerFaults.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
-import { batchesOf, indexLogs, type Log } from './results/logs.ts'
+import { batchesOf, indexLogs, type ReplicaLog } from './results/logs.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
@@ -123,7 +123,7 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
   const sizes = groupBy(records, ({ batch }) => batch)
   const countOf = (batches: Iterable<number>): number =>
     [...batches].reduce((sum, batch) => sum + (sizes.get(batch)?.length ?? 0), 0)
-  const itemsOf = memoize((log: NonNullable<Log>): Item[] => {
+  const itemsOf = memoize((log: NonNullable<ReplicaLog>): NodeItem[] => {
     const batches = batchesOf(log)
     const copies = countOf(batches) - countOf(new Set(batches))
     return [

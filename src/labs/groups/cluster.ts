@@ -27,7 +27,7 @@ import type {
   MachineState,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
-import { type Item, marked } from '../../drawing/cluster/cluster.ts'
+import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import type { Offer } from '../../drawing/cluster/faults.ts'
 import { FaultTarget, isLinkFault, linkOffers } from '../../drawing/cluster/faults.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
@@ -179,7 +179,7 @@ function consumerOf(
       (sum, each) => sum + (timeOfRow(trace, each) <= at ? fieldOf(trace, each, 'records') : 0),
       0,
     )
-    const items: Item[] = [
+    const items: NodeItem[] = [
       ...(read.length > 0 ? [{ label: namePartitions(read), tone: 'plain' as const }] : []),
       ...marked(unread.length, `${namePartitions(unread)} not read`),
       ...marked(repeated, `${formatNumber(repeated)} read twice`),

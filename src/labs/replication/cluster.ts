@@ -28,7 +28,7 @@ import {
 } from './scenario/schedule.ts'
 import { STEP_MS, stepOfInstant } from './scenario/world.ts'
 import { BROKER_NAMES } from './simulation/brokerSet.ts'
-import type { Snapshot } from './simulation/snapshots.ts'
+import type { StepSnapshot } from './simulation/snapshots.ts'
 import { snapshotsOf } from './simulation/snapshots.ts'
 
 /** In ms. A step has no duration, so its request is halfway at the step's instant, and its response follows. */
@@ -130,7 +130,7 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
   }
 }
 
-function replicaState({ state }: Snapshot, broker: number): NodeState {
+function replicaState({ state }: StepSnapshot, broker: number): NodeState {
   const name = BROKER_NAMES[broker]
   const highWatermark = state.highWatermarks[broker]
   const [tone, role] = roleOf(state, name)
@@ -138,7 +138,7 @@ function replicaState({ state }: Snapshot, broker: number): NodeState {
   return { state: role, tone, row: -1, facts: [`HW ${highWatermark}`], items, highWatermark }
 }
 
-function roleOf({ up, leader, isr, elr }: Snapshot['state'], name: string): readonly [Tone, string] {
+function roleOf({ up, leader, isr, elr }: StepSnapshot['state'], name: string): readonly [Tone, string] {
   if (!up.includes(name)) return ['fault', 'down']
   if (leader === name) return ['leads', 'leader']
   if (isr.includes(name)) return ['healthy', 'in sync']

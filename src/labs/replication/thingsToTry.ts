@@ -1,6 +1,6 @@
 // The things to try of the presets about replication.
 
-import { behavior, type Edit, set, type ThingsToTry } from '../../analysis/learn/thingToTry.ts'
+import { behavior, type SuggestedEdit, set, type ThingsToTry } from '../../analysis/learn/thingToTry.ts'
 import { setReplication } from './scenario/edit.ts'
 
 const UNCLEAN = 'unclean.leader.election.enable'
@@ -8,7 +8,7 @@ const ELR = 'eligible.leader.replicas.version'
 
 /** Replaces the schedule. */
 const steps =
-  (schedule: string): Edit =>
+  (schedule: string): SuggestedEdit =>
   (scenario) =>
     setReplication(scenario, { schedule })
 

@@ -6,8 +6,8 @@ import {
   longer,
   type Present,
   type Remedy,
+  type RemedyValues,
   shorter,
-  type Values,
 } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
@@ -30,8 +30,8 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
   const lacks = (id: string): boolean => Number.isNaN(now(id))
   const retries = now('retries') < INT_MAX ? { retries: INT_MAX } : {}
   const idempotence = { 'enable.idempotence': 'true', acks: 'all', ...retries, ...atMost(now, IN_FLIGHT, 5) }
-  const withDelivery = (ms: number): Values => atLeast(now, DELIVERY, 3 * ms)
-  const withSetupMax = (ms: number): Values => atLeast(now, SETUP_MAX, ms)
+  const withDelivery = (ms: number): RemedyValues => atLeast(now, DELIVERY, 3 * ms)
+  const withSetupMax = (ms: number): RemedyValues => atLeast(now, SETUP_MAX, ms)
   // Without a fault, records wait because the producer is too slow. More time would help only until the load ends.
   const isOverloaded = faultsOf(scenario).length === 0
   const longest = isOverloaded ? 0 : 900_000

@@ -16,10 +16,10 @@ import { leadershipsOf, quorumHistory, totalDuration } from '../../../src/labs/q
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import { leaderlessTime, withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
 import {
-  type MessageLoss,
   messageKinds,
   type NodeEvent,
   type QuorumWorld,
+  type RaftMessageLoss,
 } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER, HAPPENED, ROLE } from '../../../src/labs/quorum/trace/events.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
@@ -33,7 +33,7 @@ const eras = Object.keys(quorumBehaviors) as QuorumBehaviorId[]
 const node = (voters: number) => fc.integer({ min: 1, max: voters })
 const soon = fc.nat({ max: 4_000 })
 
-const losses = (voters: number): fc.Arbitrary<MessageLoss> =>
+const losses = (voters: number): fc.Arbitrary<RaftMessageLoss> =>
   fc
     .record({
       from: node(voters),

@@ -13,7 +13,7 @@ import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../..
 import { quorumMetric } from '../../../src/labs/quorum/results/metric.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import { waitsOf } from '../../../src/labs/quorum/results/waits.ts'
-import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
+import type { Latency, QuorumConfig, QuorumWorld, RaftMessageLoss } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
 import { causeTexts, runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'
@@ -55,7 +55,7 @@ const headline = ({ trace, world }: Story) => quorumMetric(trace, world)
 const elections = ({ trace, world }: Story) => electionsOf(trace, world)
 
 /** The first Fetch response to n2, sent at 510 ms, is lost. */
-const lostAnswer: MessageLoss = {
+const lostAnswer: RaftMessageLoss = {
   from: 1,
   to: 2,
   message: 'Fetch answer',

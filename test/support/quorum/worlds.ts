@@ -5,10 +5,10 @@ import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { type QuorumBehavior, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import {
   type Cut,
-  type MessageLoss,
   messageKinds,
   type NodeEvent,
   type QuorumWorld,
+  type RaftMessageLoss,
 } from '../../../src/labs/quorum/scenario/world.ts'
 
 export type Era = keyof typeof quorumBehaviors
@@ -95,7 +95,7 @@ const losses = fc
     toldAfter: fc.option(fc.integer({ min: 0, max: 400 }), { nil: undefined }),
   })
   .map(
-    ({ since, toldAfter, ...loss }): MessageLoss => ({
+    ({ since, toldAfter, ...loss }): RaftMessageLoss => ({
       ...loss,
       since: instant(since),
       until: NEVER,

@@ -1,10 +1,10 @@
 // What can happen to any client. The table of a client says in which words it reports each, and with which timer.
 
-import type { Client, Message } from '../types.ts'
+import type { Client, KnownMessage } from '../types.ts'
 import { elapsed, exactly } from '../values.ts'
 
 type ClientEvent = Pick<
-  Message,
+  KnownMessage,
   'title' | 'meaning' | 'causes' | 'process' | 'isMinor' | 'isError' | 'hasWorked' | 'run'
 >
 
@@ -207,7 +207,7 @@ const events = {
 } satisfies { readonly [id: string]: ClientEvent }
 
 /** A pattern can capture a time for the first timer: its value in ms or in seconds, or the elapsed ms. */
-type RowOptions = Partial<Pick<Message, 'pattern' | 'isGeneric' | 'meaning' | 'causes' | 'values'>> & {
+type RowOptions = Partial<Pick<KnownMessage, 'pattern' | 'isGeneric' | 'meaning' | 'causes' | 'values'>> & {
   readonly number?: 'ms' | 'seconds' | 'elapsed'
   /** The row does not apply to a text that has this. */
   readonly unless?: RegExp
@@ -226,7 +226,7 @@ export function defineClient(client: Omit<Client, 'messages'>, rows: readonly Ro
     const rangeOf = (time: number) =>
       number === 'elapsed' ? elapsed(time, usual) : exactly(Math.round(number === 'ms' ? time : 1000 * time))
     return clues.split('|').map(
-      (clue): Message => ({
+      (clue): KnownMessage => ({
         id: `${client.id}-${event}`,
         client: client.id,
         source: client.name,
@@ -249,7 +249,7 @@ export function defineClient(client: Omit<Client, 'messages'>, rows: readonly Ro
 }
 
 /** They depend on how a client is built. */
-const SPECIAL_CAUSES: Message['causes'] = ['slow-handler', 'slow-batch', 'late-rejoin', 'no-poll']
+const SPECIAL_CAUSES: KnownMessage['causes'] = ['slow-handler', 'slow-batch', 'late-rejoin', 'no-poll']
 
 /** For a clue that other software prints too. */
 export const generic = { isGeneric: true } as const

@@ -1,6 +1,6 @@
 // The messages of the network layer, which all Java clients and servers have.
 
-import type { Context, JavaMessage } from '../types.ts'
+import type { DiagnosisContext, JavaMessage } from '../types.ts'
 import { exactly } from '../values.ts'
 import {
   cancelled,
@@ -108,8 +108,8 @@ export const networkMessages: readonly JavaMessage[] = [
   },
   // NodeToControllerChannelManagerImpl takes the smaller of the socket timeout and the channel's own limit.
   ...['due to request timeout', 'Cancelled in-flight'].flatMap((clue) => {
-    const isHeartbeat = ({ text }: Context): boolean => /name=heartbeat|BROKER_HEARTBEAT/.test(text)
-    const timers: readonly (readonly [settings: string[], fits: (context: Context) => boolean])[] = [
+    const isHeartbeat = ({ text }: DiagnosisContext): boolean => /name=heartbeat|BROKER_HEARTBEAT/.test(text)
+    const timers: readonly (readonly [settings: string[], fits: (context: DiagnosisContext) => boolean])[] = [
       [['broker.heartbeat.interval.ms'], (context) => isHeartbeat(context) && context.isSince('4.1')],
       [['broker.session.timeout.ms'], (context) => isHeartbeat(context) && context.isBefore('4.1')],
       [['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'], isHeartbeat],

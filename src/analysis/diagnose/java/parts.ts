@@ -1,6 +1,6 @@
 // The settings, values and events that the tables of the Java messages share.
 
-import type { Context, JavaMessage, Values } from '../types.ts'
+import type { DiagnosisContext, JavaMessage, Values } from '../types.ts'
 import { exactly } from '../values.ts'
 
 export const MAX_BLOCK = 'max.block.ms'
@@ -38,7 +38,7 @@ export const withRequestTimeout = (since: string, { run: _, ...message }: JavaMe
 
 export const isRaft = ({ text }: { readonly text: string }): boolean => text.includes('[RaftManager')
 export const isOfBootstrap = ({ numbers: [node] }: { readonly numbers: readonly number[] }): boolean => node < 0
-export const hasTimedOut = ({ numbers: [sent, timeout], followsTimeout }: Context): boolean =>
+export const hasTimedOut = ({ numbers: [sent, timeout], followsTimeout }: DiagnosisContext): boolean =>
   sent >= timeout || followsTimeout
 export const cancelled = (api: string): RegExp =>
   new RegExp(`in-flight ${api} request .{0,160}? since send: (\\d+)ms,.{0,40}? request timeout: (\\d+)ms`)

@@ -1,7 +1,7 @@
 // Finds the clues of all messages in 1 pass. A regular expression with this many alternatives is slower.
 
 import { messages } from '../messages.ts'
-import type { Message } from '../types.ts'
+import type { KnownMessage } from '../types.ts'
 
 /** The search moves a window of this many characters along a line, as in the algorithm of Wu and Manber. */
 const WINDOW = 9
@@ -28,7 +28,7 @@ for (const clue of clues.filter(({ length }) => length >= WINDOW)) {
   }
 }
 
-type Found = { readonly index: number; readonly candidates: readonly Message[] }
+type Found = { readonly index: number; readonly candidates: readonly KnownMessage[] }
 
 /** Each place in a line where a clue starts, with its messages in the order of their tables. */
 export function cluesIn(line: string): Found[] {

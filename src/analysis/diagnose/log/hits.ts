@@ -1,13 +1,13 @@
 // Finds the messages in a line, and the clients that can have written it.
 
 import { clientOf, clients } from '../messages.ts'
-import type { Context, Message, Process, Values } from '../types.ts'
+import type { DiagnosisContext, KnownMessage, LoggingProcess, Values } from '../types.ts'
 import { cluesIn } from './clues.ts'
 import { processes } from './settingLists.ts'
 
 /** `text` is the line around the clue, which starts at `index` of the line. `length` is that of the matched words. */
 export type Hit = {
-  readonly message: Message
+  readonly message: KnownMessage
   readonly values: Values
   readonly text: string
   readonly index: number
@@ -29,7 +29,12 @@ function clientsNamedIn(text: string): string[] {
   return (named.length > 0 ? named : clients.filter(({ sharedMarks }) => sharedMarks?.test(text))).map(({ id }) => id)
 }
 
-function fitsWriter({ client, isGeneric, process }: Message, text: string, isJava: boolean, chosen?: string): boolean {
+function fitsWriter(
+  { client, isGeneric, process }: KnownMessage,
+  text: string,
+  isJava: boolean,
+  chosen?: string,
+): boolean {
   if (!isGeneric && !isJava && clientOf(client).marks.test(text)) return true
   const named = isJava ? ['java'] : clientsNamedIn(text)
   // A server's line can have the name of any client in a member ID.
@@ -40,7 +45,7 @@ function fitsWriter({ client, isGeneric, process }: Message, text: string, isJav
 /** `chosen` is the id of the client that the user has named. */
 export function hitsIn(
   line: string,
-  log: Pick<Context, 'isSince' | 'isBefore' | 'followsTimeout'>,
+  log: Pick<DiagnosisContext, 'isSince' | 'isBefore' | 'followsTimeout'>,
   chosen?: string,
 ): Hit[] {
   const hits: Hit[] = []
@@ -62,7 +67,7 @@ export function hitsIn(
 }
 
 /** A number can be missing, or masked by the person who reports it. */
-function valuesOf({ values, hasOtherValue }: Message, numbers: readonly number[], text: string): Values {
+function valuesOf({ values, hasOtherValue }: KnownMessage, numbers: readonly number[], text: string): Values {
   if (!values || hasOtherValue?.test(text)) return {}
   const all = values(...numbers)
   if (numbers.length > 0 && numbers.every(Number.isFinite)) return all
@@ -75,7 +80,7 @@ const REQUEST_TYPE =
 export const requestOf = ({ text }: Hit): string | undefined => REQUEST_TYPE.exec(text)?.slice(1).find(Boolean)
 
 /** The kind of process, if the line shows it. */
-export function roleOf({ message, text, prefix }: Hit): Process | undefined {
+export function roleOf({ message, text, prefix }: Hit): LoggingProcess | undefined {
   if (message.process) return message.process
   if (prefix[0]) return processes[prefix[1] ?? 'Kafka']
   if (/consum(?:er|ing)|coordinator|kafka reader/i.test(text)) return 'consumer'

@@ -2,11 +2,11 @@
 
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { ASSIGNOR_KEY, INSTANCE_KEY, simulatedAssignorOf } from '../../../base/kafka/settings/settings.ts'
-import type { Process } from '../types.ts'
+import type { LoggingProcess } from '../types.ts'
 import type { Line } from './lines.ts'
 
 export type SettingList = {
-  readonly process: Process
+  readonly process: LoggingProcess
   readonly settings: { [key: string]: string }
   readonly time: string | undefined
   id?: string
@@ -25,7 +25,7 @@ const SETTING = /(?:^|[\s",])([a-z][\w.]{0,99}) =(?: (\[[^\]]{0,2000}\]|[^\s",]*
 const PLAIN_VALUE = /^(?:-?\d{1,19}|true|false|all|none|rebootstrap|classic|consumer)$/i
 
 /** By the name of a client in a log. */
-export const processes: { readonly [name: string]: Process | undefined } = {
+export const processes: { readonly [name: string]: LoggingProcess | undefined } = {
   Producer: 'producer',
   Consumer: 'consumer',
   AdminClient: 'admin',
@@ -56,7 +56,7 @@ export class SettingLists {
   }
 
   /** The latest list of a process. With an ID, that of another client does not count. */
-  find(process: Process, id: string | undefined): SettingList | undefined {
+  find(process: LoggingProcess, id: string | undefined): SettingList | undefined {
     return this.lists.findLast((each) => each.process === process && (id === undefined || !each.id || each.id === id))
   }
 

@@ -9,14 +9,14 @@ import {
 } from '../../../base/core/text/markdown.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
-import { type Block, type Item, outlineOf } from './outline.ts'
+import { outlineOf, type ReportBlock, type ReportItem } from './outline.ts'
 
-function writeItem({ text, depth = 0, scenario }: Item, pageUrl: string): string {
+function writeItem({ text, depth = 0, scenario }: ReportItem, pageUrl: string): string {
   const link = scenario ? ` ${markdownLink('Show the run', runLink(scenario, pageUrl))}` : ''
   return `${'  '.repeat(depth)}- ${markdownLine(text)}${link}`
 }
 
-function writeBlock(block: Block, pageUrl: string): string {
+function writeBlock(block: ReportBlock, pageUrl: string): string {
   switch (block.kind) {
     case 'title':
       return `## ${escapeMarkdown(block.text)}`
@@ -33,7 +33,7 @@ function writeBlock(block: Block, pageUrl: string): string {
   }
 }
 
-export const blocksToMarkdown = (blocks: readonly Block[], pageUrl: string): string =>
+export const blocksToMarkdown = (blocks: readonly ReportBlock[], pageUrl: string): string =>
   blocks.map((block) => `${writeBlock(block, pageUrl)}\n`).join('\n')
 
 export const toMarkdown = (files: readonly CheckedFile[], options: FormatOptions): string =>

@@ -4,7 +4,7 @@ import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { code, joinWithAnd, type RichTextParts, strong } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { formatLimit } from '../bars/parts.ts'
-import type { Fix, Severity } from '../check.ts'
+import type { FindingSeverity, Fix } from '../check.ts'
 import { CORRECTED, isAtLeast } from '../check.ts'
 import { contextLinesOf } from '../contextLines.ts'
 import { nameOf } from '../names.ts'
@@ -12,12 +12,16 @@ import type { Bar, Report, ReportedFinding, SectionReport, SettingLine } from '.
 import { hasSeveralFixes } from '../report.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 
-export type Item = { readonly text: RichTextParts; readonly depth?: number; readonly scenario?: Scenario | undefined }
+export type ReportItem = {
+  readonly text: RichTextParts
+  readonly depth?: number
+  readonly scenario?: Scenario | undefined
+}
 
-export type Block =
+export type ReportBlock =
   | { readonly kind: 'title' | 'heading' | 'diff'; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: RichTextParts }
-  | { readonly kind: 'list'; readonly items: readonly Item[] }
+  | { readonly kind: 'list'; readonly items: readonly ReportItem[] }
   | { readonly kind: 'table'; readonly rows: readonly (readonly RichTextParts[])[] }
 
 const MAX_SHORT_NOTES = 5
@@ -27,18 +31,19 @@ const verification: { readonly [by in Fix['verifiedBy']]: string } = {
   verdict: 'Fix, verified against the validation rules:',
 }
 
-const paragraph = (...text: RichTextParts): Block => ({ kind: 'paragraph', text })
-const plainItem = (text: string): Item => ({ text: [text] })
-const labelOf = (severity: Severity, line?: number): string => `${capitalize(severity)}${line ? `, line ${line}` : ''}:`
+const paragraph = (...text: RichTextParts): ReportBlock => ({ kind: 'paragraph', text })
+const plainItem = (text: string): ReportItem => ({ text: [text] })
+const labelOf = (severity: FindingSeverity, line?: number): string =>
+  `${capitalize(severity)}${line ? `, line ${line}` : ''}:`
 
-function titledList(title: string, items: readonly Item[]): Block[] {
-  const heading: Block = { kind: 'heading', text: title }
+function titledList(title: string, items: readonly ReportItem[]): ReportBlock[] {
+  const heading: ReportBlock = { kind: 'heading', text: title }
   return items.length === 0 ? [] : [heading, { kind: 'list', items }]
 }
 
-function findingBlocks(finding: ReportedFinding, isVerbose: boolean): Block[] {
+function findingBlocks(finding: ReportedFinding, isVerbose: boolean): ReportBlock[] {
   const { id, severity, line, title, sentence, fix, diff, withFix, scenario, noRun, noFix, rule, source } = finding
-  const blocks: Block[] = [
+  const blocks: ReportBlock[] = [
     { kind: 'heading', text: `${labelOf(severity, line)} ${title} [${nameOf(id)}]` },
     paragraph(...sentence),
   ]
@@ -52,7 +57,7 @@ function findingBlocks(finding: ReportedFinding, isVerbose: boolean): Block[] {
   return items.length > 0 ? [...blocks, { kind: 'list', items }] : blocks
 }
 
-function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: number): Item[] {
+function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: number): ReportItem[] {
   const text = [
     `${label}: ${ms === undefined ? 'no limit' : formatLimit(ms)}`,
     ...(key ? [' (', code(key), origin === 'file' ? ')' : `, ${origin})`] : []),
@@ -61,7 +66,7 @@ function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: numb
   return [{ text, depth }, ...inside.flatMap((bar) => barItems(bar, depth + 1))]
 }
 
-function settingsTable(settings: readonly SettingLine[]): Block[] {
+function settingsTable(settings: readonly SettingLine[]): ReportBlock[] {
   if (settings.length === 0) return []
   const rows = settings.map(({ line = '', key, given = '', used = '', from = '', status, says }) => [
     String(line),
@@ -93,7 +98,7 @@ function shortFix({ fix, withFix }: ReportedFinding): RichTextParts {
 }
 
 /** The findings and the upgrade. Without `isVerbose`, a notable finding takes 1 line. */
-function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose: boolean): Block[] {
+function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose: boolean): ReportBlock[] {
   const { section, headline, verdict, findings, upgrade } = report
   const changes = upgrade
     .filter(({ severity }) => isVerbose || severity !== 'fine')
@@ -139,7 +144,7 @@ function resultBlocks(report: SectionReport, { to, sections }: Report, isVerbose
   ]
 }
 
-function detailBlocks({ verdict, findings, bars, settings }: SectionReport): Block[] {
+function detailBlocks({ verdict, findings, bars, settings }: SectionReport): ReportBlock[] {
   const errors = verdict.rejections.map(({ exception, involved: [key], says }, index) => {
     const subject = key && !says.includes(key) ? ` for ${key}` : ''
     return `${index === 0 ? 'First error' : 'Also'}: ${exception.join(', caused by ')}${subject}. ${says}`
@@ -163,7 +168,7 @@ function detailBlocks({ verdict, findings, bars, settings }: SectionReport): Blo
 }
 
 /** It would only repeat the diff of a single finding that is shown in full. */
-function fixBlocks(report: Report, isVerbose: boolean): Block[] {
+function fixBlocks(report: Report, isVerbose: boolean): ReportBlock[] {
   const { fix, sections } = report
   if (!fix) return []
   const first = sections.flatMap(({ findings }) => findings).find((finding) => finding.fix)
@@ -174,7 +179,7 @@ function fixBlocks(report: Report, isVerbose: boolean): Block[] {
 }
 
 /** What all sections share is listed once. */
-function contextItems(report: Report): Item[] {
+function contextItems(report: Report): ReportItem[] {
   const texts = report.sections.flatMap(({ section }) =>
     contextLinesOf(report, section).map(({ label, value, evidence }) => ({
       label,
@@ -187,7 +192,7 @@ function contextItems(report: Report): Item[] {
   ].map(plainItem)
 }
 
-function fileBlocks(report: Report, isVerbose: boolean): Block[] {
+function fileBlocks(report: Report, isVerbose: boolean): ReportBlock[] {
   const notes = report.notes.map(({ line, says }) => plainItem(`Line ${line}: ${says}`))
   const shown = isVerbose
     ? notes
@@ -209,11 +214,11 @@ function fileBlocks(report: Report, isVerbose: boolean): Block[] {
 }
 
 /** With several files, each title starts with the name of its file. */
-export const outlineOf = (files: readonly CheckedFile[], { isVerbose }: FormatOptions): readonly Block[] =>
+export const outlineOf = (files: readonly CheckedFile[], { isVerbose }: FormatOptions): readonly ReportBlock[] =>
   files.flatMap(({ path, report }) => {
     const blocks = fileBlocks(report, isVerbose)
     if (files.length === 1) return blocks
-    const unchecked: Block[] = [
+    const unchecked: ReportBlock[] = [
       { kind: 'title', text: 'Not checked' },
       { kind: 'list', items: report.failures.map(plainItem) },
     ]

@@ -3,7 +3,7 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { version } from '../../export/version.ts'
-import type { CheckTexts, Severity } from '../check.ts'
+import type { CheckTexts, FindingSeverity } from '../check.ts'
 import { nameOf } from '../names.ts'
 import type { Report, ReportedFinding } from '../report.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
@@ -11,7 +11,7 @@ import { runLink } from './format.ts'
 
 type Problem = Omit<ReportedFinding, 'keys'>
 
-const levels: { readonly [severity in Severity]: Result.level } = {
+const levels: { readonly [severity in FindingSeverity]: Result.level } = {
   broken: 'error',
   risky: 'warning',
   notable: 'note',

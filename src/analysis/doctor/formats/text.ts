@@ -3,7 +3,7 @@
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
-import { type Block, outlineOf } from './outline.ts'
+import { outlineOf, type ReportBlock } from './outline.ts'
 
 /** A longer cell does not widen its column. */
 const MAX_COLUMN_WIDTH = 48
@@ -15,7 +15,7 @@ function alignColumns(rows: readonly (readonly string[])[]): string[] {
   return rows.map((row) => row.map((cell, column) => `  ${cell.padEnd(widths[column])}`).join(''))
 }
 
-function linesOf(block: Block, pageUrl: string): string[] {
+function linesOf(block: ReportBlock, pageUrl: string): string[] {
   switch (block.kind) {
     case 'title':
       return ['', block.text, '='.repeat(block.text.length)]
@@ -36,7 +36,7 @@ function linesOf(block: Block, pageUrl: string): string[] {
 }
 
 /** Control characters from the file become spaces. */
-export const blocksToText = (blocks: readonly Block[], pageUrl: string): string =>
+export const blocksToText = (blocks: readonly ReportBlock[], pageUrl: string): string =>
   blocks
     .flatMap((block) => linesOf(block, pageUrl))
     .map((line) => `${line.replace(/\p{Cc}/gu, ' ').trimEnd()}\n`)

@@ -1,10 +1,10 @@
 // Finds the number of brokers that each configuration of a file works with.
 
-import type { Group } from './components.ts'
+import type { PairGroup } from './components.ts'
 import { chosen, type Fact, guessed } from './context.ts'
 import type { Pair, Source } from './pair.ts'
 
-function loneServer({ pairs }: Group): Fact<number> | undefined {
+function loneServer({ pairs }: PairGroup): Fact<number> | undefined {
   const given = (name: string): string => pairs.findLast(({ key }) => key === name)?.value ?? ''
   const isCombined = ['broker', 'controller'].every((role) => given('process.roles').includes(role))
   if (!isCombined || !/^[^,]+$/.test(given('controller.quorum.voters'))) return undefined
@@ -15,8 +15,8 @@ function loneServer({ pairs }: Group): Fact<number> | undefined {
 export function brokerCounts(
   { options }: Source,
   pairs: readonly Pair[],
-  groups: readonly Group[],
-): (group: Group) => Fact<number> | undefined {
+  groups: readonly PairGroup[],
+): (group: PairGroup) => Fact<number> | undefined {
   const { brokers, name = '' } = options
   if (brokers !== undefined) return () => chosen(brokers)
   const servers = groups.filter(({ component }) => component === 'broker')

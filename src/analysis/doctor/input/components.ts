@@ -11,7 +11,7 @@ import type { StreamsSettings } from './types.ts'
 type Evidence = Omit<Fact<unknown>, 'value'>
 
 /** The settings of one component, with duplicates. */
-export type Group = {
+export type PairGroup = {
   readonly component: ConfigComponent
   readonly pairs: readonly Pair[]
   /** Why it is this component. */
@@ -70,7 +70,7 @@ export function guessComponent(
   return guessed(isBroker ? 'broker' : best[0], 'The keys fit several components.')
 }
 
-const groupOf = (component: ConfigComponent, pairs: readonly Pair[], identified = BY_KEYS): Group => ({
+const groupOf = (component: ConfigComponent, pairs: readonly Pair[], identified = BY_KEYS): PairGroup => ({
   component,
   pairs,
   identified,
@@ -88,7 +88,7 @@ function ownersOf(pairs: readonly Pair[]): Map<string, ConfigComponent> {
 }
 
 /** Gives each pair to all components that have its key, or else to the first. */
-function share(pairs: readonly Pair[], components: readonly ConfigComponent[]): Group[] {
+function share(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] {
   const takers = new Map(
     keysIn(pairs).map((key) => {
       const intended = intendedKey(key) ?? key
@@ -109,7 +109,7 @@ function share(pairs: readonly Pair[], components: readonly ConfigComponent[]): 
 }
 
 /** Cuts joined files apart, at a repeated key or a gap. Undefined if the components' keys are mixed. */
-function cut(pairs: readonly Pair[], components: readonly ConfigComponent[]): Group[] | undefined {
+function cut(pairs: readonly Pair[], components: readonly ConfigComponent[]): PairGroup[] | undefined {
   const owners = ownersOf(pairs)
   const ownerAt = pairs.map(({ key }) => owners.get(key))
   const starts = [0]
@@ -127,7 +127,7 @@ function cut(pairs: readonly Pair[], components: readonly ConfigComponent[]): Gr
 }
 
 /** For pairs whose component the file does not name. */
-export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source): Group[] {
+export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source): PairGroup[] {
   const guess = guessComponent(pairs, options.name)
   const owners = [...ownersOf(pairs).values()]
   // Each file of a client has its own address.
@@ -142,7 +142,7 @@ export function groupUnnamed(pairs: readonly Pair[], { options, note }: Source):
 }
 
 /** For pairs that name their component. The settings of all clients also give a group for `wanted`. */
-export function groupNamed(pairs: readonly Pair[], wanted: ConfigComponent | undefined): Group[] {
+export function groupNamed(pairs: readonly Pair[], wanted: ConfigComponent | undefined): PairGroup[] {
   const components = new Set(
     pairs.flatMap(({ component }) => (!component || component === 'clients' ? [] : [component])),
   )

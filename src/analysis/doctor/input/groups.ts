@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { componentNames } from '../headline.ts'
-import type { Group } from './components.ts'
+import type { PairGroup } from './components.ts'
 import { chosen } from './context.ts'
 import { connect, mirrorMaker } from './frameworks/connect.ts'
 import type { Framework } from './frameworks/layers.ts'
@@ -40,9 +40,9 @@ function* scopesOf(pairs: readonly Pair[], { note }: FileReading): Generator<Pai
   if (all.length > MAX_SCOPES) note(all[MAX_SCOPES][0].line, TOO_MANY, 'unread')
 }
 
-function groupsOfScope(scope: readonly Pair[], reading: FileReading): Group[] {
+function groupsOfScope(scope: readonly Pair[], reading: FileReading): PairGroup[] {
   const isPlain = reading.options.framework === 'none' || typeof scope[0].deployment?.runs === 'object'
-  const groups: Group[] = []
+  const groups: PairGroup[] = []
   let rest = scope
   for (const framework of isPlain ? [] : FRAMEWORKS) {
     const read = rest.length > 0 ? framework(rest, reading) : undefined
@@ -54,16 +54,16 @@ function groupsOfScope(scope: readonly Pair[], reading: FileReading): Group[] {
 }
 
 /** An address alone does not tell which client uses it. */
-const hasChecked = ({ pairs, exists }: Group): boolean =>
+const hasChecked = ({ pairs, exists }: PairGroup): boolean =>
   exists === 'certainly' ||
   pairs.some(({ key, component }) =>
     key === 'bootstrap.servers' ? component !== undefined && !exists : isChecked(intendedKey(key) ?? key),
   )
 
 /** The groups with something to check, up to the limit. Without any, those that show a component at all. */
-function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): Group[] {
-  const checked: Group[] = []
-  const others: Group[] = []
+function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): PairGroup[] {
+  const checked: PairGroup[] = []
+  const others: PairGroup[] = []
   for (const scope of scopes) {
     for (const group of groupsOfScope(scope, reading)) (hasChecked(group) ? checked : others).push(group)
     const next = checked.at(MAX_GROUPS)
@@ -76,7 +76,7 @@ function limitedGroups(scopes: Iterable<Pair[]>, reading: FileReading): Group[] 
 }
 
 /** The groups of the chosen component. If there are none, the settings whose component the file does not name are read as that. */
-export function groupsIn(pairs: readonly Pair[], reading: FileReading): Group[] {
+export function groupsIn(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
   const groups = limitedGroups(scopesOf(pairs, reading), reading)
   const wanted = reading.options.component
   if (!wanted || groups.length === 0) return groups

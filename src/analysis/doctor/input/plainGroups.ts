@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
-import { type Group, groupNamed, groupUnnamed, guessComponent } from './components.ts'
+import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './components.ts'
 import { type Fact, type FrameworkId, guessed } from './context.ts'
 import { imageIn } from './deployment/image.ts'
 import { LAYER, shownBy } from './frameworks/layers.ts'
@@ -51,7 +51,7 @@ function settingsAmong(pairs: readonly Pair[], { isSetting, note }: FileReading,
 }
 
 /** What reaches a broker through its image. */
-function passedOn(group: Group, reading: FileReading): Group {
+function passedOn(group: PairGroup, reading: FileReading): PairGroup {
   if (group.component !== 'broker') return group
   const named = group.origin.format === 'environment' && !group.origin.deployment ? imageIn(reading.text) : undefined
   const framework = group.framework ?? named
@@ -64,7 +64,7 @@ function passedOn(group: Group, reading: FileReading): Group {
 }
 
 /** Settings without a client's name next to settings with one are common to the clients. */
-function groupFamily(pairs: readonly Pair[], reading: FileReading): Group[] {
+function groupFamily(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
   const unnamed = pairs.filter(({ component }) => !component)
   const clients = pairs.filter(({ component }) => CLIENTS.includes(component))
   const others = pairs.filter(({ component }) => component && !CLIENTS.includes(component))
@@ -80,7 +80,7 @@ function groupFamily(pairs: readonly Pair[], reading: FileReading): Group[] {
   ]
 }
 
-function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): Group {
+function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, reading: FileReading): PairGroup {
   const origin = pairs.find(({ deployment }) => deployment?.runs === runs) ?? pairs[0]
   const framework = origin.deployment?.framework
   const isUnknown = framework?.basis === 'guess'
@@ -93,7 +93,7 @@ function declaredGroup(pairs: readonly Pair[], runs: Fact<ConfigComponent>, read
 }
 
 /** The clients of Kafka Streams, if the settings under a prefix are its own. */
-function streamsBelow(family: readonly Pair[], reading: FileReading): readonly Group[] | undefined {
+function streamsBelow(family: readonly Pair[], reading: FileReading): readonly PairGroup[] | undefined {
   if (reading.options.framework === 'none') return undefined
   return streams(
     family.map((pair) => (pair.component ? { ...pair, key: `${pair.component}.${pair.key}` } : pair)),
@@ -102,19 +102,19 @@ function streamsBelow(family: readonly Pair[], reading: FileReading): readonly G
 }
 
 /** An application usually passes on all of a map that it calls `properties`. */
-function withOwnKeys(group: Group): Group {
+function withOwnKeys(group: PairGroup): PairGroup {
   const pairs = group.pairs.map((pair) => ({ ...pair, isOwn: pair.isOwn ?? !/properties\./i.test(pair.written) }))
   return { ...group, pairs }
 }
 
 /** Kafka reads no prefix, and only the image of a broker reads variables. */
-function isReadByOwnCode({ component, origin: { format, key, written } }: Group): boolean {
+function isReadByOwnCode({ component, origin: { format, key, written } }: PairGroup): boolean {
   if (format === 'environment') return component !== 'broker' || /._KAFKA_/.test(written)
   return format === 'properties' && written.toLowerCase().endsWith(`.${key}`)
 }
 
 /** An application has variables and properties of its own, which may only look like Kafka's. */
-function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
+function ownGroups(family: readonly Pair[], reading: FileReading): PairGroup[] {
   const showsKafka = ({ key, written, scope }: Pair): boolean =>
     /kafka/i.test(written + scope) || (isChecked(key) && !isCommonName(key))
   if (!family.some(showsKafka)) return []
@@ -128,14 +128,14 @@ function ownGroups(family: readonly Pair[], reading: FileReading): Group[] {
 }
 
 /** Code that builds Spring's listener containers gets their defaults. */
-function withImports(group: Group, { text }: FileReading): Group {
+function withImports(group: PairGroup, { text }: FileReading): PairGroup {
   const found = group.component === 'consumer' && group.origin.format === 'code' && SPRING_CONSUMER.exec(text)
   const line = found ? lineNumberAt(text, found.index) : 0
   return found ? { ...group, framework: shownBy('spring-boot', { line }, 'an import of Spring’s listeners') } : group
 }
 
 /** The groups of one scope. */
-export function plainGroups(pairs: readonly Pair[], reading: FileReading): Group[] {
+export function plainGroups(pairs: readonly Pair[], reading: FileReading): PairGroup[] {
   const runs = pairs.find(({ deployment }) => deployment?.runs)?.deployment?.runs
   if (typeof runs === 'object') return [declaredGroup(pairs, runs, reading)]
   const families = [...groupBy(pairs.map(withoutPrefix), ({ stem }) => stem)].filter(

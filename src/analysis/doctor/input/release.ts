@@ -2,7 +2,7 @@
 
 import { definitionOf, keysOf, releasesOf } from '../../../base/kafka/verdicts/definitions.ts'
 import { exactVersions, minorOf } from '../../../base/kafka/versions.ts'
-import type { Group } from './components.ts'
+import type { PairGroup } from './components.ts'
 import { assumed, type Fact, guessed, shown } from './context.ts'
 import { imagesIn, releaseNamed, releaseOfImage } from './deployment/image.ts'
 import type { Pair } from './pair.ts'
@@ -35,7 +35,7 @@ function deployedRelease(text: string, pairs: readonly Pair[]): Fact<string> | u
 }
 
 /** The newest release whose settings and defaults are closest to those in a log. */
-function releaseOfLog({ component, pairs }: Group): string {
+function releaseOfLog({ component, pairs }: PairGroup): string {
   const values = new Map(pairs.map(({ key, value }) => [key, value]))
   const releases = releasesOf(component)
   const scores = releases.map((kafka) =>
@@ -52,7 +52,7 @@ function releaseOfLog({ component, pairs }: Group): string {
 const MIN_LOGGED = 15
 
 /** A KRaft server needs ZooKeeper only for a migration (KIP-866). Otherwise such settings were left in the file. */
-function usesZooKeeper({ component, pairs, origin }: Group): boolean {
+function usesZooKeeper({ component, pairs, origin }: PairGroup): boolean {
   const all = [...pairs, ...(origin.deployment?.defaults ?? [])]
   const isKRaft = all.some(({ key, value }) => key === 'process.roles' && value)
   const needed = isKRaft ? 'zookeeper.metadata.migration.' : 'zookeeper.'
@@ -65,7 +65,7 @@ export const unnamedRelease: Fact<string> = assumed(
 )
 
 /** A removed setting alone does not make the release older: more often, it was left in the file. */
-export function releaseOf(text: string, pairs: readonly Pair[], groups: readonly Group[]): Fact<string> {
+export function releaseOf(text: string, pairs: readonly Pair[], groups: readonly PairGroup[]): Fact<string> {
   const named = deployedRelease(text, pairs) ?? releaseInText(text)
   if (named) return named
   const log = groups.find((group) => group.origin.mayBeDefault && group.pairs.length >= MIN_LOGGED)

@@ -6,7 +6,7 @@ import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { componentNames } from '../headline.ts'
 import { hasComponent } from '../upgrade/releases.ts'
-import type { Group } from './components.ts'
+import type { PairGroup } from './components.ts'
 import { noteComputed } from './computedValues.ts'
 import { chosen, type Fact, noFramework } from './context.ts'
 import { SAMPLE_KEYS } from './deployment/image.ts'
@@ -38,7 +38,7 @@ function withoutOverridden(pairs: readonly Pair[], note: AddNote): Pair[] {
 }
 
 /** A log also lists the defaults. Kafka validates some values only if they are set, so these must not count as set. */
-function withoutDefaults({ component, pairs }: Group, kafka: string): Pair[] {
+function withoutDefaults({ component, pairs }: PairGroup, kafka: string): Pair[] {
   const isDefault = ({ key, value, mayBeDefault }: Pair): boolean =>
     mayBeDefault === true &&
     definitionOf(component, kafka, key)?.default === (key === 'acks' && value === '-1' ? 'all' : value)
@@ -93,10 +93,10 @@ function ignoredIn(pairs: readonly Pair[]): Ignored[] {
 type FileFacts = {
   /** The release, which may have written a log. */
   readonly kafka: string
-  brokersOf(group: Group): Fact<number> | undefined
+  brokersOf(group: PairGroup): Fact<number> | undefined
 }
 
-function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { section: Section; open: Pair[] } {
+function sectionOf(group: PairGroup, file: FileFacts, { options, note }: Source): { section: Section; open: Pair[] } {
   const { component, origin, identified } = group
   const { kafka } = file
   const framework = options.framework ? chosen(options.framework) : (group.framework ?? noFramework)
@@ -144,7 +144,7 @@ function sectionOf(group: Group, file: FileFacts, { options, note }: Source): { 
 }
 
 /** Groups that differ only in their identity give one section. */
-export function sectionsOf(groups: readonly Group[], file: FileFacts, source: Source): Section[] {
+export function sectionsOf(groups: readonly PairGroup[], file: FileFacts, source: Source): Section[] {
   const read = groups.map((group) => sectionOf(group, file, source))
   noteComputed(
     read.flatMap(({ open }) => open),

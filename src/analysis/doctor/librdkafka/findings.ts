@@ -2,7 +2,7 @@
 
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config } from '../../../base/kafka/librdkafka/types.ts'
+import type { NativeConfig } from '../../../base/kafka/librdkafka/types.ts'
 import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
 import type { LibrdkafkaVersion } from '../../../base/kafka/librdkafka/versions.ts'
 import { NO_FIX_FOUND, type SettingChange } from '../check.ts'
@@ -18,7 +18,7 @@ import { lateHeartbeat, shortTimeouts, weakAcks } from './risks.ts'
 const NO_RUN = 'The simulator models the Java clients, so no run shows what librdkafka does.'
 
 /** A number that is misread comes first, because its fix can also resolve a conflict. */
-function problemsOf(config: Config): NativeProblem[] {
+function problemsOf(config: NativeConfig): NativeProblem[] {
   const verdict = verdictOf(config)
   return [
     ...misreadNumbers(config, verdict),
@@ -72,7 +72,11 @@ function findingOf(
  * The findings for `config.version`. With `older` versions, the oldest first, a finding names its versions unless it holds
  * for all. A rejection by older versions alone is a finding too.
  */
-export function findingsOf(section: Section, config: Config, older: readonly LibrdkafkaVersion[]): ReportedFinding[] {
+export function findingsOf(
+  section: Section,
+  config: NativeConfig,
+  older: readonly LibrdkafkaVersion[],
+): ReportedFinding[] {
   const versions = [...older, config.version]
   const byVersion = versions.map((version) => problemsOf({ ...config, version }))
   const versionsOf = (problem: NativeProblem) =>

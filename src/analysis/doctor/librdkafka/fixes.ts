@@ -1,7 +1,7 @@
 // Chooses the fixes of a configuration, so that librdkafka accepts them together.
 
 import { mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config } from '../../../base/kafka/librdkafka/types.ts'
+import type { NativeConfig } from '../../../base/kafka/librdkafka/types.ts'
 import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
 import type { SettingChange } from '../check.ts'
 import { isPrivateKey } from '../input/keys.ts'
@@ -10,7 +10,7 @@ import { type NativeProblem, rejectionProblem } from './problems.ts'
 /** A change can lead to another rejection, which needs its own change. */
 const MAX_FOLLOW_UPS = 3
 
-function withChanges(config: Config, changes: readonly SettingChange[]): Config {
+function withChanges(config: NativeConfig, changes: readonly SettingChange[]): NativeConfig {
   const changed = new Set(changes.map(({ key }) => mainNameOf(key)))
   const added = changes.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value] as const]))
   return { ...config, given: [...config.given.filter(([name]) => !changed.has(mainNameOf(name))), ...added] }
@@ -20,7 +20,11 @@ export const isSameProblem = (a: NativeProblem, b: NativeProblem): boolean =>
   a.texts === b.texts && a.keys.join() === b.keys.join()
 
 /** `changes`, and those that the rejections which they cause need. Undefined if there are none that help. */
-function completed(config: Config, changes: readonly SettingChange[], depth = 0): readonly SettingChange[] | undefined {
+function completed(
+  config: NativeConfig,
+  changes: readonly SettingChange[],
+  depth = 0,
+): readonly SettingChange[] | undefined {
   if (changes.some(({ key }) => isPrivateKey(key))) return undefined
   const before = verdictOf(config).rejections.map(({ reason, keys }) => `${reason} ${keys}`)
   const changed = withChanges(config, changes)
@@ -36,9 +40,9 @@ function completed(config: Config, changes: readonly SettingChange[], depth = 0)
  * a setting twice. `problemsOf` finds the problems of a changed configuration.
  */
 export function fixesOf(
-  config: Config,
+  config: NativeConfig,
   problems: readonly NativeProblem[],
-  problemsOf: (config: Config) => readonly NativeProblem[],
+  problemsOf: (config: NativeConfig) => readonly NativeProblem[],
 ): (readonly SettingChange[] | undefined)[] {
   const chosen: (readonly SettingChange[])[] = []
   const touches = (changes: readonly SettingChange[], keys: readonly string[]): boolean =>

@@ -3,16 +3,21 @@
 import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config, NativeRejection, NativeVerdict, NativeWarning } from '../../../base/kafka/librdkafka/types.ts'
+import type {
+  NativeConfig,
+  NativeRejection,
+  NativeVerdict,
+  NativeWarning,
+} from '../../../base/kafka/librdkafka/types.ts'
 import { numberOf } from '../../../base/kafka/librdkafka/values.ts'
-import type { CheckTexts, SettingChange, Severity } from '../check.ts'
+import type { CheckTexts, FindingSeverity, SettingChange } from '../check.ts'
 import { intendedLibrdkafkaKey, isJavaClientKey } from '../input/keys.ts'
 import { intendedValue } from '../units.ts'
 import { texts } from './texts.ts'
 
 export type NativeProblem = {
   readonly texts: CheckTexts
-  readonly severity: Severity
+  readonly severity: FindingSeverity
   /** Main names, the one to change first. */
   readonly keys: readonly string[]
   readonly sentence: RichTextParts
@@ -33,7 +38,7 @@ const WORDS = new Map([
 ])
 
 /** The text under which the file sets a setting. Undefined if it does not, or if the text is not known. */
-export const textIn = ({ given }: Config, key: string): string | undefined =>
+export const textIn = ({ given }: NativeConfig, key: string): string | undefined =>
   given.findLast(([name]) => mainNameOf(name) === key)?.[1]
 
 /** The values that an invalid text may mean, the most likely first. */
@@ -63,7 +68,7 @@ function hintFor(key: string, meant: string | undefined): RichTextParts {
   return isJavaClientKey(key) && !definitionOf(key) ? [' It is a setting of the Java clients.'] : []
 }
 
-function unknownProblem(rejection: NativeRejection, config: Config): NativeProblem {
+function unknownProblem(rejection: NativeRejection, config: NativeConfig): NativeProblem {
   const [key] = rejection.keys
   const meant = definitionOf(key) ? undefined : intendedLibrdkafkaKey(key)
   const text = textIn(config, key)
@@ -80,7 +85,7 @@ function unknownProblem(rejection: NativeRejection, config: Config): NativeProbl
   }
 }
 
-export function rejectionProblem(rejection: NativeRejection, config: Config): NativeProblem {
+export function rejectionProblem(rejection: NativeRejection, config: NativeConfig): NativeProblem {
   const { reason, keys, says, remedy } = rejection
   if (reason === 'unknown') return unknownProblem(rejection, config)
   const [key] = keys
@@ -98,7 +103,7 @@ export function rejectionProblem(rejection: NativeRejection, config: Config): Na
 }
 
 /** Values whose number is not the one that a person reads: `90s`, `30_000`, `010`. */
-export function misreadNumbers({ given, version }: Config, { rejections }: NativeVerdict): NativeProblem[] {
+export function misreadNumbers({ given, version }: NativeConfig, { rejections }: NativeVerdict): NativeProblem[] {
   return given.flatMap(([name, text]) => {
     const definition = definitionOf(name, version)
     const used = definition && text !== undefined ? numberOf(definition, text) : undefined

@@ -1,7 +1,7 @@
 // The report on a client of librdkafka. It needs no run.
 
 import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
+import type { NativeConfig, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
 import { verdictOf } from '../../../base/kafka/librdkafka/verdict.ts'
 import {
   type LibrdkafkaVersion,
@@ -25,7 +25,7 @@ export function unrecordedVersionOf(options: Options): string | undefined {
   return chosen && !`${librdkafkaVersionOf(options)}.`.startsWith(`${chosen}.`) ? chosen : undefined
 }
 
-function lineOf(entry: Entry, section: Section, config: Config, verdict: NativeVerdict): SettingLine {
+function lineOf(entry: Entry, section: Section, config: NativeConfig, verdict: NativeVerdict): SettingLine {
   const { key, line, value, hidden } = entry
   const name = mainNameOf(key)
   const row = { key, line, ...(!hidden && { given: value }) }
@@ -74,7 +74,7 @@ function reportedVerdict(section: Section, verdict: NativeVerdict): SectionDraft
 /** Never throws. Without `options.librdkafka`, the newest version decides, and findings name the versions that differ. */
 export function librdkafkaReport(section: Section, options: Options): SectionDraft {
   const version = librdkafkaVersionOf(options)
-  const config: Config = {
+  const config: NativeConfig = {
     client: section.component === 'consumer' ? 'consumer' : 'producer',
     version,
     actual: unrecordedVersionOf(options),

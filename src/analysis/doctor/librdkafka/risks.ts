@@ -2,7 +2,7 @@
 
 import { code } from '../../../base/core/text/richText.ts'
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
-import type { Config, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
+import type { NativeConfig, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
 import { valueIn } from '../../../base/kafka/librdkafka/verdict.ts'
 import { SUSPECT_BELOW_MS } from '../units.ts'
 import { type NativeProblem, textIn } from './problems.ts'
@@ -10,7 +10,7 @@ import { texts } from './texts.ts'
 
 const ACKS = 'request.required.acks'
 
-export function shortTimeouts(config: Config): NativeProblem[] {
+export function shortTimeouts(config: NativeConfig): NativeProblem[] {
   return config.given.flatMap(([name, text = '']) => {
     const { name: key = '', client = config.client, deprecated } = definitionOf(name, config.version) ?? {}
     const isTimeout = /timeout\.ms$|^max\.poll\.interval\.ms$/.test(key) && client === config.client && !deprecated
@@ -25,7 +25,7 @@ export function shortTimeouts(config: Config): NativeProblem[] {
   })
 }
 
-export function lateHeartbeat(config: Config, verdict: NativeVerdict): NativeProblem[] {
+export function lateHeartbeat(config: NativeConfig, verdict: NativeVerdict): NativeProblem[] {
   const keys = ['heartbeat.interval.ms', 'session.timeout.ms']
   const [interval, session] = keys.map((key) => Number(valueIn(config, verdict, key)))
   const isClassic =
@@ -41,7 +41,7 @@ export function lateHeartbeat(config: Config, verdict: NativeVerdict): NativePro
   return [{ texts: texts.heartbeat, severity: 'risky', keys, sentence, candidates }]
 }
 
-export function weakAcks(config: Config, verdict: NativeVerdict): NativeProblem[] {
+export function weakAcks(config: NativeConfig, verdict: NativeVerdict): NativeProblem[] {
   const acks = Number(valueIn(config, verdict, ACKS))
   const isRejected = verdict.rejections.some(({ keys }) => keys[0] === ACKS)
   if (config.client !== 'producer' || !(acks >= 0) || isRejected) return []

@@ -4,7 +4,7 @@ import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
 import { headlineOf, headlineText } from '../../results/headline.ts'
 import { differenceOf, measureOf } from '../../results/measures.ts'
-import type { CheckRunner, Configuration, Finding, Setup, Severity } from '../check.ts'
+import type { CheckRunner, Configuration, Finding, FindingSeverity, Setup } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'
 import { repair } from '../repair.ts'
 import type { UpgradeChange } from '../report.ts'
@@ -38,7 +38,7 @@ function upgradedTo(config: Configuration, kafka: string): Configuration {
   return repair({ ...config, kafka, others }).config
 }
 
-const severityIn = (findings: readonly Finding[], id: string): Severity =>
+const severityIn = (findings: readonly Finding[], id: string): FindingSeverity =>
   findings.find((finding) => finding.id === id)?.severity ?? 'fine'
 
 /** The release from which a finding of the release `to` has its severity. */

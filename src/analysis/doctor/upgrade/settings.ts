@@ -5,7 +5,7 @@ import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { Definition, GivenConfig, Rejection } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf, valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
-import type { Severity } from '../check.ts'
+import type { FindingSeverity } from '../check.ts'
 import { definitionIn } from '../definition.ts'
 import { componentNames } from '../headline.ts'
 import type { UpgradeChange } from '../report.ts'
@@ -55,7 +55,7 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
   const changes: UpgradeChange[] = []
   function compare(
     kind: UpgradeChange['kind'],
-    severity: Severity,
+    severity: FindingSeverity,
     factIn: (kafka: string) => string | undefined,
     sentenceOf: (now: string, formerly: string) => RichTextParts,
   ): void {

@@ -28,7 +28,7 @@ export type Handler = (a: number, b: number, cause: number) => void
  * more: the budget is used up, so call again.
  * jammed: there are too many entries at one instant.
  */
-export type Progress = 'done' | 'more' | 'jammed'
+export type EngineProgress = 'done' | 'more' | 'jammed'
 
 export class Engine {
   now = 0 as Instant
@@ -77,7 +77,7 @@ export class Engine {
   }
 
   /** Handles up to `budget` entries. */
-  advance(budget: number): Progress {
+  advance(budget: number): EngineProgress {
     const { queue, handlers } = this
     for (let left = budget; left > 0; left--) {
       const next = queue.next()

@@ -3,7 +3,7 @@
 
 import { type Ms, ms } from '../../core/time.ts'
 import { modelTimeout } from './synSchedule.ts'
-import { type Timers, timersOf, type Wheel } from './timerWheel.ts'
+import { type TimerExpiry, timersOf, type Wheel } from './timerWheel.ts'
 import type { DataTimers } from './types.ts'
 
 /** TCP_RTO_MIN: the minimum retransmission timeout for data, in ms. */
@@ -31,7 +31,7 @@ export type DataTimer = {
 }
 
 /** Starts the retransmission timer for data sent at `sentAt`. */
-export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimers, timers: Timers): DataTimer {
+export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimers, timers: TimerExpiry): DataTimer {
   const rto = Math.min(timeout, rtoMax)
   return { at: timers(sentAt, rto), rto, fired: 0, first: Number.POSITIVE_INFINITY }
 }
@@ -48,7 +48,7 @@ export function timesOutNext({ at, first }: DataTimer, { retries, rtoMax, userTi
  * @param errorAt when the kernel learns that this retransmission is undeliverable, if ever. An error before the timer
  * fires again reverts the doubling (tcp_ld_RTO_revert).
  */
-export function fireDataTimer(timer: DataTimer, kernel: DataTimers, timers: Timers, errorAt?: number): void {
+export function fireDataTimer(timer: DataTimer, kernel: DataTimers, timers: TimerExpiry, errorAt?: number): void {
   const { rtoMax, userTimeout } = kernel
   const { at } = timer
   timer.fired += 1
@@ -70,7 +70,7 @@ function backOffRto(timer: DataTimer, rtoMax: number, errorAt: number | undefine
 export function dataSchedule(
   kernel: DataTimers,
   rto: number,
-  timers: Timers = timersOf(undefined),
+  timers: TimerExpiry = timersOf(undefined),
 ): { readonly sends: readonly Ms[]; readonly givesUpAfter: Ms } {
   const timer = dataTimer(0, rto, kernel, timers)
   const sends: Ms[] = []

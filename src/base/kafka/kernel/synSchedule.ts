@@ -2,7 +2,7 @@
 // net/ipv4/tcp_timer.c: tcp_retransmit_timer, tcp_write_timeout. RFC 6298 defines the initial RTO of 1 s.
 
 import { type Ms, ms } from '../../core/time.ts'
-import { type Timers, timersOf } from './timerWheel.ts'
+import { type TimerExpiry, timersOf } from './timerWheel.ts'
 import type { KernelTimers, SynSchedule, SynTimers } from './types.ts'
 
 /**
@@ -23,7 +23,7 @@ export function modelTimeout(retries: number, rto: number, rtoMax: number): numb
  * The SYN schedule of a connection attempt, in whole milliseconds from its start.
  * @param startedAt the start of the attempt on the clock that `timers` uses
  */
-export function synSchedule(kernel: SynTimers, timers: Timers, startedAt = 0): SynSchedule {
+export function synSchedule(kernel: SynTimers, timers: TimerExpiry, startedAt = 0): SynSchedule {
   const { retries, linear, initialRto, rtoMax, userTimeout } = kernel
   const limit = userTimeout > 0 ? userTimeout : modelTimeout(retries, initialRto, rtoMax)
   const syns = [ms(0)]

@@ -5,9 +5,9 @@
 export type Wheel = { readonly hz: number; readonly phase: number }
 
 /** Returns when a timer fires that starts at `at` with the timeout `wait`. All values are in ms, not rounded. */
-export type Timers = (at: number, wait: number) => number
+export type TimerExpiry = (at: number, wait: number) => number
 
-const onTime: Timers = (at, wait) => at + wait
+const onTime: TimerExpiry = (at, wait) => at + wait
 
 /** The number of buckets per level, minus 1. Each level is 8 times as coarse as the previous one. */
 const LEVEL_RANGE = 63
@@ -17,7 +17,7 @@ const LEVEL_FACTOR = 8
 const JIFFY_EPSILON = 1e-6
 
 /** The timers of a kernel: delayed by the timer wheel, or on time if there is none. */
-export function timersOf(wheel: Wheel | undefined): Timers {
+export function timersOf(wheel: Wheel | undefined): TimerExpiry {
   if (wheel === undefined) return onTime
   const { hz, phase } = wheel
   return (at, wait) => {

@@ -4,13 +4,13 @@ import { recordedRows, undocumentedRows } from './recorded.ts'
 import { type LibrdkafkaVersion, librdkafkaVersions } from './versions.ts'
 
 /** An admin client is a producer to the library. */
-export type Client = 'producer' | 'consumer'
+export type NativeClient = 'producer' | 'consumer'
 
 export type NativeDefinition = {
   /** The main name, also if it was looked up by an alias. */
   readonly name: string
   /** Absent if both clients use it. */
-  readonly client?: Client
+  readonly client?: NativeClient
   readonly type: 'integer' | 'float' | 'boolean' | 'enum' | 'string' | 'api'
   readonly min?: number
   readonly max?: number

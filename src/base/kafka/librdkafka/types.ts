@@ -1,13 +1,13 @@
 // What a version of librdkafka does with a configuration. Keys are main names, unless a name is unknown.
 
-import type { Client } from './definitions.ts'
+import type { NativeClient } from './definitions.ts'
 import type { LibrdkafkaVersion } from './versions.ts'
 
 /** A name or an alias, with its text. The text is undefined if it is not known, and no rule then depends on it. */
 export type Given = readonly [name: string, text: string | undefined]
 
-export type Config = {
-  readonly client: Client
+export type NativeConfig = {
+  readonly client: NativeClient
   readonly version: LibrdkafkaVersion
   /** The version in use, if that was not recorded. */
   readonly actual?: string | undefined

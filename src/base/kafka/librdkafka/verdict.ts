@@ -5,7 +5,7 @@
 import { definitionOf, mainNameOf } from './definitions.ts'
 import { checkRules } from './rules.ts'
 import { ClientState } from './state.ts'
-import type { Config, Given, NativeRejection, NativeVerdict, NativeWarning } from './types.ts'
+import type { Given, NativeConfig, NativeRejection, NativeVerdict, NativeWarning } from './types.ts'
 import { describeAllowed, parseValue } from './values.ts'
 import { isAddedAfter } from './versions.ts'
 
@@ -15,7 +15,7 @@ const JAVA_ONLY = new Map([
   ['ssl.truststore.location', 'ssl.ca.location'],
 ])
 
-function rejectionOf([name, text]: Given, { version, actual = version }: Config): NativeRejection | undefined {
+function rejectionOf([name, text]: Given, { version, actual = version }: NativeConfig): NativeRejection | undefined {
   const definition = definitionOf(name, version)
   const instead = JAVA_ONLY.get(name)
   if (instead) return { reason: 'value', keys: [name], says: `${name} is for Java. librdkafka has ${instead}.` }
@@ -55,7 +55,7 @@ function warningsOf(state: ClientState): NativeWarning[] {
 }
 
 /** Never throws. The library stops at its first error. This continues, and takes an invalid value as not known. */
-export function verdictOf(config: Config): NativeVerdict {
+export function verdictOf(config: NativeConfig): NativeVerdict {
   const parsed = new Map<string, string | undefined>()
   for (const [name, text] of config.given) {
     const definition = definitionOf(name, config.version)
@@ -71,5 +71,5 @@ export function verdictOf(config: Config): NativeVerdict {
 }
 
 /** The value in force: given, adjusted or the default. Undefined if it is not known. `key` is a main name. */
-export const valueIn = ({ version }: Config, { effective }: NativeVerdict, key: string): string | undefined =>
+export const valueIn = ({ version }: NativeConfig, { effective }: NativeVerdict, key: string): string | undefined =>
   effective.has(key) ? effective.get(key) : definitionOf(key, version)?.default

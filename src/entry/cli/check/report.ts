@@ -4,17 +4,17 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { SwitchName } from '../../../base/scenario/scenario.ts'
 import { switchNamed } from '../../../base/scenario/switches.ts'
 import { replicationBehaviors } from '../../../labs/replication/behavior/behavior.ts'
-import type { CheckInput, CheckResult, Violation } from '../../../labs/replication/promises/search.ts'
+import type { CheckInput, SearchResult, Violation } from '../../../labs/replication/promises/search.ts'
 import { describeBounds } from '../../../labs/replication/promises/table.ts'
 import { scheduleInWords } from '../../../labs/replication/scenario/scheduleText.ts'
 import { formatSettings } from '../../../labs/replication/scenario/settingNames.ts'
 import { effectiveBehavior, type PartitionSpec } from '../../../labs/replication/scenario/world.ts'
 import type { Partition } from '../../../labs/replication/simulation/partition.ts'
 import { type PlayedStep, play } from '../../../labs/replication/simulation/play.ts'
-import type { Property } from '../../../labs/replication/simulation/properties.ts'
+import type { SafetyProperty } from '../../../labs/replication/simulation/properties.ts'
 import { joinDescriptions } from '../../../labs/replication/simulation/stepEvents.ts'
 
-type PropertyTexts = { readonly [property in Property]: string }
+type PropertyTexts = { readonly [property in SafetyProperty]: string }
 
 /** With acks=0 nothing is acknowledged. */
 const holdsTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
@@ -30,7 +30,7 @@ const brokenTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
 })
 
 /** The human-readable report. The last line has the counts. */
-export function formatReport(input: CheckInput, partition: Partition, result: CheckResult): string {
+export function formatReport(input: CheckInput, partition: Partition, result: SearchResult): string {
   const { question, properties } = input
   const lines = [
     describeSpec(question),
@@ -43,9 +43,9 @@ export function formatReport(input: CheckInput, partition: Partition, result: Ch
 
 function resultLines(
   spec: PartitionSpec,
-  properties: readonly Property[],
+  properties: readonly SafetyProperty[],
   partition: Partition,
-  result: CheckResult,
+  result: SearchResult,
 ): string[] {
   const claim = describeProperties(spec, properties)
   if (result.verdict === 'holds') return [`Holds within these bounds: ${claim}.`]
@@ -57,11 +57,15 @@ function resultLines(
   return result.breaks.flatMap((found) => violationLines(spec, partition, found))
 }
 
-const describeProperties = (spec: PartitionSpec, properties: readonly Property[]): string =>
+const describeProperties = (spec: PartitionSpec, properties: readonly SafetyProperty[]): string =>
   properties.map((property) => holdsTexts(spec)[property]).join(', and ')
 
 /** Describes the result of one schedule. */
-export function describeScheduleResult(spec: PartitionSpec, properties: readonly Property[], last: PlayedStep): string {
+export function describeScheduleResult(
+  spec: PartitionSpec,
+  properties: readonly SafetyProperty[],
+  last: PlayedStep,
+): string {
   const broke = properties.filter((property) => last.verdict[property])
   if (broke.length === 0) return `Holds to the end of this schedule: ${describeProperties(spec, properties)}.`
   const text = broke.map((property) => brokenTexts(spec)[property]).join(', and ')

@@ -2,7 +2,7 @@ import { parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
 import { layerNames, replayRecording } from '../replay/layers.ts'
 import { readRecordings } from '../replay/read.ts'
-import { formatShare, meetsMark, type Share, totalShares } from '../replay/recording.ts'
+import { type AgreeingShare, formatShare, meetsMark, totalShares } from '../replay/recording.ts'
 
 const help = `Replays recorded cases and compares every event. A file has 1 case per line and can be gzipped. It can also be a
 document of search results (replication.verdicts.json).
@@ -26,7 +26,7 @@ function replayFiles(files: readonly string[], terminal: Terminal): number {
   if (files.length === 0) throw new InputError('Specify at least 1 file of recorded cases: replay FILE...')
   let passed = 0
   let failed = 0
-  const shares: Share[] = []
+  const shares: AgreeingShare[] = []
   const aside = { doubted: 0, 'not built': 0, unreadable: 0 }
   for (const file of files) {
     const recordings = readRecordings(file)

@@ -21,7 +21,7 @@ import { replayPartition } from './partition/layer.ts'
 import { validateQuorumCase } from './quorum/input.ts'
 import { replayQuorum } from './quorum/layer.ts'
 import type { Difference, Layer, Recording } from './recording.ts'
-import { type CaseShares, formatShare, meetsMark, type Share } from './recording.ts'
+import { type AgreeingShare, type CaseShares, formatShare, meetsMark } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
@@ -59,7 +59,7 @@ const anyCase = object({
  */
 const doubts = new Map(Object.entries<string>(doubted))
 
-export type ReplayResult = ReplayVerdict & { readonly shares?: readonly Share[] }
+export type ReplayResult = ReplayVerdict & { readonly shares?: readonly AgreeingShare[] }
 
 type ReplayVerdict =
   | { readonly passed: true; readonly line?: string }

@@ -35,30 +35,35 @@ export type NotBuilt = { readonly what: 'not built'; readonly reason: string }
 export type PassRemark = { readonly what: 'remark'; readonly text: string }
 
 /** How many cases agree with the simulation. `mark` is the fraction that must. */
-export type Share = { readonly label: string; readonly agree: number; readonly of: number; readonly mark: number }
+export type AgreeingShare = {
+  readonly label: string
+  readonly agree: number
+  readonly of: number
+  readonly mark: number
+}
 
 export const shareOf = <Case>(
   label: string,
   mark: number,
   cases: readonly Case[],
   agrees: (each: Case) => boolean,
-): Share => ({ label, mark, agree: cases.filter(agrees).length, of: cases.length })
+): AgreeingShare => ({ label, mark, agree: cases.filter(agrees).length, of: cases.length })
 
-export const meetsMark = ({ agree, of, mark }: Share): boolean => agree >= mark * of
+export const meetsMark = ({ agree, of, mark }: AgreeingShare): boolean => agree >= mark * of
 
-export const formatShare = ({ label, agree, of, mark }: Share): string =>
+export const formatShare = ({ label, agree, of, mark }: AgreeingShare): string =>
   `${agree} of ${of} ${label} agree (${100 * mark}% must)`
 
 /** A recording of several cases. It passes if `own` meets its mark. `shares` are added up over all recordings. */
 export type CaseShares = {
   readonly what: 'cases'
-  readonly own: Share
+  readonly own: AgreeingShare
   readonly misses: readonly string[]
-  readonly shares: readonly Share[]
+  readonly shares: readonly AgreeingShare[]
 }
 
 /** Adds up the shares with the same label. */
-export const totalShares = (shares: readonly Share[]): Share[] =>
+export const totalShares = (shares: readonly AgreeingShare[]): AgreeingShare[] =>
   [...groupBy(shares, ({ label }) => label).values()].map((same) => ({
     ...same[0],
     agree: same.reduce((sum, { agree }) => sum + agree, 0),

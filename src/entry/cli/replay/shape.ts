@@ -2,20 +2,20 @@
 // that a replay reads must have the expected type.
 
 /** Returns an error message for the value at `path`, or undefined if it is valid. */
-export type Shape = (value: unknown, path: string) => string | undefined
+export type ShapeCheck = (value: unknown, path: string) => string | undefined
 
 const formatValue = (value: unknown): string => {
   const text = value === undefined ? 'nothing' : JSON.stringify(value)
   return text.length > 60 ? `${text.slice(0, 60)}…` : text
 }
 
-const mismatch = (what: string): Shape => {
+const mismatch = (what: string): ShapeCheck => {
   return (value, path) => `${path}: expected ${what}, got ${formatValue(value)}.`
 }
 
 /** Accepts a value that satisfies a predicate. */
 export const satisfying =
-  (holds: (value: unknown) => boolean, what: string): Shape =>
+  (holds: (value: unknown) => boolean, what: string): ShapeCheck =>
   (value, path) =>
     holds(value) ? undefined : mismatch(what)(value, path)
 
@@ -33,25 +33,25 @@ export const value = satisfying(
 /** A boolean. */
 export const flag = satisfying((value) => typeof value === 'boolean', 'true or false')
 
-export const integerAtLeast = (least: number): Shape =>
+export const integerAtLeast = (least: number): ShapeCheck =>
   satisfying((value) => Number.isInteger(value) && Number(value) >= least, `a whole number of at least ${least}`)
 
 /** A finite number. */
 export const number = satisfying((value) => typeof value === 'number' && Number.isFinite(value), 'a number')
 
 /** One of the given strings or numbers. The error message lists them all. */
-export const oneOf = <Known extends string | number>(known: readonly Known[]): Shape =>
+export const oneOf = <Known extends string | number>(known: readonly Known[]): ShapeCheck =>
   satisfying((value) => known.some((each) => each === value), `one of ${known.join(', ')}`)
 
 /** The given shape, or null. */
 export const orNull =
-  (shape: Shape): Shape =>
+  (shape: ShapeCheck): ShapeCheck =>
   (value, path) =>
     value === null ? undefined : shape(value, path)
 
 /** The given shape, null or undefined. */
 export const optional =
-  (shape: Shape): Shape =>
+  (shape: ShapeCheck): ShapeCheck =>
   (value, path) =>
     value === undefined || value === null ? undefined : shape(value, path)
 
@@ -68,7 +68,7 @@ function firstError<Item>(
 
 /** A list whose entries all have the given shape. */
 export const listOf =
-  (shape: Shape): Shape =>
+  (shape: ShapeCheck): ShapeCheck =>
   (value, path) =>
     Array.isArray(value)
       ? firstError<unknown>(value, (each, n) => shape(each, `${path}[${n}]`))
@@ -76,7 +76,7 @@ export const listOf =
 
 /** A list with one shape per position. Extra entries are allowed. */
 export const tuple =
-  (...shapes: readonly Shape[]): Shape =>
+  (...shapes: readonly ShapeCheck[]): ShapeCheck =>
   (value, path) =>
     Array.isArray(value)
       ? firstError(shapes, (shape, n) => shape(value[n], `${path}[${n}]`))
@@ -87,7 +87,7 @@ export const isObject = (value: unknown): value is { readonly [key: string]: unk
 
 /** An object with the given fields. Extra fields are allowed. */
 export const object =
-  (fields: { readonly [key: string]: Shape }): Shape =>
+  (fields: { readonly [key: string]: ShapeCheck }): ShapeCheck =>
   (value, path) =>
     isObject(value)
       ? firstError(Object.entries(fields), ([key, shape]) => shape(value[key], childPath(path, key)))
@@ -95,7 +95,7 @@ export const object =
 
 /** An object whose values all have the given shape. If `known` is given, it lists the allowed keys. */
 export const fieldsOf =
-  (shape: Shape, known?: readonly string[]): Shape =>
+  (shape: ShapeCheck, known?: readonly string[]): ShapeCheck =>
   (value, path) =>
     isObject(value)
       ? firstError(

@@ -3,7 +3,7 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import type {
-  Cluster,
+  ClusterHistory,
   ClusterLink,
   ClusterNode,
   ClusterSource,
@@ -21,7 +21,7 @@ import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
 const NAME = 'consumers'
 
 /** The group is 1 node, with a link to each broker that it reads from or waits for. */
-export function withConsumers(cluster: Cluster, source: ClusterSource): Cluster {
+export function withConsumers(cluster: ClusterHistory, source: ClusterSource): ClusterHistory {
   const { trace, scenario, variant } = source
   const run = readRun(trace, compileWithGroup(scenario, variant))
   const periodsAt = (at: number): ReadPart[] =>

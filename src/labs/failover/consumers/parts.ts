@@ -2,7 +2,7 @@
 
 import type { LabEvents, LabModel } from '../../../analysis/results/labModel.ts'
 import type { LabEngine } from '../../../base/runs/labEngine.ts'
-import type { Cluster, ClusterSource } from '../../../drawing/cluster/cluster.ts'
+import type { ClusterHistory, ClusterSource } from '../../../drawing/cluster/cluster.ts'
 
 /** What a model says about a trace. */
 export type TraceModel = Required<Pick<LabModel, 'statements' | 'waits' | 'remedies'>> & {
@@ -12,6 +12,8 @@ export type TraceModel = Required<Pick<LabModel, 'statements' | 'waits' | 'remed
 declare module '../../../base/scenario/labs.ts' {
   interface LabParts {
     readonly consumersEngine: LabEngine
-    readonly consumersModel: TraceModel & { withConsumers(cluster: Cluster, source: ClusterSource): Cluster }
+    readonly consumersModel: TraceModel & {
+      withConsumers(cluster: ClusterHistory, source: ClusterSource): ClusterHistory
+    }
   }
 }

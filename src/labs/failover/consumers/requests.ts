@@ -18,7 +18,7 @@ export type LookupCall = { readonly api: 'FindCoordinator'; broker?: number }
 export type GroupCall = { readonly api: GroupRequest['api']; readonly request: GroupRequest; response?: GroupResponse }
 
 /** The broker fills in the response. */
-export type ConsumerCall = FetchCall | LookupCall | GroupCall
+export type ConsumerRequest = FetchCall | LookupCall | GroupCall
 
 export const errorResponse = (request: GroupRequest, error: GroupError, cause: number): GroupResponse => ({
   request,

@@ -1,6 +1,12 @@
 // Checks whether a KRaft broker that is healthy, or pauses briefly, is fenced. Times are in ms.
 
-import type { Check, CheckRunner, Configuration, SettingChange, Severity } from '../../../analysis/doctor/check.ts'
+import type {
+  Check,
+  CheckRunner,
+  Configuration,
+  FindingSeverity,
+  SettingChange,
+} from '../../../analysis/doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration, formatPreciseDuration } from '../../../base/core/text/duration.ts'
@@ -9,7 +15,7 @@ import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { nextTick } from '../simulation/context.ts'
-import { type Cluster, clusterSetup, LONGEST_RUN, NOT_SIMULATED, timersIn, WARM_UP } from './setup.ts'
+import { type CheckedCluster, clusterSetup, LONGEST_RUN, NOT_SIMULATED, timersIn, WARM_UP } from './setup.ts'
 import { describeOtherRole, inForce, modeIn, otherReader, reads, timersInForce } from './timers.ts'
 
 const { heartbeat: INTERVAL, session: TIMEOUT } = keys
@@ -43,7 +49,7 @@ export const heartbeatCheck: Check = {
   },
 }
 
-function severityOf(config: Configuration): Severity {
+function severityOf(config: Configuration): FindingSeverity {
   const timers = inForce(config)
   if (coversTwo(timers)) return 'fine'
   const elsewhere = [INTERVAL, TIMEOUT].find((key) => !reads(config, key))
@@ -57,7 +63,7 @@ async function tryFencing(
   config: Configuration,
   run: CheckRunner,
 ): Promise<{ readonly result: FixResult; readonly statement: string } | undefined> {
-  const cluster: Cluster = { config, settings: timersInForce }
+  const cluster: CheckedCluster = { config, settings: timersInForce }
   const timers = timersIn(cluster)
   if (!timers) return undefined
   const { heartbeat, heartbeatInterval: interval, sessionTimeout: session, sessionCheckInterval } = timers

@@ -1,6 +1,6 @@
 // Checks how long a follower that stops fetching holds up a producer that uses acks=all. Times are in ms.
 
-import type { AllReadings, Check, Configuration, Severity } from '../../../analysis/doctor/check.ts'
+import type { AllReadings, Check, Configuration, FindingSeverity } from '../../../analysis/doctor/check.ts'
 import { certainBrokers, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial, withChanges, withSecondFault } from '../../../analysis/doctor/trial.ts'
@@ -9,7 +9,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { nextTick } from '../simulation/context.ts'
 import {
-  type Cluster,
+  type CheckedCluster,
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
@@ -41,11 +41,11 @@ export const replicaLagCheck: Check = {
     if (!(LAG in config.given) || !mayHaveRole(config, 'broker') || certainBrokers(config) === 1) return undefined
     const lag = numberIn(config, LAG)
     const producer = producerOf(config)
-    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): FindingSeverity => {
       if (numberIn(each, LAG) <= USUAL_LAG) return 'fine'
       return failed.value > 0 ? 'risky' : outage.value < numberIn(producer, REQUEST) ? 'fine' : 'notable'
     }
-    const settings: Cluster['settings'] = ({ given }) => ({ ...producer.given, [LAG]: given[LAG] })
+    const settings: CheckedCluster['settings'] = ({ given }) => ({ ...producer.given, [LAG]: given[LAG] })
     const fix = [changeTo(LAG, USUAL_LAG)]
     const [cut, cutWithFix] = [config, withChanges(config, fix)].map((each) => worstCut({ config: each, settings }))
     const faults = lag > USUAL_LAG ? [cut, { ...cutWithFix, on: false }] : [cut]
@@ -74,7 +74,7 @@ export const replicaLagCheck: Check = {
 }
 
 /** A follower stops fetching right after a check of the leader, unless that comes too late for a run. */
-function worstCut(cluster: Cluster): Fault {
+function worstCut(cluster: CheckedCluster): Fault {
   const timers = timersIn(cluster)
   const at = timers ? Math.ceil(nextTick(WARM_UP, timers.lagCheck, timers.lagTime / 2)) + AFTER_CHECK : WARM_UP
   return { kind: 'cut replication', node: 1, at: at < LONGEST_RUN / 2 ? at : WARM_UP, on: true }

@@ -5,9 +5,9 @@ import type {
   Check,
   CheckRunner,
   Configuration,
+  FindingSeverity,
   SettingChange,
   Setup,
-  Severity,
 } from '../../../analysis/doctor/check.ts'
 import { certainBrokers, hasOneVoter, mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
@@ -21,7 +21,7 @@ import { defaultFailover } from '../scenario/types.ts'
 import type { ClusterConfig, Phases } from '../scenario/world.ts'
 import { nextTick } from '../simulation/context.ts'
 import {
-  type Cluster,
+  type CheckedCluster,
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
@@ -55,7 +55,7 @@ async function describeActiveController(config: Configuration, setup: Setup, run
 }
 
 /** The worst moment is right after a heartbeat. The run also has time for a session of `usual` ms. */
-function leaderKilled(cluster: Cluster, timers: ClusterConfig & Phases, usual = 0): Setup {
+function leaderKilled(cluster: CheckedCluster, timers: ClusterConfig & Phases, usual = 0): Setup {
   const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const lasts = at + Math.max(timers.sessionTimeout + timers.sessionCheckInterval, usual) + RECOVERY
   return clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }])
@@ -68,7 +68,7 @@ export async function measureFailover(
   run: CheckRunner,
 ): Promise<number | undefined> {
   const settings = Object.fromEntries(timerKeys(broker).map((key) => [key, String(numberIn(inForce(broker), key))]))
-  const cluster: Cluster = { config: { ...broker, kafka }, settings: () => settings }
+  const cluster: CheckedCluster = { config: { ...broker, kafka }, settings: () => settings }
   const timers = whyNoRun(broker) ? undefined : timersIn(cluster)
   const result = timers && (await runTrial(cluster.config, run, { ...leaderKilled(cluster, timers), candidates: [] }))
   return result?.before.leaderless.value
@@ -91,7 +91,7 @@ export const sessionCheck: Check = {
     const noFix = `Set ${ignored} on the ${ignored === keys.session ? 'controllers' : 'brokers'}.`
 
     const producer = producerOf(config)
-    const cluster: Cluster = { config, settings: (each) => ({ ...producer.given, ...timersInForce(each) }) }
+    const cluster: CheckedCluster = { config, settings: (each) => ({ ...producer.given, ...timersInForce(each) }) }
     const timers = timersIn(cluster)
     const noRun = whyNoRun(config)
     if (noRun || !timers)
@@ -102,7 +102,7 @@ export const sessionCheck: Check = {
     const { sessionTimeout } = timers
     const usual = numberIn({ ...config, given: {} }, key)
     const isLimited = sessionTimeout !== numberIn(inForce(config), key)
-    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): Severity => {
+    const severityOf = ({ outage, failed }: AllReadings, each: Configuration): FindingSeverity => {
       if (!reads(each, key)) return 'fine'
       if (failed.value > 0) return numberIn(each, key) > usual ? 'risky' : 'notable'
       return outage.value > NOTABLE_ABOVE || (isLimited && each === config) ? 'notable' : 'fine'

@@ -33,10 +33,10 @@ export function producerOf(config: Configuration): Configuration {
 }
 
 /** What the runs of one check have in common. */
-export type Cluster = { readonly config: Configuration; settings(config: Configuration): Settings }
+export type CheckedCluster = { readonly config: Configuration; settings(config: Configuration): Settings }
 
 export function clusterSetup(
-  { config, settings }: Cluster,
+  { config, settings }: CheckedCluster,
   title: string,
   lasts: number,
   faults: readonly Fault[] = [],
@@ -62,7 +62,7 @@ const MAX_HEARTBEATS = 20_000
  * The periods of the first broker's timers and when they fire, so that a fault can start at the worst moment. Undefined
  * if the lab cannot simulate the values.
  */
-export function timersIn(cluster: Cluster): (ClusterConfig & Phases) | undefined {
+export function timersIn(cluster: CheckedCluster): (ClusterConfig & Phases) | undefined {
   const scenario = scenarioOf(clusterSetup(cluster, '', WARM_UP), { [GIVEN]: cluster.config })
   if (!scenario) return undefined
   const input = compile(scenario, 0)

@@ -14,7 +14,7 @@ import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTe
 import { topicOf, topics } from '../../../models/client/explain/topics.ts'
 import { addRuleTexts, clientRuleText } from '../../../models/client/trace/ruleTexts.ts'
 import { type FailoverRun, failoverRun } from '../results/failoverRun.ts'
-import type { Outage, Part } from '../results/outages.ts'
+import type { Outage, OutagePart } from '../results/outages.ts'
 import { lengthOf } from '../results/periods.ts'
 import { compile } from '../scenario/compile.ts'
 import * as kind from '../trace/events.ts'
@@ -60,7 +60,7 @@ const MAX_LINKS = 12
 function causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[] {
   const [run, outage] = outageEndedBy(trace, row, scenario, variant)
   if (!outage) return chainOf(trace, row)
-  const linksOf = (part: Part): CauseLink[] => {
+  const linksOf = (part: OutagePart): CauseLink[] => {
     const { kind: what, startRow, endRow } = part
     if (what === 'request' || endRow < 0 || (what === 'backoff' && lengthOf(part) <= run.usualWait)) return []
     const chain = chainOf(trace, endRow)

@@ -5,7 +5,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { usualWaitOf } from '../scenario/world.ts'
-import { type Outage, outagesOf, type Part, partsOf } from './outages.ts'
+import { type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
 import { leaderlessOf, lengthOf, longestOf, type Period, periodsOf } from './periods.ts'
 import type { ProducerWait } from './producerWaits.ts'
 import { type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
@@ -26,7 +26,7 @@ export type FailoverRun = RecordOutcomes & {
   /** The partition to show: the first that loses a record, or else that of the longest outage. */
   readonly partition: number
   producer(): ProducerWaits
-  partsOf(outage: Outage): Part[]
+  partsOf(outage: Outage): OutagePart[]
 }
 
 /** Cached by trace. */

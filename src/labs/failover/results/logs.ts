@@ -6,18 +6,18 @@ import { APPENDED } from '../../../models/client/trace/producerEvents.ts'
 import { COPIED, TRUNCATED } from '../trace/events.ts'
 
 /** A log by its last entry. Logs share the entries that they have in common. Undefined is an empty log. */
-export type Log = { readonly batch: number; readonly length: number; readonly before: Log } | undefined
+export type ReplicaLog = { readonly batch: number; readonly length: number; readonly before: ReplicaLog } | undefined
 
-function truncated(log: Log, length: number): Log {
+function truncated(log: ReplicaLog, length: number): ReplicaLog {
   let last = log
   while (last && last.length > length) last = last.before
   return last
 }
 
 /** Returns a function that gives a broker's log of the partition at an instant in ms. */
-export function indexLogs(trace: Trace, partition: number): (broker: number, at: number) => Log {
-  const versions: { readonly at: number; readonly log: Log }[][] = trace.subjects.map(() => [])
-  const latest = (broker: number): Log => versions[broker].at(-1)?.log
+export function indexLogs(trace: Trace, partition: number): (broker: number, at: number) => ReplicaLog {
+  const versions: { readonly at: number; readonly log: ReplicaLog }[][] = trace.subjects.map(() => [])
+  const latest = (broker: number): ReplicaLog => versions[broker].at(-1)?.log
   for (let row = 0; row < trace.rows; row++) {
     const kind = kindOf(trace, row)
     if (![APPENDED, COPIED, TRUNCATED].includes(kind) || fieldOf(trace, row, 'partition') !== partition) continue
@@ -32,7 +32,7 @@ export function indexLogs(trace: Trace, partition: number): (broker: number, at:
 }
 
 /** Oldest first. */
-export function batchesOf(log: Log): number[] {
+export function batchesOf(log: ReplicaLog): number[] {
   const batches: number[] = []
   for (let entry = log; entry; entry = entry.before) batches.push(entry.batch)
   return batches.reverse()

@@ -16,7 +16,7 @@ export type Outage = {
 }
 
 /** The cluster blocks writes, or the producer has not found the leader, or the last request is on its way. */
-export type Part = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
+export type OutagePart = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
   readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'request'
   readonly wait?: ProducerWait
 }
@@ -25,8 +25,8 @@ export type Part = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'
  * The parts, the one that decides most first. A wait of the producer counts from its start, because it runs during
  * the parts before it: a faster election would not end it sooner.
  */
-export function byInfluence(parts: readonly Part[]): Part[] {
-  const influenceOf = ({ from, to, wait }: Part): number => to - (wait?.from ?? from)
+export function byInfluence(parts: readonly OutagePart[]): OutagePart[] {
+  const influenceOf = ({ from, to, wait }: OutagePart): number => to - (wait?.from ?? from)
   return parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
 }
 
@@ -52,7 +52,7 @@ type Sources = ProducerWaits & {
 }
 
 /** Splits an outage into adjacent parts. `periods` and `records` are those of its partition. */
-export function partsOf(trace: Trace, outage: Outage, sources: Sources): Part[] {
+export function partsOf(trace: Trace, outage: Outage, sources: Sources): OutagePart[] {
   // Each broker that applies an election starts a period.
   const periods = sources.periods.filter(({ state }, n, all) => state !== 'election' || all[n - 1]?.state !== state)
   return periods.flatMap((period, n) => {
@@ -70,13 +70,13 @@ function producerParts(
   { next }: Outage,
   period: Period,
   { waits, lastSends, records, usualWait }: Sources,
-): Part[] {
+): OutagePart[] {
   const isRelevant = ({ broker, batches }: ProducerWait): boolean =>
     broker === period.leader || batches.length === 0 || records.some(({ batch }) => batches.includes(batch))
   const relevant = waits.filter((wait) => wait.to > period.from && wait.from < period.to && isRelevant(wait))
   const sendRow = (next && lastSends[next.batch]) ?? -1
   const sentAt = sendRow < 0 ? Infinity : timeOfRow(trace, sendRow)
-  const parts: Part[] = []
+  const parts: OutagePart[] = []
   for (let from = period.from; from < period.to; from = parts[parts.length - 1].to) {
     const wait = relevant.find((each) => each.from <= from && from < each.to)
     const starts = [...relevant.map((each) => each.from), sentAt].filter((at) => at > from)

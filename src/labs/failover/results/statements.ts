@@ -27,7 +27,7 @@ import { PARTITION, QUORUM, TRUNCATED } from '../trace/events.ts'
 import { brokerName, lacksMajority } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun, failoverRun } from './failoverRun.ts'
-import { byInfluence, type Part } from './outages.ts'
+import { byInfluence, type OutagePart } from './outages.ts'
 import { formatLength } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
 
@@ -68,9 +68,9 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   return ofOutage
 }
 
-const timeOf = (part: Part): RichTextPart => linkedNumber(formatLength(part), part.endRow)
+const timeOf = (part: OutagePart): RichTextPart => linkedNumber(formatLength(part), part.endRow)
 
-export function partStatement(run: Described, part: Part, all: readonly Part[]): Statement | undefined {
+export function partStatement(run: Described, part: OutagePart, all: readonly OutagePart[]): Statement | undefined {
   const { setting } = run
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
   const lasts =
@@ -138,7 +138,7 @@ export function partStatement(run: Described, part: Part, all: readonly Part[]):
   }
 }
 
-function detectionStatement({ trace, input, setting }: Described, part: Part, broker: string): Statement {
+function detectionStatement({ trace, input, setting }: Described, part: OutagePart, broker: string): Statement {
   const session = setting(sessionKeyOf(input.behavior))
   const isLeader = part.kind === 'leader failed'
   const state = isLeader ? [`${broker} stays the leader`] : [`the leader waits for ${broker} (`, setting('acks'), ')']
@@ -165,7 +165,7 @@ function detectionStatement({ trace, input, setting }: Described, part: Part, br
 
 function waitStatement(
   { trace, setting, longest, periods }: Described,
-  part: Part,
+  part: OutagePart,
   wait: ProducerWait,
   broker: string,
 ): Statement {

@@ -1,6 +1,6 @@
 // The outages of the partition that is shown, as waits.
 
-import type { Timer, Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart, WaitTimer } from '../../../analysis/results/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
 import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -9,11 +9,11 @@ import { PARTITION, SESSION } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
-import type { Part } from './outages.ts'
+import type { OutagePart } from './outages.ts'
 import { lengthOf } from './periods.ts'
 import { timerOf } from './producerWaits.ts'
 
-const words: { readonly [kind in Part['kind']]: readonly [label: string, tone?: Tone] } = {
+const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, tone?: Tone] } = {
   'leader failed': ['detection'],
   'follower failed': ['# in the ISR'],
   election: ['the election', 'seeks'],
@@ -28,9 +28,12 @@ const words: { readonly [kind in Part['kind']]: readonly [label: string, tone?: 
 }
 
 /** The session or the lag time that ends a part, if one does. */
-function detectionTimerOf({ trace, input: { config } }: FailoverRun, { from, to, endRow }: Part): Timer | undefined {
+function detectionTimerOf(
+  { trace, input: { config } }: FailoverRun,
+  { from, to, endRow }: OutagePart,
+): WaitTimer | undefined {
   if (!hasKind(trace, endRow, PARTITION)) return undefined
-  const timer = (key: string, armedAt: number, length: number): Timer => ({
+  const timer = (key: string, armedAt: number, length: number): WaitTimer => ({
     key,
     armedAt,
     deadline: armedAt + length,
@@ -44,7 +47,7 @@ function detectionTimerOf({ trace, input: { config } }: FailoverRun, { from, to,
   return timer(setting, timeOfRow(trace, Math.max(0, armedByOf(trace, fenced))), config.sessionTimeout)
 }
 
-export function named(run: FailoverRun, part: Part): WaitPart {
+export function named(run: FailoverRun, part: OutagePart): WaitPart {
   const { kind, from, to, startRow, endRow, wait } = part
   const isDetection = kind === 'leader failed' || kind === 'follower failed'
   const timer = wait

@@ -25,7 +25,7 @@ export type LeaderChange = {
   isActive(broker: number): boolean
 }
 
-export type Election = Pick<PartitionState, 'leader' | 'isr' | 'elr'> & { readonly rule: number }
+export type LeaderElection = Pick<PartitionState, 'leader' | 'isr' | 'elr'> & { readonly rule: number }
 
 /** The leader, ISR and ELR after a change. `replicas` is the assignment. */
 export function elect(
@@ -33,7 +33,7 @@ export function elect(
   replicas: readonly number[],
   change: LeaderChange,
   config: ClusterConfig,
-): Election {
+): LeaderElection {
   const { isr, isActive } = change
   const keepsElr = config.hasElr && isr.length < Math.min(config.minIsr, replicas.length)
   const elr = keepsElr
@@ -41,7 +41,7 @@ export function elect(
     : []
   const firstOf = (candidates: readonly number[]): number | undefined =>
     replicas.find((each) => candidates.includes(each) && isActive(each))
-  const alone = (leader: number, why: number, rest: readonly number[] = []): Election => ({
+  const alone = (leader: number, why: number, rest: readonly number[] = []): LeaderElection => ({
     leader,
     isr: [leader],
     elr: rest,

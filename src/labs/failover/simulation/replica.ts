@@ -5,7 +5,7 @@
 
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
 import { errorCodes } from '../../../models/client/simulation/network/brokers.ts'
-import { followsSequence, type Sequence } from '../../../models/client/simulation/producer/batch.ts'
+import { type BatchSequence, followsSequence } from '../../../models/client/simulation/producer/batch.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../models/client/trace/producerEvents.ts'
 import { BATCH_DEDUPLICATED } from '../../../models/client/trace/producerRules.ts'
 import { HIGH_WATERMARK, ROLE, toBits } from '../trace/events.ts'
@@ -16,7 +16,7 @@ import type { BrokerProcess } from './process.ts'
 /** Replicas share their entries, so 2 logs agree up to the last entry that both have at the same offset. */
 export type LogEntry = {
   readonly batch: number
-  readonly sequence: Sequence | undefined
+  readonly sequence: BatchSequence | undefined
   /** The number of records up to its end. */
   readonly end: number
 }
@@ -94,7 +94,7 @@ export class Replica {
     this.waiting = []
   }
 
-  produce(batch: number, size: number, sequence: Sequence | undefined, cause: number, complete: Complete): void {
+  produce(batch: number, size: number, sequence: BatchSequence | undefined, cause: number, complete: Complete): void {
     const { waitsForIsr } = this.process.context.input.config
     if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
     if (waitsForIsr && this.state.isr.length < this.minIsr)
@@ -169,7 +169,7 @@ export class Replica {
   }
 
   /** The offset of the batch with the same sequence, if the broker remembers one. */
-  private findCopy(batch: number, sequence: Sequence | undefined, cause: number): number | undefined {
+  private findCopy(batch: number, sequence: BatchSequence | undefined, cause: number): number | undefined {
     const { log } = this
     if (!sequence || log.at(-1)?.sequence?.epoch !== sequence.epoch) return undefined
     for (let offset = log.length - 1; offset >= Math.max(log.length - REMEMBERED_BATCHES, 0); offset--) {
@@ -182,7 +182,7 @@ export class Replica {
   }
 
   /** Returns the offset, or undefined if the batch is out of order. A log without entries accepts any sequence. */
-  private append(batch: number, size: number, sequence: Sequence | undefined, cause: number): number | undefined {
+  private append(batch: number, size: number, sequence: BatchSequence | undefined, cause: number): number | undefined {
     const { log } = this
     if (sequence && log.length > 0 && !followsSequence(log.at(-1)?.sequence, sequence)) return undefined
     const offset = log.push({ batch, sequence, end: (log.at(-1)?.end ?? 0) + size }) - 1

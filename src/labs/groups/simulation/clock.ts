@@ -5,7 +5,7 @@ import { NEVER } from '../../../base/core/time.ts'
 import type { Timer } from '../../../models/group/simulation/context.ts'
 import { type QueuedTimer, Timers } from '../../../models/group/simulation/timers.ts'
 
-export class Clock extends Engine {
+export class GroupClock extends Engine {
   private skipped = 0
   private nextScenarioEvent: number = NEVER
   private readonly timers = new Timers(this)

@@ -27,8 +27,8 @@ import type { GroupRequest, GroupResponse } from '../../../models/group/simulati
 import { createCoordinator, emptyOffsets, seededDraws, startGroup } from '../../../models/group/simulation/setup.ts'
 import type { GroupSeries, GroupTotals } from '../../../models/group/trace/events.ts'
 import { READING, REPEATED, SKIPPED } from '../../../models/group/trace/events.ts'
-import { Clock } from './clock.ts'
-import { Channel, type Connection } from './network.ts'
+import { GroupClock } from './clock.ts'
+import { GroupChannel, type GroupConnection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
 import { endWhenSteady } from './steady.ts'
 
@@ -56,10 +56,10 @@ type Options = { readonly singlePolls?: boolean; readonly endsEarly?: boolean | 
 
 class Group implements GroupContext, SimpleNetwork {
   readonly network: SimpleNetwork = this
-  readonly clock: Clock
+  readonly clock: GroupClock
   readonly offsets: Offsets
   readonly troubleRows: Int32Array
-  readonly connections: readonly Connection[]
+  readonly connections: readonly GroupConnection[]
   readonly coordinator: Coordinator
   readonly consumers: readonly Consumer[]
   changedAt = 0
@@ -82,7 +82,7 @@ class Group implements GroupContext, SimpleNetwork {
     readonly world: GroupWorld,
     private readonly options: Options,
   ) {
-    this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
+    this.clock = new GroupClock(instant(world.until), MAX_EVENTS_PER_INSTANT)
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
     this.offsets = emptyOffsets(world)
     this.lastFault = { at: 0, lag: this.received() }
@@ -90,8 +90,8 @@ class Group implements GroupContext, SimpleNetwork {
     this.troubleRows = new Int32Array(world.consumers.length).fill(RUN_ROW)
     this.draw = seededDraws(world)
     this.connections = world.consumers.map((_, index) => ({
-      requests: new Channel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
-      responses: new Channel(this.clock, world.latency, (response) => this.consumers[index]?.receive(response)),
+      requests: new GroupChannel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
+      responses: new GroupChannel(this.clock, world.latency, (response) => this.consumers[index]?.receive(response)),
     }))
     this.coordinator = createCoordinator(this)
     this.consumers = world.consumers.map((_, index) => createConsumer(this, index))
@@ -172,15 +172,15 @@ class Group implements GroupContext, SimpleNetwork {
   }
 
   isBlocked(consumer: number): boolean {
-    return (this.connections[consumer] as Connection).requests.isBlocked
+    return (this.connections[consumer] as GroupConnection).requests.isBlocked
   }
 
   roundTrip(consumer: number): number {
-    return 2 * (this.connections[consumer] as Connection).requests.latency
+    return 2 * (this.connections[consumer] as GroupConnection).requests.latency
   }
 
   nextResponseAt(consumer: number): number {
-    const { requests, responses } = this.connections[consumer] as Connection
+    const { requests, responses } = this.connections[consumer] as GroupConnection
     return responses.nextArrivalAt < Infinity ? responses.nextArrivalAt : requests.nextArrivalAt + responses.latency
   }
 

@@ -7,17 +7,17 @@ import { NEVER } from '../../../base/core/time.ts'
 import type { GroupRequest, GroupResponse } from '../../../models/group/simulation/messages.ts'
 import { Queue } from '../../../models/group/simulation/queue.ts'
 import type { QueuedTimer } from '../../../models/group/simulation/timers.ts'
-import type { Clock } from './clock.ts'
+import type { GroupClock } from './clock.ts'
 
 /** One direction of a connection. */
-export class Channel<Message> {
+export class GroupChannel<Message> {
   isBlocked = false
   private readonly inFlight = new Queue<{ readonly arrivesAt: number; readonly message: Message }>()
   private readonly arrival: QueuedTimer
 
   /** @param latency one way, in ms */
   constructor(
-    private readonly clock: Clock,
+    private readonly clock: GroupClock,
     public latency: number,
     deliver: (message: Message) => void,
   ) {
@@ -52,4 +52,7 @@ export class Channel<Message> {
   }
 }
 
-export type Connection = { readonly requests: Channel<GroupRequest>; readonly responses: Channel<GroupResponse> }
+export type GroupConnection = {
+  readonly requests: GroupChannel<GroupRequest>
+  readonly responses: GroupChannel<GroupResponse>
+}

@@ -5,14 +5,14 @@ import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { Consumer, Coordinator, GroupContext } from '../../../models/group/simulation/context.ts'
 import { COORDINATOR_SUBJECT, SKIPPED } from '../../../models/group/trace/events.ts'
 import { STEADY } from '../../../models/group/trace/rules.ts'
-import type { Clock } from './clock.ts'
+import type { GroupClock } from './clock.ts'
 
 /** In ms. A run up to this length is simulated in full. */
 export const LONGEST_FULL_RUN = 30 * 60_000
 const SHORTEST_SKIP = 60_000
 
 export type SkippableGroup = GroupContext & {
-  readonly clock: Clock
+  readonly clock: GroupClock
   /** When the last row other than a routine one was written. */
   readonly changedAt: number
   readonly coordinator: Coordinator

@@ -8,7 +8,7 @@ import { instant, ms, NEVER } from '../../../base/core/time.ts'
 import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { quorumBehaviors } from '../behavior/behavior.ts'
-import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/world.ts'
+import type { MessageKind, QuorumWorld, RaftMessageLoss } from '../scenario/world.ts'
 import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'
 
 /**
@@ -79,8 +79,8 @@ const sentAs: { readonly [kind: number]: MessageKind } = {
 }
 
 /** Determines the lost messages, drawing random numbers in the workload's order. */
-function lossesOf({ F, W, Q, until, loss, seed, up, down }: BenchWorkload): MessageLoss[] {
-  const lost: MessageLoss[] = []
+function lossesOf({ F, W, Q, until, loss, seed, up, down }: BenchWorkload): RaftMessageLoss[] {
+  const lost: RaftMessageLoss[] = []
   const limit = Math.floor(loss * 0x1_0000_0000)
   if (limit === 0) return lost
   const queue = new EventQueue()

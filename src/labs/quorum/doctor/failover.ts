@@ -1,6 +1,6 @@
 // Checks how long the cluster has no active controller after the leader stops. Times are in ms.
 
-import type { Check, Configuration, SettingChange, Setup, Severity } from '../../../analysis/doctor/check.ts'
+import type { Check, Configuration, FindingSeverity, SettingChange, Setup } from '../../../analysis/doctor/check.ts'
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import type { Reading } from '../../../base/core/measure.ts'
@@ -60,7 +60,7 @@ export const failoverCheck: Check = {
   },
 }
 
-function severityOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>): Severity {
+function severityOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>): FindingSeverity {
   if (atLeast || value >= RISKY_FROM) return 'risky'
   return value > NOTABLE_ABOVE ? 'notable' : 'fine'
 }

@@ -22,7 +22,7 @@ import { type Word, words } from '../../../base/core/trace/words.ts'
 import { REQUEST } from '../scenario/settingKeys.ts'
 import { isResponse, isVoteResponse } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { type EventText, isSent, nodeNames, numberedMessage, raftNodeName } from '../trace/rows.ts'
+import { isSent, nodeNames, numberedMessage, type QuorumEventText, raftNodeName } from '../trace/rows.ts'
 import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { isGranted, rejectionReason } from './votes.ts'
@@ -48,7 +48,7 @@ export function errorOf(trace: Trace, sent: number): Word | undefined {
 const peerName = (trace: Trace, row: number): string =>
   raftNodeName(trace, fieldOf(trace, row, hasFieldNamed(trace, row, 'to') ? 'to' : 'from'))
 
-export function describeSent(trace: Trace, row: number): EventText {
+export function describeSent(trace: Trace, row: number): QuorumEventText {
   const message = wordAt(trace, row, 'message')
   const [from, to] = [subjectAt(trace, row).name, peerName(trace, row)]
   const arrives = fieldOf(trace, row, 'arrivesAt')
@@ -101,7 +101,7 @@ function fetchDetails(trace: Trace, row: number): string {
 }
 
 /** Describes an ARRIVED or HANDLED event. */
-export function describeArrived(trace: Trace, row: number): EventText {
+export function describeArrived(trace: Trace, row: number): QuorumEventText {
   const verb = kindOf(trace, row) === kind.HANDLED ? 'handles the queued' : 'receives'
   return [
     `${subjectAt(trace, row).name} ${verb} ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
@@ -133,7 +133,7 @@ function changesRole(trace: Trace, row: number): boolean {
 }
 
 /** Describes a message that was lost in transit or at its destination. */
-export function describeLost(trace: Trace, row: number): EventText {
+export function describeLost(trace: Trace, row: number): QuorumEventText {
   const to = peerName(trace, row)
   const lost = `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${to} is lost.`
   switch (ruleOf(trace, row)) {
@@ -148,17 +148,17 @@ export function describeLost(trace: Trace, row: number): EventText {
   }
 }
 
-export const describeIgnored = (trace: Trace, row: number): EventText => [
+export const describeIgnored = (trace: Trace, row: number): QuorumEventText => [
   `${subjectAt(trace, row).name} ignores ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
   'It no longer expects this response.',
 ]
 
-export const describeDisconnected = (trace: Trace, row: number): EventText => [
+export const describeDisconnected = (trace: Trace, row: number): QuorumEventText => [
   `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
   'The next request to that node waits for controller.quorum.retry.backoff.ms.',
 ]
 
-export function describeRequestTimeout(trace: Trace, row: number): EventText {
+export function describeRequestTimeout(trace: Trace, row: number): QuorumEventText {
   const armedBy = armedByOf(trace, row)
   const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
   return [
@@ -171,7 +171,7 @@ export function describeRequestTimeout(trace: Trace, row: number): EventText {
 const waitingFetch = (trace: Trace, row: number): string =>
   `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch ${fieldOf(trace, row, 'nth')}`
 
-export function describeWaitingFetch(trace: Trace, row: number): EventText {
+export function describeWaitingFetch(trace: Trace, row: number): QuorumEventText {
   const until = fieldOf(trace, row, 'until')
   return [
     `${waitingFetch(trace, row)} waits at ${subjectAt(trace, row).name} for new records (long poll).`,
@@ -180,7 +180,7 @@ export function describeWaitingFetch(trace: Trace, row: number): EventText {
   ]
 }
 
-export function describeCompletedFetch(trace: Trace, row: number): EventText {
+export function describeCompletedFetch(trace: Trace, row: number): QuorumEventText {
   const completes = `${subjectAt(trace, row).name} completes ${waitingFetch(trace, row)}`
   const began = armedByOf(trace, row)
   if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 'until') <= timeOfRow(trace, row))
@@ -191,7 +191,7 @@ export function describeCompletedFetch(trace: Trace, row: number): EventText {
 }
 
 /** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */
-export function describeTick(trace: Trace, row: number): EventText {
+export function describeTick(trace: Trace, row: number): QuorumEventText {
   const leader = subjectAt(trace, row).name
   const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 'deadline'))}.`
   const targets = restFieldsOf(trace, row)

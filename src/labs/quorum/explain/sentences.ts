@@ -24,12 +24,12 @@ import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
 import { type AffectedLinks, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'
 import {
-  type EventText,
   expiredTimerOf,
   isReceivedMessage,
   isShortened,
   messageName,
   numberedMessage,
+  type QuorumEventText,
   raftNodeName,
   shortenedBy,
 } from '../trace/rows.ts'
@@ -39,11 +39,11 @@ import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import * as message from './messageSentences.ts'
 import { preVoteRejections } from './votes.ts'
 
-type EventDescriber = (trace: Trace, row: number) => EventText
+type EventDescriber = (trace: Trace, row: number) => QuorumEventText
 
 const subjectName = (trace: Trace, row: number): string => subjectAt(trace, row).name
 
-function wait(trace: Trace, row: number): EventText {
+function wait(trace: Trace, row: number): QuorumEventText {
   const until = fieldOf(trace, row, 'wakesAt')
   const waits = `${subjectName(trace, row)}’s Raft thread waits for a message`
   if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
@@ -62,14 +62,14 @@ function newStateText(trace: Trace, row: number): string {
 }
 
 /** Describes a state transition caused by a timer, a message or an injected action. */
-function describeTransition(trace: Trace, row: number): EventText {
+function describeTransition(trace: Trace, row: number): QuorumEventText {
   const from = wordAt(trace, row, 'from')
   if (from === 'ABSENT') return [`${subjectName(trace, row)} starts as ${newStateText(trace, row)}.`]
   return describeExpiredTimer(trace, row) ?? describeMessageTransition(trace, row, from)
 }
 
 /** Returns undefined if no timer caused the transition. */
-function describeExpiredTimer(trace: Trace, row: number): EventText | undefined {
+function describeExpiredTimer(trace: Trace, row: number): QuorumEventText | undefined {
   const armedBy = armedByOf(trace, row)
   const name = subjectName(trace, row)
   const length = formatMillis(armedBy < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, armedBy))
@@ -102,7 +102,7 @@ function describeExpiredTimer(trace: Trace, row: number): EventText | undefined 
   }
 }
 
-function describeMessageTransition(trace: Trace, row: number, from: Word): EventText {
+function describeMessageTransition(trace: Trace, row: number, from: Word): QuorumEventText {
   const name = subjectName(trace, row)
   const cause = transitionCause(trace, row)
   const to = wordAt(trace, row, 'to')
@@ -159,7 +159,7 @@ const log: EventDescriber = (trace, row) => [
   `The last record has epoch ${fieldOf(trace, row, 'epoch')}.`,
 ]
 
-function highWatermark(trace: Trace, row: number): EventText {
+function highWatermark(trace: Trace, row: number): QuorumEventText {
   const mark = fieldOf(trace, row, 'mark')
   return [`${subjectName(trace, row)}’s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
 }
@@ -168,7 +168,7 @@ const votes: EventDescriber = (trace, row) => [
   `${subjectName(trace, row)} has ${formatCount(fieldOf(trace, row, 'granted'), 'vote')} and ${formatCount(fieldOf(trace, row, 'rejected'), 'rejection')}.`,
 ]
 
-function fetchTimer(trace: Trace, row: number): EventText {
+function fetchTimer(trace: Trace, row: number): QuorumEventText {
   const timer = `${subjectName(trace, row)}’s fetch timer`
   const [deadline, left] = [fieldOf(trace, row, 'deadline'), fieldOf(trace, row, 'left')]
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
@@ -178,7 +178,7 @@ function fetchTimer(trace: Trace, row: number): EventText {
   return [`${timer} is reset with ${formatMillis(left)} left.`, until]
 }
 
-function electionTimer(trace: Trace, row: number): EventText {
+function electionTimer(trace: Trace, row: number): QuorumEventText {
   const deadline = fieldOf(trace, row, 'deadline')
   if (!Number.isFinite(deadline)) return [`${subjectName(trace, row)} has no election timer.`]
   return [`${subjectName(trace, row)}’s election timer runs until ${formatMillis(deadline)}.`]
@@ -188,7 +188,7 @@ const backoff: EventDescriber = (trace, row) => [
   `${subjectName(trace, row)} loses the election and backs off until ${formatMillis(fieldOf(trace, row, 'deadline'))}.`,
 ]
 
-function quorumTimer(trace: Trace, row: number): EventText {
+function quorumTimer(trace: Trace, row: number): QuorumEventText {
   const timer = `${subjectName(trace, row)}’s check-quorum timer`
   const deadline = fieldOf(trace, row, 'deadline')
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
@@ -200,7 +200,7 @@ function quorumTimer(trace: Trace, row: number): EventText {
   ]
 }
 
-function describeBusyLoop(trace: Trace, row: number): EventText {
+function describeBusyLoop(trace: Trace, row: number): QuorumEventText {
   const found = busyLoopOf(trace, row)
   const loops = `${subjectName(trace, row)}’s Raft thread runs a busy loop`
   const polls = 'The thread polls repeatedly with a timeout of 0 ms.'
@@ -223,7 +223,7 @@ const busyLoopTexts: { readonly [why in BusyLoop['why']]: string } = {
   'election timer': 'Its election timer has expired, but an observer cannot start an election.',
 }
 
-const nodeEventTexts: { readonly [what in Word]?: EventText } = {
+const nodeEventTexts: { readonly [what in Word]?: QuorumEventText } = {
   pause: ['is paused', 'Incoming messages wait in its queue.'],
   resume: ['resumes'],
   resign: ['handles the resign() call'],
@@ -234,12 +234,12 @@ const nodeEventTexts: { readonly [what in Word]?: EventText } = {
   start: ['restarts with its stored log and vote'],
 }
 
-function describeNodeEvent(trace: Trace, row: number): EventText {
+function describeNodeEvent(trace: Trace, row: number): QuorumEventText {
   const [action, more = ''] = nodeEventTexts[wordAt(trace, row, 'what')] ?? [wordAt(trace, row, 'what')]
   return [`${subjectName(trace, row)} ${action}.`, more]
 }
 
-const faultTexts: { readonly [what in Word]?: EventText } = {
+const faultTexts: { readonly [what in Word]?: QuorumEventText } = {
   pause: ['pauses', 'The whole process is suspended.'],
   stop: ['stops', 'Its log and its vote remain on disk.'],
   resign: ['is asked to resign'],
@@ -248,7 +248,7 @@ const faultTexts: { readonly [what in Word]?: EventText } = {
 }
 
 /** Describes the start or end of a fault. */
-function describeNodeFault(trace: Trace, row: number): EventText {
+function describeNodeFault(trace: Trace, row: number): QuorumEventText {
   const what = wordAt(trace, row, 'what')
   const ends = formatFaultEnd(trace, row)
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
@@ -283,7 +283,7 @@ function describeLinkFault(
   row: number,
   { peer, way: which, message, nth }: AffectedLinks,
   ends: string,
-): EventText {
+): QuorumEventText {
   const name = subjectName(trace, row)
   const other = peer === NONE ? undefined : raftNodeName(trace, peer)
   const isOver = kindOf(trace, row) === HEALED
@@ -333,7 +333,7 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-export const eventText = (trace: Trace, row: number): EventText =>
+export const eventText = (trace: Trace, row: number): QuorumEventText =>
   describers.get(kindOf(trace, row))?.(trace, row) ?? ['']
 
 /** Describes an event without its time and its details. */

@@ -18,12 +18,12 @@ import type {
   Cut,
   Latency,
   MessageKind,
-  MessageLoss,
   NodeEvent,
   QuorumConfig,
   QuorumFaultRow,
   QuorumInput,
   QuorumWorld,
+  RaftMessageLoss,
 } from './world.ts'
 
 /**
@@ -123,7 +123,7 @@ function cutsOf(fault: ActiveFault, world: World): Cut[] {
   return affectedLinks(fault, world).map(({ from, to }) => ({ from, to, at: instant(at), until: end, fault: index }))
 }
 
-function lossesOf(fault: ActiveFault, world: World): MessageLoss[] {
+function lossesOf(fault: ActiveFault, world: World): RaftMessageLoss[] {
   if (fault.kind !== 'lose message') return []
   const { at, end, index, nth = 1, toldAfter } = fault
   return peersOf(fault, world).map((peer) => ({

@@ -58,7 +58,7 @@ export type Cut = {
  * models a connection reset: the sender gets BROKER_NOT_AVAILABLE that long after sending the request. If it is
  * undefined, the loss is silent.
  */
-export type MessageLoss = {
+export type RaftMessageLoss = {
   readonly from: number
   readonly to: number
   readonly message: MessageKind
@@ -156,7 +156,7 @@ export type QuorumWorld = {
   readonly latency: Ms
   readonly latencies: readonly Latency[]
   readonly cuts: readonly Cut[]
-  readonly losses: readonly MessageLoss[]
+  readonly losses: readonly RaftMessageLoss[]
   /** Sorted by `at`. Simultaneous events run in list order. */
   readonly events: readonly NodeEvent[]
   readonly faults: readonly QuorumFaultRow[]

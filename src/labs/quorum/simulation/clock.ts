@@ -7,7 +7,7 @@
 // arrivals     a heap of (time, send order), packed into one number
 
 import { assert } from '../../../base/core/assert.ts'
-import type { Handler, Progress } from '../../../base/core/engine/engine.ts'
+import type { EngineProgress, Handler } from '../../../base/core/engine/engine.ts'
 import { EventQueue } from '../../../base/core/engine/eventQueue.ts'
 import type { Instant } from '../../../base/core/time.ts'
 import { ABSENT, UNSET } from './codes.ts'
@@ -123,7 +123,7 @@ export class Clock {
   }
 
   /** Processes up to `budget` entries. */
-  advance(budget: number): Progress {
+  advance(budget: number): EngineProgress {
     const { handlers, events } = this
     for (let left = budget; left > 0; left--) {
       if (this.stopped) return 'done'

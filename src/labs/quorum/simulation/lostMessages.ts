@@ -3,7 +3,7 @@
 // Leaves out  nothing.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
-import type { MessageLoss } from '../scenario/world.ts'
+import type { RaftMessageLoss } from '../scenario/world.ts'
 import { MESSAGE_KIND_COUNT } from './codes.ts'
 
 /**
@@ -13,7 +13,7 @@ import { MESSAGE_KIND_COUNT } from './codes.ts'
 type LossCounter = {
   readonly since: number
   readonly until: number
-  readonly losses: MessageLoss[]
+  readonly losses: RaftMessageLoss[]
   seen: number
   next: number
 }
@@ -22,7 +22,7 @@ export class Losses {
   /** By kind of message. */
   private readonly counters: readonly LossCounter[][] = arrayOf(MESSAGE_KIND_COUNT, () => [])
 
-  add(kind: number, loss: MessageLoss): void {
+  add(kind: number, loss: RaftMessageLoss): void {
     const { since, until, nth } = loss
     const watches = this.of(kind)
     let watch = watches.find((other) => other.since === since && other.until === until)
@@ -39,8 +39,8 @@ export class Losses {
   }
 
   /** Counts a sent message and returns the loss that drops it, if any. If several match, the first one added wins. */
-  take(kind: number, now: number): MessageLoss | undefined {
-    let lost: MessageLoss | undefined
+  take(kind: number, now: number): RaftMessageLoss | undefined {
+    let lost: RaftMessageLoss | undefined
     for (const watch of this.of(kind))
       if (now >= watch.since && now < watch.until) {
         const loss = countMessage(watch)
@@ -55,10 +55,10 @@ export class Losses {
   }
 }
 
-function countMessage(watch: LossCounter): MessageLoss | undefined {
+function countMessage(watch: LossCounter): RaftMessageLoss | undefined {
   const { losses } = watch
   const nth = ++watch.seen
-  while (watch.next < losses.length && (losses[watch.next] as MessageLoss).nth < nth) watch.next++
+  while (watch.next < losses.length && (losses[watch.next] as RaftMessageLoss).nth < nth) watch.next++
   const loss = losses[watch.next]
   return loss?.nth === nth ? loss : undefined
 }

@@ -109,4 +109,4 @@ export const numberedMessage = (trace: Trace, row: number): string =>
   `${messageName(trace, row)} ${fieldOf(trace, row, 'nth')}`
 
 /** The text of an event. A chain of causes shows `brief`. The event list adds `more`. `details` is shown on demand. */
-export type EventText = readonly [brief: string, more?: string, details?: string]
+export type QuorumEventText = readonly [brief: string, more?: string, details?: string]

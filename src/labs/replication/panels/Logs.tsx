@@ -1,12 +1,12 @@
 import type { CSSProperties } from 'react'
 import { stepName } from '../../../analysis/results/names.ts'
 import { BROKER_NAMES } from '../simulation/brokerSet.ts'
-import type { Snapshot } from '../simulation/snapshots.ts'
+import type { StepSnapshot } from '../simulation/snapshots.ts'
 import { removedRecordsAt } from './removedRecords.ts'
 
 type Props = {
   readonly name: string
-  readonly snapshots: readonly Snapshot[]
+  readonly snapshots: readonly StepSnapshot[]
   /** With acks=0, no record is shown as acknowledged. */
   readonly acks: number
   /** The ids of acknowledged or visible records that are missing from the leader's log. */
@@ -54,7 +54,7 @@ export function Logs({ name, snapshots, acks, lost, step, slots }: Props) {
   )
 }
 
-type State = Snapshot['state']
+type State = StepSnapshot['state']
 
 type LogProps = {
   readonly state: State

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { comparedIn } from '../../../app/state/results.ts'
 import { differenceNote } from '../realBrokers/notes.ts'
 import { scheduleInWords } from '../scenario/scheduleText.ts'
-import type { Snapshot } from '../simulation/snapshots.ts'
+import type { StepSnapshot } from '../simulation/snapshots.ts'
 import { type RunSnapshots, shownOf } from './stepEdits.ts'
 import './sections.css'
 import './partition.css'
@@ -114,7 +114,7 @@ function Diagrams({ shown, step }: Pick<VariantProps, 'shown' | 'step'>) {
 }
 
 type VariantProps = {
-  readonly snapshots: readonly Snapshot[]
+  readonly snapshots: readonly StepSnapshot[]
   readonly variant: number
   readonly question: PartitionSpec
   readonly trace: Trace
@@ -152,7 +152,7 @@ function VariantDiagram({ snapshots, variant, question, trace, name, step, slots
 }
 
 type StepEffectsProps = Pick<VariantProps, 'trace' | 'step'> & {
-  readonly snapshot: Snapshot
+  readonly snapshot: StepSnapshot
   readonly onRow: (row: number) => void
 }
 

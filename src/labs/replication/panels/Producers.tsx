@@ -4,13 +4,13 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { describeLossCause, paragraphOf } from '../results/outcomeSentences.ts'
 import { idsOf, isFireAndForget, outcomesAt, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
 import { fullText } from '../results/sentences.ts'
-import type { Snapshot } from '../simulation/snapshots.ts'
+import type { StepSnapshot } from '../simulation/snapshots.ts'
 import { goToStep } from './cursor.ts'
 
 type Props = {
   readonly name: string
   readonly trace: Trace
-  readonly snapshots: readonly Snapshot[]
+  readonly snapshots: readonly StepSnapshot[]
   readonly step: number
   readonly onRow: (row: number) => void
 }

@@ -9,20 +9,20 @@ import { SCHEDULE_PATH, scheduleOf, setReplication } from '../scenario/edit.ts'
 import { formatSchedule, type Step } from '../scenario/schedule.ts'
 import { readSchedule } from '../scenario/scheduleText.ts'
 import type { PartitionSpec } from '../scenario/world.ts'
-import type { Snapshot } from '../simulation/snapshots.ts'
+import type { StepSnapshot } from '../simulation/snapshots.ts'
 import { currentStep, goToStep, goToStepAfterRun } from './cursor.ts'
 
 /** The data shown for a run. Each variant has a spec and snapshots: the initial state, then one per step. */
 export type RunSnapshots = {
   readonly run: Run
   readonly questions: readonly PartitionSpec[]
-  readonly byVariant: readonly (readonly Snapshot[])[]
+  readonly byVariant: readonly (readonly StepSnapshot[])[]
 }
 
 export const shownOf = (run: Run): RunSnapshots => ({
   run,
   questions: run.traces.map((_, variant) => partitionInputOf(run.scenario, variant).partition.question),
-  byVariant: run.variants.map(({ panelData }) => panelData as readonly Snapshot[]),
+  byVariant: run.variants.map(({ panelData }) => panelData as readonly StepSnapshot[]),
 })
 
 /** Opens the counterexample of a broken promise. Moves the cursor to the violating step and selects its event. */

@@ -1,12 +1,18 @@
 // Checks whether a promise holds in a history class for every assignment order. If not, finds the shortest
 // counterexample. Runs in slices, like the PartitionChecks that it uses.
 
-import { type Assignment, assignments, forbiddenBy, type PartitionSpec, type Requirement } from '../scenario/world.ts'
+import {
+  type Assignment,
+  assignments,
+  forbiddenBy,
+  type PartitionSpec,
+  type PromiseRequirement,
+} from '../scenario/world.ts'
 import { type CheckProgress, PartitionCheck } from './search.ts'
 
 export type PromiseInput = {
   readonly question: Omit<PartitionSpec, 'order'>
-  readonly requirement: Requirement
+  readonly requirement: PromiseRequirement
   /** The maximum number of states per check. The checks run one after another. */
   readonly statesMax: number
 }

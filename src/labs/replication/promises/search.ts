@@ -7,7 +7,7 @@ import { FETCH, FETCH_LOST, kindOf, type Step, stepKeywords, withChoice } from '
 import type { PartitionSpec } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
 import { MAX_POSSIBLE_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
-import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type Property } from '../simulation/properties.ts'
+import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type SafetyProperty } from '../simulation/properties.ts'
 import { STATE_WORDS, State } from '../simulation/state.ts'
 import { stateKey } from '../simulation/stateText.ts'
 import { formatStepInState } from '../simulation/steps.ts'
@@ -15,7 +15,7 @@ import { MAX_TABLE_STATES, maxTableBytes, StateTable } from './stateTable.ts'
 
 export type CheckInput = {
   readonly question: PartitionSpec
-  readonly properties: readonly Property[]
+  readonly properties: readonly SafetyProperty[]
   /** The maximum number of stored states. A check that exceeds it is undecided. */
   readonly statesMax: number
   /**
@@ -28,7 +28,7 @@ export type CheckInput = {
 }
 
 /** The shortest sequence of steps from the initial state that violates a property. */
-export type Violation = { readonly property: Property; readonly steps: readonly Step[] }
+export type Violation = { readonly property: SafetyProperty; readonly steps: readonly Step[] }
 
 export type CheckProgress = {
   readonly states: number
@@ -39,7 +39,7 @@ export type CheckProgress = {
   readonly frontier: number
 }
 
-export type CheckResult = CheckProgress & {
+export type SearchResult = CheckProgress & {
   /** `undecided` means that the check was stopped or exceeded its state limit before it found a violation. */
   readonly verdict: 'holds' | 'broken' | 'undecided'
   readonly breaks: readonly Violation[]
@@ -48,7 +48,7 @@ export type CheckResult = CheckProgress & {
   /** The number of transitions by step keyword. */
   readonly byAction: { readonly [word: string]: number }
   /** The number of states that violate each property. */
-  readonly violating: { readonly [property in Property]?: number }
+  readonly violating: { readonly [property in SafetyProperty]?: number }
 }
 
 /** The maximum number of states that one expansion adds before the limit is checked again. */
@@ -67,8 +67,8 @@ export class PartitionCheck {
   private readonly packed = new Int32Array(STATE_WORDS)
   private readonly possible = new Int32Array(MAX_POSSIBLE_STEPS)
   private readonly actions = new Float64Array(stepKeywords.length)
-  private readonly violations = new Map<Property, number>()
-  private readonly firstBroken = new Map<Property, number>()
+  private readonly violations = new Map<SafetyProperty, number>()
+  private readonly firstBroken = new Map<SafetyProperty, number>()
   private readonly levels: number[] = [1]
   private expanded = 0
   private levelEnd = 1
@@ -114,7 +114,7 @@ export class PartitionCheck {
   }
 
   /** The result so far. The check can continue afterward. */
-  result(): CheckResult {
+  result(): SearchResult {
     const last = this.table.size - this.levelEnd
     const isExhausted = this.expanded === this.table.size
     const levels = last > 0 ? [...this.levels, last] : [...this.levels]
@@ -193,7 +193,7 @@ export class PartitionCheck {
       this.isOver = true
   }
 
-  private violates(property: Property, s: State): boolean {
+  private violates(property: SafetyProperty, s: State): boolean {
     if (property === 'blocked') return this.blockedWrites.isBlocked(s)
     return property === 'ackedLoss' ? hasAckedLoss(s) : hasVisibleLoss(s)
   }

@@ -2,7 +2,7 @@
 // else about it.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
+import { type HistoryClass, historyClasses, type PromiseRequirement } from '../scenario/world.ts'
 import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
 
 type TitleFields = {
@@ -63,7 +63,7 @@ function readTitle(title: string): TitleFields | undefined {
   return { row, release, history, extras }
 }
 
-const requirementTexts: { readonly [requirement in Requirement]: string } = {
+const requirementTexts: { readonly [requirement in PromiseRequirement]: string } = {
   R1: 'keep acknowledged records and accept writes with 1 broker down',
   R2: 'keep acknowledged records with 2 brokers down',
 }

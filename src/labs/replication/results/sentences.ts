@@ -5,11 +5,11 @@ import { letterOf } from '../../../base/core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { fieldAt, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
-import { type EventText, eventText } from '../trace/sentences.ts'
+import { eventText, type PartitionEventText } from '../trace/sentences.ts'
 
 export const INITIAL_STATE_TEXT = 'A is the leader, and all replicas are in sync with empty logs.'
 
-export function describeRow(trace: Trace, row: number): EventText {
+export function describeRow(trace: Trace, row: number): PartitionEventText {
   const what = kindOf(trace, row)
   if (what === RUN) return [INITIAL_STATE_TEXT]
   if (what === LIMIT) return [describeLimitReached(trace, row)]

@@ -114,10 +114,10 @@ export const unbounded: PartitionBounds = {
   repairBeforeNextCrash: false,
 }
 
-export type Requirement = 'R1' | 'R2'
+export type PromiseRequirement = 'R1' | 'R2'
 
 /** R1 forbids both the loss of acknowledged records and blocked writes. R2 forbids only the loss. */
-export const forbiddenBy = (requirement: Requirement): readonly ('ackedLoss' | 'blocked')[] =>
+export const forbiddenBy = (requirement: PromiseRequirement): readonly ('ackedLoss' | 'blocked')[] =>
   requirement === 'R1' ? ['ackedLoss', 'blocked'] : ['ackedLoss']
 
 /**
@@ -126,7 +126,7 @@ export const forbiddenBy = (requirement: Requirement): readonly ('ackedLoss' | '
  */
 export type HistoryClass = {
   readonly name: string
-  readonly requirement: Requirement
+  readonly requirement: PromiseRequirement
   readonly bounds: PartitionBounds
 }
 
@@ -141,7 +141,7 @@ const baseBounds: PartitionBounds = {
   repairBeforeNextCrash: false,
 }
 
-const history = (name: string, requirement: Requirement, bounds: Partial<PartitionBounds>): HistoryClass => ({
+const history = (name: string, requirement: PromiseRequirement, bounds: Partial<PartitionBounds>): HistoryClass => ({
   name,
   requirement,
   bounds: { ...baseBounds, ...bounds },

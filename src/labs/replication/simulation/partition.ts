@@ -12,7 +12,7 @@ import { PartitionRules } from './partitionRules.ts'
 import { clearUnusedEpochs, epochOfRecord, isLeaderUp, isRepaired, State } from './state.ts'
 import { logEndAfterCrash, watermarkAfterCrash } from './steps.ts'
 
-export type Step = step.Step
+export type PartitionStep = step.Step
 
 const UNKNOWN = -1
 
@@ -39,7 +39,7 @@ export class Partition extends PartitionRules {
   }
 
   /** Applies a step, which must be possible (possibleSteps.ts). */
-  apply(s: State, taken: Step): void {
+  apply(s: State, taken: PartitionStep): void {
     const b = step.brokerOf(taken)
     this.candidates = 0
     this.choice = step.choiceOf(taken)

@@ -3,13 +3,13 @@
 import { CRASH, PRODUCE, readStep, type Step, stepKeywords, stepOf } from '../scenario/schedule.ts'
 import type { Partition } from './partition.ts'
 import { enabledSteps, impossibleReason, notEnabledReason } from './possibleSteps.ts'
-import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type Property } from './properties.ts'
+import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type SafetyProperty } from './properties.ts'
 import type { State } from './state.ts'
 import { type PlainState, toPlainState } from './stateText.ts'
 import { type DescribedEvent, stepEvents } from './stepEvents.ts'
 import { formatStepInState } from './steps.ts'
 
-export type ViolatedProperties = { readonly [property in Property]: boolean }
+export type ViolatedProperties = { readonly [property in SafetyProperty]: boolean }
 
 export type PlayedStep = {
   /** The step in schedule notation, or `start` for the initial state. */

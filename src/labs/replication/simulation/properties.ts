@@ -7,7 +7,7 @@ import { recordIdSet } from './log.ts'
 import type { Partition } from './partition.ts'
 import { isLeaderUp, STATE_WORDS, State } from './state.ts'
 
-export type Property = 'ackedLoss' | 'visibleLoss' | 'blocked'
+export type SafetyProperty = 'ackedLoss' | 'visibleLoss' | 'blocked'
 
 /** Whether a running leader lacks an acknowledged record. */
 export const hasAckedLoss = (s: State): boolean =>

@@ -12,18 +12,18 @@ import { stepEvents, withDescription } from './stepEvents.ts'
 import { formatStepInState } from './steps.ts'
 
 /** The state after a step, and the choices for the next step. */
-export type Snapshot = PlayedStep & {
+export type StepSnapshot = PlayedStep & {
   /** Why the step was impossible. If set, the state is unchanged. */
   readonly skipped?: string
   readonly choices: readonly StepChoice[]
 }
 
 /** Plays a whole schedule, ignoring the spec's bounds. Returns the initial snapshot, then one per step. */
-export function snapshotsOf(spec: PartitionSpec, steps: readonly Step[]): Snapshot[] {
+export function snapshotsOf(spec: PartitionSpec, steps: readonly Step[]): StepSnapshot[] {
   const partition = new Partition({ ...spec, bounds: unbounded }, true)
   const blockage = new BlockedWritesCheck(partition)
   const s = partition.initialState()
-  const snapshotOf = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Snapshot => ({
+  const snapshotOf = (words: string, reasons: PlayedStep['reasons'], skipped?: string): StepSnapshot => ({
     ...playedStepOf(partition, blockage, s, words, reasons),
     choices: choicesIn(partition, s),
     ...(skipped !== undefined && { skipped }),

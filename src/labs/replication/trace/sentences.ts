@@ -22,39 +22,41 @@ export type PartitionEvent = {
 }
 
 /** One short sentence, and further facts if there are any. */
-export type EventText = readonly [sentence: string, details?: string]
+export type PartitionEventText = readonly [sentence: string, details?: string]
 
-export const eventText = (event: PartitionEvent): EventText => describers.get(event.kind)?.(event) ?? ['']
+export const eventText = (event: PartitionEvent): PartitionEventText => describers.get(event.kind)?.(event) ?? ['']
 
 /** The sentence of an event, followed by its details. */
 export const describePartitionEvent = (event: PartitionEvent): string => eventText(event).join(' ')
 
-type EventDescriber = (event: PartitionEvent) => EventText
+type EventDescriber = (event: PartitionEvent) => PartitionEventText
 
-function describeTakenStep({ facts: [nth, what, broker, watermark = NONE, end = NONE] }: PartitionEvent): EventText {
+function describeTakenStep({
+  facts: [nth, what, broker, watermark = NONE, end = NONE],
+}: PartitionEvent): PartitionEventText {
   const kept = (offset: number): number => (offset === NONE ? KEEP_ALL : offset)
   const step = what === CRASH ? crashOf(broker, kept(watermark), kept(end)) : stepOf(what, broker === NONE ? 0 : broker)
   return [`Step ${nth}: ${describeStep(step)}.`]
 }
 
-function describeSkippedStep({ rule, facts: [nth, what, host, why, ...values] }: PartitionEvent): EventText {
+function describeSkippedStep({ rule, facts: [nth, what, host, why, ...values] }: PartitionEvent): PartitionEventText {
   const broker = host === NONE ? 0 : host
   const reason = describeRefusal(why, letterOf(broker), values)
   if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader and sends nothing. ${reason}`]
   return [`Step ${nth}, "${stepInWords(stepOf(what, broker))}", is skipped. ${reason}`]
 }
 
-function describeFetch({ broker, facts: [offset, lost, ...ids] }: PartitionEvent): EventText {
+function describeFetch({ broker, facts: [offset, lost, ...ids] }: PartitionEvent): PartitionEventText {
   if (lost === 1) return [`${broker} fetches from offset ${offset}, but the response is lost.`]
   return [`${broker} fetches from offset ${offset}${ids.length === 0 ? '' : ` and gets ${formatRecordIds(ids)}`}.`]
 }
 
-function describeAcknowledgment({ rule, facts }: PartitionEvent): EventText {
+function describeAcknowledgment({ rule, facts }: PartitionEvent): PartitionEventText {
   if (rule === 'sent-blindly') return [`The producer considers ${formatRecordIds(facts)} sent.`]
   return [`${recordsAre(facts)} acknowledged${rule === 'acked-at-append' ? ' before any follower has it' : ''}.`]
 }
 
-function describeUnknownOutcome({ rule, facts }: PartitionEvent): EventText {
+function describeUnknownOutcome({ rule, facts }: PartitionEvent): PartitionEventText {
   const unknown = `The producer cannot know whether ${recordsAre(facts)} stored.`
   if (rule === 'leader-gone') return [unknown, 'The leader crashed before it responded.']
   return [
@@ -64,7 +66,7 @@ function describeUnknownOutcome({ rule, facts }: PartitionEvent): EventText {
 }
 
 /** Takes the fields of a WRITES_BLOCKED event. A negative `acks` means `all`. */
-export function describeBlockedWrites([hasLeader, acks, minIsr, ...isr]: readonly number[]): EventText {
+export function describeBlockedWrites([hasLeader, acks, minIsr, ...isr]: readonly number[]): PartitionEventText {
   if (hasLeader === 0) return ['Writes are blocked because no running replica can be elected.']
   return [
     `Writes are blocked because too few replicas remain for ${acks < 0 ? `min.insync.replicas=${minIsr}` : `acks=${acks}`}.`,

@@ -13,7 +13,7 @@ import { MAX_EVENTS_PER_INSTANT } from '../../../base/scenario/limits.ts'
 import type { ClientWorld } from '../compile/world.ts'
 import * as rule from '../trace/rules.ts'
 import type { AdminCall } from './calls/adminCall.ts'
-import type { Consumer } from './calls/consumer.ts'
+import type { ConsumerCaller } from './calls/consumer.ts'
 import { Application } from './client/application.ts'
 import { LegacyNetworkClient } from './client/legacyNetworkClient.ts'
 import { NetworkClient } from './client/networkClient.ts'
@@ -94,7 +94,7 @@ function createCaller(client: PollingClient): Application {
     : new Application(world, engine, tracing, client)
 }
 
-type ClientCaller = Application | Producer | Consumer | AdminCall
+type ClientCaller = Application | Producer | ConsumerCaller | AdminCall
 
 /** The first row is RUN. Faults at time 0 take effect before the client's first poll. */
 function start(engine: Engine, tracing: TraceContext, client: PollingClient, application: ClientCaller): void {

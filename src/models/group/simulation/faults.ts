@@ -34,7 +34,7 @@ const subjectOf = ({ kind, consumer }: GroupFault): number =>
 /** A slow batch starts with the next poll, so the consumer decides when it ends. */
 const lasts = ({ kind }: GroupFault): boolean => kind !== 'start' && kind !== 'slow batch'
 
-export class Faults {
+export class GroupFaults {
   /** The FAULT row of each active fault. */
   private readonly active = new Map<GroupFault, number>()
   private readonly notStarted: Set<number>

@@ -1,6 +1,12 @@
 // The messages between consumers and their coordinator.
 
-export type Api = 'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'ConsumerGroupHeartbeat'
+export type GroupApi =
+  | 'JoinGroup'
+  | 'SyncGroup'
+  | 'Heartbeat'
+  | 'LeaveGroup'
+  | 'OffsetCommit'
+  | 'ConsumerGroupHeartbeat'
 
 export type GroupError =
   | 'NONE'
@@ -30,7 +36,7 @@ export const LEAVE_EPOCH = -1
 export const STATIC_LEAVE_EPOCH = -2
 
 export type GroupRequest = {
-  readonly api: Api
+  readonly api: GroupApi
   readonly consumer: number
   /** Changes when the consumer restarts or drops its membership. It ignores responses to earlier incarnations. */
   readonly incarnation: number

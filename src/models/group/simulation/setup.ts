@@ -5,7 +5,7 @@ import type { GroupWorld } from '../scenario/world.ts'
 import type { Coordinator, CoordinatorContext, GroupContext, Offsets } from './context.ts'
 import { ClassicCoordinator } from './coordinator/classic.ts'
 import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
-import { Faults, type FaultTargets } from './faults.ts'
+import { type FaultTargets, GroupFaults } from './faults.ts'
 
 export function emptyOffsets({ partitions }: GroupWorld): Offsets {
   const byPartition = (): Int32Array => new Int32Array(partitions)
@@ -34,7 +34,7 @@ export const createCoordinator = (context: CoordinatorContext): Coordinator =>
 
 /** Schedules the faults, and forms a stable group of the consumers that run at the start. */
 export function startGroup(group: FaultTargets, runRow: number): void {
-  const faults = new Faults(group, runRow)
+  const faults = new GroupFaults(group, runRow)
   const running = [...group.consumers.keys()].filter((index) => faults.hasStarted(index))
   const memberships = group.coordinator.start(group.world.rejectsSession ? [] : running, runRow)
   for (const [n, index] of running.entries()) group.consumers[index].start(runRow, memberships[n])

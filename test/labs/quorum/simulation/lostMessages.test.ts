@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { instant, NEVER } from '../../../../src/base/core/time.ts'
-import type { MessageLoss } from '../../../../src/labs/quorum/scenario/world.ts'
+import type { RaftMessageLoss } from '../../../../src/labs/quorum/scenario/world.ts'
 import { Losses } from '../../../../src/labs/quorum/simulation/lostMessages.ts'
 
-const loss = (fault: number, nth: number, since = 0, until: number = NEVER): MessageLoss => ({
+const loss = (fault: number, nth: number, since = 0, until: number = NEVER): RaftMessageLoss => ({
   from: 1,
   to: 2,
   message: 'Fetch',
@@ -14,7 +14,7 @@ const loss = (fault: number, nth: number, since = 0, until: number = NEVER): Mes
   fault,
 })
 
-test.each<[string, MessageLoss[], sentBefore: number, instants: number[], takenBy: (number | undefined)[]]>([
+test.each<[string, RaftMessageLoss[], sentBefore: number, instants: number[], takenBy: (number | undefined)[]]>([
   ['each takes the message of its number', [loss(0, 3), loss(1, 1)], 0, [0, 1, 2, 3], [1, undefined, 0, undefined]],
   ['of two of one number the first one does', [loss(0, 2), loss(1, 2)], 0, [0, 1], [undefined, 0]],
   ['each counts from its own beginning', [loss(0, 1), loss(1, 2, 5)], 0, [0, 5, 6], [0, undefined, 1]],

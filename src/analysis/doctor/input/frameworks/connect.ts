@@ -2,7 +2,7 @@
 
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
-import type { Group } from '../components.ts'
+import type { PairGroup } from '../components.ts'
 import { isChecked } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { clientGroups, type Framework, type Placed, place, shownBy } from './layers.ts'
@@ -58,7 +58,7 @@ function clientsOf(connector: string, hasTopics: boolean): ConfigComponent[] {
   return hasTopics ? ['consumer'] : ['producer', 'consumer']
 }
 
-const withOrigin = (groups: readonly Group[], origin: Pair, exactlyOnce: boolean): Group[] =>
+const withOrigin = (groups: readonly PairGroup[], origin: Pair, exactlyOnce: boolean): PairGroup[] =>
   groups.map((group) => ({ ...group, origin, exactlyOnce, exists: 'alone' }))
 
 const isExactlyOnce = ({ key, value }: Pair): boolean =>

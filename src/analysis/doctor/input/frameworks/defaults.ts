@@ -3,7 +3,7 @@
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { compareVersions } from '../../../../base/kafka/versions.ts'
-import type { Group } from '../components.ts'
+import type { PairGroup } from '../components.ts'
 import { type FrameworkId, frameworkNames } from '../context.ts'
 import { SAMPLE_KEYS } from '../deployment/image.ts'
 import type { Default } from '../types.ts'
@@ -65,7 +65,7 @@ function isSetIn(key: string, kafka: string): boolean {
 }
 
 /** Leaves out the settings that the release lacks. */
-export function frameworkDefaults(id: FrameworkId, { component, exactlyOnce }: Group, kafka: string): Default[] {
+export function frameworkDefaults(id: FrameworkId, { component, exactlyOnce }: PairGroup, kafka: string): Default[] {
   const row = TABLE[id]
   const settings = `${row?.[component] ?? ''} ${(exactlyOnce && row?.exactlyOnce?.[component]) || ''}`
   const values = new Map(settings.split(' ').map((setting) => [setting.split('=')[0], setting.split('=').at(1)]))

@@ -1,7 +1,7 @@
 // What frameworks share: settings under prefixes, of which the more specific one wins.
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
-import { type Group, groupNamed } from '../components.ts'
+import { groupNamed, type PairGroup } from '../components.ts'
 import type { Fact, FrameworkId } from '../context.ts'
 import { componentIn, hasKey, intendedKey, isKafkaKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
@@ -14,7 +14,7 @@ export type Placed = Pair & { readonly unit?: string | undefined }
 export type Framework = (
   pairs: readonly Pair[],
   reading: FileReading,
-) => { readonly groups: readonly Group[]; readonly rest: readonly Pair[] } | undefined
+) => { readonly groups: readonly PairGroup[]; readonly rest: readonly Pair[] } | undefined
 
 /** Leaves room for the priorities within a layer. */
 export const LAYER = 10
@@ -54,14 +54,14 @@ type Clients = {
 }
 
 /** A group for each unit, and for each other client that the settings are for. */
-export function clientGroups(placed: readonly Placed[], reading: FileReading, clients: Clients): Group[] {
+export function clientGroups(placed: readonly Placed[], reading: FileReading, clients: Clients): PairGroup[] {
   const { framework, always = [], contains } = clients
   const settings = placed.filter(({ key }) => reading.isSetting(key))
   const shared = settings.filter(({ unit }) => unit === undefined)
   const units = new Map(
     placed.flatMap((pair) => (pair.unit ? [[`${pair.component} ${pair.unit}`, pair] as const] : [])),
   )
-  const groupOf = (component: ConfigComponent, origin: Pair, unit?: string): Group => ({
+  const groupOf = (component: ConfigComponent, origin: Pair, unit?: string): PairGroup => ({
     component,
     origin,
     framework,

@@ -1,6 +1,6 @@
 // Quarkus with SmallRye's Kafka connector (KafkaConnector), or with Kafka Streams.
 
-import type { Group } from '../components.ts'
+import type { PairGroup } from '../components.ts'
 import { isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import { clientGroups, type Framework, place, shownBy } from './layers.ts'
@@ -55,7 +55,7 @@ export const quarkus: Framework = (pairs, reading) => {
         )
       : []
   const groups = ofChannels.map(
-    (group): Group => ({
+    (group): PairGroup => ({
       ...group,
       exists: 'certainly',
       exactlyOnce: group.pairs.some(({ key }) => key === 'transactional.id'),

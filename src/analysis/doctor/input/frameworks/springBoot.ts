@@ -1,6 +1,6 @@
 // Spring Boot's `spring.kafka.*` properties (KafkaProperties), and what builds on them.
 
-import type { Group } from '../components.ts'
+import type { PairGroup } from '../components.ts'
 import type { Fact, FrameworkId } from '../context.ts'
 import { componentIn, isChecked, keyNamed, squash } from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
@@ -93,7 +93,7 @@ export const springBoot: Framework = (written, reading) => {
   const own = boot.map(withOwnIsolation)
   const settings = binder ? binderSettings(pairs, own) : own
   const isOnlyStreams = ofStreams.length > 0 && settings.every(({ component }) => component === 'clients')
-  const groups: Group[] = isOnlyStreams ? [] : clientGroups(settings, reading, { framework })
+  const groups: PairGroup[] = isOnlyStreams ? [] : clientGroups(settings, reading, { framework })
   if (ofStreams.length > 0) {
     const common = boot.filter(({ component }) => component === 'clients')
     groups.push(

@@ -1,6 +1,6 @@
 // Kafka Streams (StreamsConfig.getProducerConfigs and getMainConsumerConfigs).
 
-import type { Group } from '../components.ts'
+import type { PairGroup } from '../components.ts'
 import type { Fact, FrameworkId } from '../context.ts'
 import { hasKey, isChecked } from '../keys.ts'
 import type { Pair } from '../pair.ts'
@@ -59,7 +59,7 @@ const guaranteeOf = (pair: Pair | undefined): StreamsSettings =>
     : {}
 
 /** The clients of an application with these settings, and its internal topics if it configures them. */
-export function streamsGroups(pairs: readonly Pair[], reading: FileReading, shown: Fact<FrameworkId>): Group[] {
+export function streamsGroups(pairs: readonly Pair[], reading: FileReading, shown: Fact<FrameworkId>): PairGroup[] {
   const guarantee = pairs.findLast(({ key }) => key === 'processing.guarantee')
   const exactlyOnce = /exactly_once/i.test(guarantee?.value ?? guarantee?.writtenValue ?? '')
   const isOpen =
@@ -77,7 +77,7 @@ export function streamsGroups(pairs: readonly Pair[], reading: FileReading, show
     )
     .map((pair) => withFixed(pair, exactlyOnce ? FIXED_EXACTLY_ONCE : FIXED, 'Kafka Streams'))
   const groups = clientGroups(forClients, reading, { framework, always: CLIENTS }).map(
-    (group): Group => ({
+    (group): PairGroup => ({
       ...group,
       origin: pairs[0],
       exactlyOnce,

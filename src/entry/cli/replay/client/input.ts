@@ -12,7 +12,7 @@ import {
   oneOf,
   optional,
   orNull,
-  type Shape,
+  type ShapeCheck,
   text,
   tuple,
   value,
@@ -39,7 +39,7 @@ const entries = listOf(
 )
 
 /** A host's behavior over time. At least one entry must set a mode. */
-const timeline: Shape = (each, path) =>
+const timeline: ShapeCheck = (each, path) =>
   entries(each, path) ??
   ((each as readonly HostChange[]).some(({ mode }) => mode)
     ? undefined
@@ -58,7 +58,7 @@ const client = {
 
 /** A call. The shapes of its arguments depend on its name. */
 const call =
-  (known: { readonly [what: string]: readonly Shape[] }): Shape =>
+  (known: { readonly [what: string]: readonly ShapeCheck[] }): ShapeCheck =>
   (each, path) =>
     tuple(number, oneOf(Object.keys(known)))(each, path) ??
     tuple(number, text, ...(known[(each as readonly string[])[1] ?? ''] ?? []))(each, path)
@@ -66,14 +66,14 @@ const call =
 type Ids = { readonly [key in 'boot' | 'broker' | 'id']?: number | null }
 
 /** Accepts any node id of the given hosts. */
-const nodeOf = (hosts: readonly Ids[]): Shape =>
+const nodeOf = (hosts: readonly Ids[]): ShapeCheck =>
   oneOf(hosts.flatMap(({ boot, broker, id }) => [boot, broker, id].filter((each) => typeof each === 'number')))
 
 const hosts = object({
   hosts: listOf(object({ boot: orNull(number), broker: orNull(number), ips: number, timeline })),
 })
 
-const network = (node: Shape): Shape =>
+const network = (node: ShapeCheck): ShapeCheck =>
   object({
     ...client,
     maxInFlight: number,
@@ -92,7 +92,7 @@ const network = (node: Shape): Shape =>
 
 const brokers = object({ brokers: listOf(object({ id: number, boot: number, timeline })) })
 
-const producer = (node: Shape): Shape =>
+const producer = (node: ShapeCheck): ShapeCheck =>
   object({
     ...client,
     partitions: number,
@@ -106,7 +106,7 @@ const producer = (node: Shape): Shape =>
   })
 
 /** The end state is optional. */
-const end: Shape = (each, path) =>
+const end: ShapeCheck = (each, path) =>
   each === undefined ? undefined : object({ metadata: optional(object({})) })(each, path)
 
 const callerInput = object({ what: text, config: fieldsOf(value) })

@@ -7,7 +7,7 @@ import { simulateFailover } from '../../../../labs/failover/simulation/simulatio
 import { SESSION } from '../../../../labs/failover/trace/events.ts'
 import { BROKERS, type CaseSetup, faultTimeOf } from '../failover/input.ts'
 import { brokerNames, failoverShape, isNear, SEEDS } from '../failover/layer.ts'
-import { type Layer, type Recording, type Share, shareOf } from '../recording.ts'
+import { type AgreeingShare, type Layer, type Recording, shareOf } from '../recording.ts'
 import {
   fieldsOf,
   integerAtLeast,
@@ -18,7 +18,7 @@ import {
   oneOf,
   optional,
   orNull,
-  type Shape,
+  type ShapeCheck,
   text,
   tuple,
   value,
@@ -27,7 +27,7 @@ import { groupProblem } from './compare.ts'
 import { clusterInputOf, type EndToEndRecording, runGroup } from './run.ts'
 
 const time = optional(number)
-const groupsShape = (cases: number): Shape =>
+const groupsShape = (cases: number): ShapeCheck =>
   object({
     input: object({ activeController: optional(oneOf([...BROKERS])) }),
     given: object({ firstCommit: time }),
@@ -96,7 +96,7 @@ export const endToEndLayer: Layer = {
   },
 }
 
-function clusterShares(recording: EndToEndRecording): Share[] {
+function clusterShares(recording: EndToEndRecording): AgreeingShare[] {
   const {
     cases,
     seen,

@@ -1,7 +1,7 @@
 // What all kinds of case in the layer incident-real share. They ran in real time, several times each.
 
 import type { Difference, Recording } from '../recording.ts'
-import { number, type Shape, tuple } from '../shape.ts'
+import { number, type ShapeCheck, tuple } from '../shape.ts'
 
 /** A case of the layer. Its `variant` is a client release, such as client-3.9.1. */
 export type Incident<Input = unknown, Seen = unknown> = Recording & {
@@ -18,7 +18,7 @@ export const releaseOf = (variant: string): string => variant.slice('client-'.le
 /** The validation and simulation of one kind of incident. */
 export type IncidentKind = {
   /** The shape of the whole case. */
-  readonly shape: Shape
+  readonly shape: ShapeCheck
   /** What a valid case depends on that is not modeled, if anything. */
   readonly leftOut?: (incident: Incident) => string | undefined
   /** Simulates a valid case with one seed. Returns undefined if the run matches. */
@@ -28,7 +28,7 @@ export type IncidentKind = {
 /** The least and the greatest value over the recorded runs. */
 export type RecordedRange = readonly [min: number, max: number]
 
-export const range: Shape = tuple(number, number)
+export const range: ShapeCheck = tuple(number, number)
 
 /** Whether a value lies in a range that is widened by `tolerance` at both ends. */
 export const isInRange = (value: number, [min, max]: RecordedRange, tolerance: number): boolean =>

@@ -16,7 +16,7 @@ import {
   BlockedWritesCheck,
   hasAckedLoss,
   hasVisibleLoss,
-  type Property,
+  type SafetyProperty,
 } from '../../../../labs/replication/simulation/properties.ts'
 import { State } from '../../../../labs/replication/simulation/state.ts'
 import { canonicalJson, type Difference, endMismatch, type NotBuilt, type Recording } from '../recording.ts'
@@ -33,10 +33,10 @@ type Count = {
   readonly depth: number
   readonly levels: readonly number[]
   readonly byAction: { readonly [word: string]: number }
-  readonly violating: { readonly [property in Property]?: number }
+  readonly violating: { readonly [property in SafetyProperty]?: number }
   /** Absent if it was not computed. */
   readonly digest?: string
-  readonly shortest: { readonly [property in Property]?: Shortest }
+  readonly shortest: { readonly [property in SafetyProperty]?: Shortest }
 }
 
 type CellResult = {
@@ -49,7 +49,7 @@ type CellResult = {
   readonly lengthAny?: number
   readonly scheduleAny?: readonly string[]
 }
-type Cell = { readonly verdict: { readonly [property in Property]?: CellResult }; readonly statesAny?: number }
+type Cell = { readonly verdict: { readonly [property in SafetyProperty]?: CellResult }; readonly statesAny?: number }
 
 type Document = { readonly [part in 'rows' | 'counts' | 'cells']: readonly unknown[] }
 type Fields = { readonly [field: string]: unknown }
@@ -92,7 +92,7 @@ export function replayCount({ variant, input, end }: Recording): Difference | No
   const spec = specOf(variant, input as Input)
   const unfit = unsupportedBounds(spec)
   if (unfit) return unfit
-  const properties = Object.keys(count.violating) as Property[]
+  const properties = Object.keys(count.violating) as SafetyProperty[]
   const check = runCheck(spec, properties, (input as Input).bounds.trackSeen, 'end')
   const { states, transitions, depth, levels, byAction, violating, breaks } = check.result()
   const none = Object.fromEntries(properties.map((property) => [property, 0]))
@@ -117,7 +117,7 @@ export function replayCount({ variant, input, end }: Recording): Difference | No
  */
 function shortestDifference(
   partition: Partition,
-  property: Property,
+  property: SafetyProperty,
   shortest: Shortest | undefined,
   length: number | undefined,
 ): Difference | undefined {
@@ -132,9 +132,9 @@ export function replayCell({ variant, input, end }: Recording): Difference | Not
   const any = specOf(variant, input as Input)
   const unfit = unsupportedBounds(any)
   if (unfit) return unfit
-  const properties = Object.keys(verdict) as Property[]
+  const properties = Object.keys(verdict) as SafetyProperty[]
   const inAnyOrder = runCheck(any, properties, false, 'all broken').result()
-  const lengthIn = (breaks: typeof inAnyOrder.breaks, property: Property): number | null =>
+  const lengthIn = (breaks: typeof inAnyOrder.breaks, property: SafetyProperty): number | null =>
     breaks.find((found) => found.property === property)?.steps.length ?? null
   const byOrder = assignments.map((order) => ({
     order,
@@ -177,7 +177,7 @@ function specOf(variant: string, { knobs, order, bounds }: Input): PartitionSpec
 
 function runCheck(
   question: PartitionSpec,
-  properties: readonly Property[],
+  properties: readonly SafetyProperty[],
   tracksSeen: boolean,
   until: CheckInput['until'],
 ): PartitionCheck {
@@ -190,7 +190,7 @@ function runCheck(
  * Whether a schedule can reach a state that violates the property. With order `any`, every candidate of each election
  * is tried.
  */
-function reachesViolation(partition: Partition, schedule: readonly string[], property: Property): boolean {
+function reachesViolation(partition: Partition, schedule: readonly string[], property: SafetyProperty): boolean {
   let states = [partition.initialState()]
   for (const words of schedule) {
     const step = readStep(words)

@@ -3,7 +3,7 @@
 import { replicationBehaviors } from '../../../../labs/replication/behavior/behavior.ts'
 import { readStep } from '../../../../labs/replication/scenario/schedule.ts'
 import { assignments } from '../../../../labs/replication/scenario/world.ts'
-import type { Property } from '../../../../labs/replication/simulation/properties.ts'
+import type { SafetyProperty } from '../../../../labs/replication/simulation/properties.ts'
 import type { Recording } from '../recording.ts'
 import {
   fieldsOf,
@@ -16,7 +16,7 @@ import {
   oneOf,
   optional,
   orNull,
-  type Shape,
+  type ShapeCheck,
   text,
   tuple,
   value,
@@ -31,7 +31,7 @@ const settingsShape = object({
   lagMaxMessages: orNull(integerAtLeast(0)),
 })
 
-const boundsAnd = (more: { readonly [key: string]: Shape }): Shape =>
+const boundsAnd = (more: { readonly [key: string]: ShapeCheck }): ShapeCheck =>
   object({
     records: integerAtLeast(0),
     crashes: integerAtLeast(0),
@@ -44,7 +44,7 @@ const boundsAnd = (more: { readonly [key: string]: Shape }): Shape =>
     ...more,
   })
 
-const step: Shape = (value, path) => {
+const step: ShapeCheck = (value, path) => {
   const no = text(value, path)
   if (no !== undefined) return no
   const read = readStep(value as string)
@@ -52,7 +52,7 @@ const step: Shape = (value, path) => {
 }
 
 /** Runs on real brokers may also have `wait N` steps. */
-const realStep: Shape = (value, path) => (/^wait \d+$/.test(String(value)) ? undefined : step(value, path))
+const realStep: ShapeCheck = (value, path) => (/^wait \d+$/.test(String(value)) ? undefined : step(value, path))
 
 const violationsShape = object({ ackedLoss: flag, visibleLoss: flag, blocked: flag })
 
@@ -96,7 +96,7 @@ export const validatePartitionCase = (recording: Recording): string | undefined 
   variants(recording.variant, 'variant') ??
   (isObservation(recording) ? undefined : (isFromRealBrokers(recording) ? real : model)(recording, ''))
 
-const properties: readonly Property[] = ['ackedLoss', 'visibleLoss', 'blocked']
+const properties: readonly SafetyProperty[] = ['ackedLoss', 'visibleLoss', 'blocked']
 const checkInputShape = object({ knobs: settingsShape, order: orders, bounds: boundsAnd({ trackSeen: flag }) })
 
 const count = object({

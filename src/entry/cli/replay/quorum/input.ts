@@ -4,7 +4,7 @@
 import { quorumBehaviors } from '../../../../labs/quorum/behavior/behavior.ts'
 import { roles } from '../../../../labs/quorum/simulation/codes.ts'
 import type { Recording } from '../recording.ts'
-import { flag, listOf, number, object, oneOf, optional, orNull, type Shape, tuple } from '../shape.ts'
+import { flag, listOf, number, object, oneOf, optional, orNull, type ShapeCheck, tuple } from '../shape.ts'
 
 /** Maps the request names in recordings to those in the simulation. */
 export const requestNames: { readonly [name: string]: string } = {
@@ -21,10 +21,10 @@ const message = oneOf([...requests, ...requests.map((name) => `${name}.r`)])
 
 const faultKinds = ['pause', 'resign', 'append', 'shutdown', 'stop', 'start']
 
-const numbers = (...keys: readonly string[]): Shape => object(Object.fromEntries(keys.map((key) => [key, number])))
+const numbers = (...keys: readonly string[]): ShapeCheck => object(Object.fromEntries(keys.map((key) => [key, number])))
 
 /** A node's initial state. A node that is not running yet has only a log. */
-const nodeStart = (node: Shape): Shape => {
+const nodeStart = (node: ShapeCheck): ShapeCheck => {
   const whole = object({
     role: orNull(oneOf(roles.filter((role) => role !== 'ABSENT'))),
     logEnd: number,
@@ -58,7 +58,7 @@ const nodeStart = (node: Shape): Shape => {
 
 /** A pause also has an end time, and may specify whether timers or messages are handled first afterward. */
 const fault =
-  (node: Shape): Shape =>
+  (node: ShapeCheck): ShapeCheck =>
   (value, path) =>
     tuple(number, oneOf(faultKinds), node)(value, path) ??
     ((value as readonly unknown[])[1] === 'pause'

@@ -26,9 +26,9 @@ import {
 import type {
   Cut,
   MessageKind,
-  MessageLoss,
   NodeEvent,
   QuorumWorld,
+  RaftMessageLoss,
   RecordedStart,
 } from '../../../../labs/quorum/scenario/world.ts'
 import type { FinalNodeState, QuorumRun } from '../../../../labs/quorum/simulation/quorum.ts'
@@ -130,7 +130,7 @@ const cutOf = ([from, to, at, until]: Input['cuts'][number]): Cut => ({
   fault: -1,
 })
 
-const lossOf = (from: number, to: number, name: string, nth: number, resetAfter?: number): MessageLoss => ({
+const lossOf = (from: number, to: number, name: string, nth: number, resetAfter?: number): RaftMessageLoss => ({
   from,
   to,
   message: messageKind(name),

@@ -1,6 +1,6 @@
 // Splits a time without reads into what the group waits for.
 
-import type { Timer, Wait, WaitPart } from '../../../../analysis/results/wait.ts'
+import type { Wait, WaitPart, WaitTimer } from '../../../../analysis/results/wait.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
@@ -25,7 +25,7 @@ import {
   REMOVED,
   STATE,
 } from '../../../../models/group/trace/events.ts'
-import type { Part } from '../../results/outages.ts'
+import type { OutagePart } from '../../results/outages.ts'
 import { lengthOf } from '../../results/periods.ts'
 import { named } from '../../results/waits.ts'
 import { REQUEST_KEY, SETUP_KEY } from '../../scenario/settingKeys.ts'
@@ -42,13 +42,13 @@ import {
 } from '../events.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 
-export type ConsumerPart = Omit<Part, 'kind' | 'wait'> & {
+export type ConsumerPart = Omit<OutagePart, 'kind' | 'wait'> & {
   readonly kind: ConsumerState
   readonly consumer: number
-  readonly timer: Timer | undefined
+  readonly timer: WaitTimer | undefined
 }
 /** The others are those of the cluster and of the producer. */
-export type ReadPart = ConsumerPart | Part
+export type ReadPart = ConsumerPart | OutagePart
 
 /** The label, and the events that can end the state, the most telling first. */
 const states: { readonly [state in ConsumerState]: readonly [label: string, ...ends: number[]] } = {
@@ -122,7 +122,7 @@ export const readPeriodsOf = memoize(({ trace, input }: ReadRun): ReadPart[][] =
   )
 })
 
-const within = <Each extends ReadPart>(parts: readonly Each[], { from, to }: Pick<Part, 'from' | 'to'>): Each[] =>
+const within = <Each extends ReadPart>(parts: readonly Each[], { from, to }: Pick<OutagePart, 'from' | 'to'>): Each[] =>
   parts
     .filter((part) => part.to > from && part.from < to && lengthOf(part) > 0)
     .map((part) => ({ ...part, from: Math.max(part.from, from), to: Math.min(part.to, to) }))

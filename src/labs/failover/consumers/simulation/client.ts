@@ -4,7 +4,7 @@
 
 import { type Instant, ms, NEVER } from '../../../../base/core/time.ts'
 import { NO_RULE } from '../../../../base/core/trace/rules.ts'
-import type { Caller, Completion, Wait } from '../../../../models/client/simulation/client/pollingClient.ts'
+import type { Caller, Completion, PollWait } from '../../../../models/client/simulation/client/pollingClient.ts'
 import { MAX_NETWORK_WAIT_MS } from '../../../../models/group/simulation/consumer/heartbeats.ts'
 import { write } from '../../../../models/group/simulation/consumer/output.ts'
 import {
@@ -86,7 +86,7 @@ export class ConsumerClient implements ClusterClient, Caller {
 
   // The calls of the network client.
 
-  turn(): Wait | undefined {
+  turn(): PollWait | undefined {
     const { self, network, coordinator } = this
     this.isInTurn = true
     network.failUnsent()

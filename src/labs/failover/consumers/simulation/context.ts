@@ -5,13 +5,13 @@ import type { GroupContext } from '../../../../models/group/simulation/context.t
 import type { GroupInput } from '../../scenario/world.ts'
 import type { Cluster } from '../../simulation/cluster.ts'
 import type { BrokerProcess } from '../../simulation/process.ts'
-import type { ConsumerCall } from '../requests.ts'
+import type { ConsumerRequest } from '../requests.ts'
 
 export type ClusterGroupContext = GroupContext & {
   readonly cluster: Cluster
   readonly input: GroupInput
   /** A running broker handles a request, and calls `respond` when it has filled in the response. */
-  serve(call: ConsumerCall, broker: BrokerProcess, respond: () => void): void
+  serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void
   /** A client has had its turn. */
   noteTurn(self: Process): void
 }

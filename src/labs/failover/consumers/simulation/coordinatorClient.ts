@@ -14,7 +14,7 @@ import { COORDINATOR_FOUND, COORDINATOR_LOST } from '../events.ts'
 import { coordinatorNode, errorResponse, type GroupCall, type LookupCall } from '../requests.ts'
 import { COMMIT_NOT_REPLICATED, LOOKUP, NO_HEARTBEAT_RESPONSE } from '../rules.ts'
 import type { ClusterGroupContext } from './context.ts'
-import type { ConsumerNetworkClient, Outcome } from './network.ts'
+import type { ConsumerNetworkClient, RequestOutcome } from './network.ts'
 
 /** The simulated application calls poll() with this timeout. */
 export const POLL_TIMEOUT_MS = 500
@@ -96,7 +96,7 @@ export class CoordinatorClient {
     const { client, self, group } = this
     const call: GroupCall = { api: request.api, request }
     const least = request.api === 'JoinGroup' ? group.world.config.maxPollInterval + JOIN_TIMEOUT_LAPSE_MS : 0
-    const done = (outcome: Outcome): void => {
+    const done = (outcome: RequestOutcome): void => {
       const response = outcome === 'response' ? call.response : undefined
       const error = response?.error ?? 'disconnected'
       this.open--

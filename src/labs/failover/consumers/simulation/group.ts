@@ -16,7 +16,7 @@ import type { Cluster } from '../../simulation/cluster.ts'
 import type { BrokerProcess } from '../../simulation/process.ts'
 import { simulateFailover } from '../../simulation/simulation.ts'
 import type { GroupedInput } from '../compile.ts'
-import type { ConsumerCall } from '../requests.ts'
+import type { ConsumerRequest } from '../requests.ts'
 import { ConsumerClient } from './client.ts'
 import type { ClusterGroupContext } from './context.ts'
 import { OffsetsPartition } from './offsetsPartition.ts'
@@ -134,7 +134,7 @@ export class ClusterGroup implements ClusterGroupContext {
     this.clients.get(request.consumer)?.send(request)
   }
 
-  serve(call: ConsumerCall, broker: BrokerProcess, respond: () => void): void {
+  serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void {
     if (call.api === 'Fetch') return this.topic.fetch(call, broker, respond)
     if (call.api !== 'FindCoordinator') return this.offsetsPartition.serve(call, broker, respond)
     call.broker = broker.metadata.partitions[this.offsetsPartition.partition].leader

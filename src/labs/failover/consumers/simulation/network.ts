@@ -22,19 +22,19 @@ import { write } from '../../../../models/group/simulation/consumer/output.ts'
 import { drawUpTo, type Process } from '../../../../models/group/simulation/consumer/process.ts'
 import type { Timer } from '../../../../models/group/simulation/context.ts'
 import { WAIT_EXPIRED } from '../events.ts'
-import type { ConsumerCall } from '../requests.ts'
+import type { ConsumerRequest } from '../requests.ts'
 import { NO_CONNECTION, NO_RESPONSE } from '../rules.ts'
 import type { ClusterGroupContext } from './context.ts'
 
-export type Outcome = 'response' | 'disconnected' | 'unsent'
+export type RequestOutcome = 'response' | 'disconnected' | 'unsent'
 
 type Pending = {
-  readonly call: ConsumerCall
+  readonly call: ConsumerRequest
   /** Undefined: the node that is least loaded when the request can be sent. */
   readonly node: number | undefined
   readonly timeout: Ms
   readonly createdAt: number
-  readonly done: (outcome: Outcome) => void
+  readonly done: (outcome: RequestOutcome) => void
 }
 
 /** Ends the selects of a process, unless it is paused or has ended. */
@@ -69,7 +69,7 @@ export class ConsumerNetworkClient extends NetworkClient {
   /** By the id of the request. A Map would allocate a new table every few requests. */
   private readonly sent: (Pending | undefined)[] = []
   /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
-  private readonly unread: (ConsumerCall | undefined)[] = []
+  private readonly unread: (ConsumerRequest | undefined)[] = []
   private readonly retry: Backoff
 
   constructor(
@@ -131,7 +131,7 @@ export class ConsumerNetworkClient extends NetworkClient {
   }
 
   enqueue(
-    call: ConsumerCall,
+    call: ConsumerRequest,
     node: number | undefined,
     done: Pending['done'],
     timeout = this.world.config.requestTimeout,

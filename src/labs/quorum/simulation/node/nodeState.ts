@@ -8,7 +8,7 @@ import type { Message } from '../messages.ts'
 import { LeaderState } from './leaderState.ts'
 import { RaftLog } from './raftLog.ts'
 import { RequestSlots } from './requestSlots.ts'
-import { Tally } from './votes.ts'
+import { VoteTally } from './votes.ts'
 
 export abstract class NodeState {
   readonly subject: number
@@ -17,7 +17,7 @@ export abstract class NodeState {
   readonly log = new RaftLog()
   readonly slots: RequestSlots
   readonly leaderState: LeaderState
-  readonly tally: Tally
+  readonly tally: VoteTally
 
   // QuorumState.
   role = ABSENT
@@ -80,7 +80,7 @@ export abstract class NodeState {
     this.isVoter = voters.includes(index)
     this.slots = new RequestSlots(ids.length, config.requestTimeout, config.retryBackoff)
     this.leaderState = new LeaderState(ids.length, voters, index, behavior.beginQuorumEpoch !== 'until acknowledged')
-    this.tally = new Tally(ids.length, voters)
+    this.tally = new VoteTally(ids.length, voters)
     this.endAcknowledged = new Uint8Array(ids.length)
   }
 

@@ -6,7 +6,7 @@ const UNRECORDED = 0
 const GRANTED = 1
 const REJECTED = 2
 
-export class Tally {
+export class VoteTally {
   granted = 0
   rejected = 0
   readonly majority: number

@@ -3,7 +3,7 @@
 
 import { create } from 'zustand'
 import { pool } from '../../../../analysis/workers/pagePool.ts'
-import type { Task } from '../../../../analysis/workers/pool.ts'
+import type { PoolTask } from '../../../../analysis/workers/pool.ts'
 import { errorMessage } from '../../../../base/core/errorMessage.ts'
 import type { PromiseResult } from '../../promises/promise.ts'
 import type { CheckProgress } from '../../promises/search.ts'
@@ -73,7 +73,7 @@ export const memoryEstimate = (statesMax: number): { readonly bytes: number; rea
   searches: pool.size,
 })
 
-type Job = { readonly promised: PromiseQuery; readonly task: Task<PromiseResult>; progress: CheckProgress }
+type Job = { readonly promised: PromiseQuery; readonly task: PoolTask<PromiseResult>; progress: CheckProgress }
 
 let jobs: Job[] = []
 let queue: PromiseQuery[] = []

@@ -8,7 +8,7 @@ import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { type Caller, type Completion, type PollingClient, shortestOf, type Wait } from '../client/pollingClient.ts'
+import { type Caller, type Completion, type PollingClient, type PollWait, shortestOf } from '../client/pollingClient.ts'
 import type { TraceContext } from '../subjects.ts'
 import { ApiCaller, connectionFailed } from './apiCaller.ts'
 
@@ -74,7 +74,7 @@ export class AdminCall implements Caller {
    * One iteration of processRequests, up to its poll. Returns undefined once the call is complete, because the
    * application then closes the client.
    */
-  turn(): Wait | undefined {
+  turn(): PollWait | undefined {
     this.unassign(({ node }) => connectionFailed(this.client, node), 'disconnected')
     this.handleResponses()
     const deadlines = this.handleTimeouts()
@@ -158,9 +158,9 @@ export class AdminCall implements Caller {
   }
 
   /** timeoutPendingCalls, timeoutCallsToSend, timeoutCallsInFlight. A call times out when now > deadline. */
-  private handleTimeouts(): Wait {
+  private handleTimeouts(): PollWait {
     const { client, engine } = this
-    let least: Wait = { wait: MAX_POLL_MS, rule: rule.WAIT_CALLER, armedBy: -1 }
+    let least: PollWait = { wait: MAX_POLL_MS, rule: rule.WAIT_CALLER, armedBy: -1 }
     for (const call of [...this.calls]) {
       const left = call.deadline - engine.now
       if (left >= 0) {
@@ -173,8 +173,8 @@ export class AdminCall implements Caller {
   }
 
   /** maybeDrainPendingCalls: assigns a node to each pending call that is not backing off. */
-  private drainPending(): Wait {
-    let wait: Wait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row }
+  private drainPending(): PollWait {
+    let wait: PollWait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row }
     // Thousands of metadata calls can be pending. If one finds no node and leaves the node list as it is, so does the next.
     let isBlocked = false
     for (const call of this.calls) {
@@ -204,9 +204,9 @@ export class AdminCall implements Caller {
     call.row = this.caller.recordAttempt(call.what, ++call.assigned, node, call.row)
   }
 
-  private sendEligible(): Wait {
+  private sendEligible(): PollWait {
     const { client } = this
-    let least: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
+    let least: PollWait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
     for (const node of new Set(this.calls.filter(({ place }) => place === 'to send').map((call) => call.node))) {
       if (this.calls.some((call) => call.place === 'in flight' && call.node === node)) {
         this.readyDeadlines.delete(node)
@@ -223,7 +223,7 @@ export class AdminCall implements Caller {
   }
 
   /** Since KAFKA-12432, calls are unassigned from a node that does not become ready in time. */
-  private awaitReady(node: number, call: Call): Wait | undefined {
+  private awaitReady(node: number, call: Call): PollWait | undefined {
     const { client, engine } = this
     if (this.call.readyTimeout === FOREVER) return undefined
     const deadline = this.readyDeadlines.get(node)

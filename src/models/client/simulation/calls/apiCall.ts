@@ -5,7 +5,7 @@ import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
 import type { TraceContext } from '../subjects.ts'
 import { AdminCall } from './adminCall.ts'
-import { Consumer } from './consumer.ts'
+import { ConsumerCaller } from './consumer.ts'
 
 export const createApiCall = (
   world: ClientWorld,
@@ -13,5 +13,5 @@ export const createApiCall = (
   engine: Engine,
   tracing: TraceContext,
   client: PollingClient,
-): Consumer | AdminCall =>
-  call.consumer ? new Consumer(call, call.consumer, client) : new AdminCall(world, call, engine, tracing, client)
+): ConsumerCaller | AdminCall =>
+  call.consumer ? new ConsumerCaller(call, call.consumer, client) : new AdminCall(world, call, engine, tracing, client)

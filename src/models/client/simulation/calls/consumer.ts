@@ -13,14 +13,14 @@ import { isLocalMethod } from '../../scenario/consumerMethods.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { CALL } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import type { Caller, Completion, PollingClient, PollWait } from '../client/pollingClient.ts'
 import { leadersAt } from '../producer/partitions.ts'
 import { TopicMetadata } from '../producer/topicMetadata.ts'
 import { CALLER_SUBJECT } from '../subjects.ts'
 import { ApiCaller } from './apiCaller.ts'
 import { type Blocking, ConsumerNetwork, type ResponseError } from './consumerNetwork.ts'
 
-export class Consumer implements Caller {
+export class ConsumerCaller implements Caller {
   private readonly network: ConsumerNetwork
   private readonly topic: TopicMetadata
   private readonly thread: Blocking = this.makeCalls()
@@ -72,7 +72,7 @@ export class Consumer implements Caller {
   }
 
   /** Runs the thread up to its next poll. Returns undefined if it sleeps first, or has made all its calls. */
-  turn(): Wait | undefined {
+  turn(): PollWait | undefined {
     return this.thread.next().value ?? undefined
   }
 

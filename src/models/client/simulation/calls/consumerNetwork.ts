@@ -8,11 +8,11 @@ import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ApiCall } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { type Completion, type PollingClient, shortestOf, type Wait } from '../client/pollingClient.ts'
+import { type Completion, type PollingClient, type PollWait, shortestOf } from '../client/pollingClient.ts'
 import { type ApiCaller, connectionFailed } from './apiCaller.ts'
 
 /** Blocking code of the application's thread. It yields the timeout of each poll, or undefined to sleep. */
-export type Blocking<Result = void> = Generator<Wait | undefined, Result>
+export type Blocking<Result = void> = Generator<PollWait | undefined, Result>
 
 /** An error in a response, and the row of the fault behind it, or -1. */
 export type ResponseError = { readonly name: Word; readonly row: number }
@@ -127,7 +127,7 @@ export class ConsumerNetwork {
     return { request, id: ++this.requests, nth, node, createdAt: client.engine.now, row, state: 'unsent' }
   }
 
-  private pollLimits(): Wait[] {
+  private pollLimits(): PollWait[] {
     const { call, caller, client } = this
     return [
       { wait: remaining(caller.deadline, client.engine.now), rule: callRule.WAIT_API, armedBy: caller.row },
@@ -136,7 +136,7 @@ export class ConsumerNetwork {
   }
 
   /** Sends the request if possible and computes the poll timeout. */
-  private beforePoll(attempt: Attempt): Wait {
+  private beforePoll(attempt: Attempt): PollWait {
     const { call, client } = this
     this.trySend(attempt)
     // A completed future needs no wait: poll(0).

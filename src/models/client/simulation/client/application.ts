@@ -11,7 +11,7 @@ import type { Call, ClientWorld } from '../../compile/world.ts'
 import { BLOCKED, CALL, UNBLOCKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
-import type { PollingClient, Wait } from './pollingClient.ts'
+import type { PollingClient, PollWait } from './pollingClient.ts'
 
 type QueuedRequest = { readonly request: number; readonly node: number; readonly timeout: Ms }
 
@@ -66,7 +66,7 @@ export class Application {
    * One iteration before a poll: makes due calls, sends queued requests and checks the leader. Returns the poll timeout
    * and its reason, or undefined if the caller sleeps.
    */
-  turn(): Wait | undefined {
+  turn(): PollWait | undefined {
     this.makeCalls()
     if (this.awaitedNodes.size > 0) this.awaitedNodes.clear()
     if (this.outbox.length > 0) this.sendQueued()
@@ -126,8 +126,8 @@ export class Application {
     })
   }
 
-  private wait(): Wait {
-    let least: Wait = { wait: this.world.caller.pollTimeout, rule: rule.WAIT_CALLER, armedBy: -1 }
+  private wait(): PollWait {
+    let least: PollWait = { wait: this.world.caller.pollTimeout, rule: rule.WAIT_CALLER, armedBy: -1 }
     for (const node of this.awaitedNodes) {
       const delay = this.client.pollDelay(node)
       if (delay.wait < least.wait) least = delay

@@ -3,7 +3,7 @@
 // Leaves out  nothing.
 
 import { elapsed, type Instant, type Ms, plus } from '../../../../base/core/time.ts'
-import type { Sequence } from '../producer/batch.ts'
+import type { BatchSequence } from '../producer/batch.ts'
 
 export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE' | 'INIT_PRODUCER_ID'
 
@@ -14,7 +14,7 @@ export type ProducePayload = {
   /** The number of records in each batch. */
   readonly sizes: readonly number[]
   /** Empty without idempotence. */
-  readonly sequences: readonly Sequence[]
+  readonly sequences: readonly BatchSequence[]
   readonly acknowledged: boolean
 }
 

@@ -10,7 +10,7 @@ import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import { CLIENT_SUBJECT } from '../subjects.ts'
 import { canConnect, isBlackedOut, type LegacyConnection } from './legacyConnection.ts'
-import type { FinalMetadataState, PollingClient, Wait } from './pollingClient.ts'
+import type { FinalMetadataState, PollingClient, PollWait } from './pollingClient.ts'
 
 /** The bound for Random.nextInt(). 0.8 draws its scan offset once, from all positive ints. */
 const INT_MAX = 2_147_483_647
@@ -89,7 +89,7 @@ export class LegacyMetadataUpdater {
    * Starts a due update immediately. The next select does not block, so consecutive iterations can connect to different
    * nodes.
    */
-  maybeUpdate(): Wait {
+  maybeUpdate(): PollWait {
     const { now } = this.client.engine
     const toNext = this.timeToNextUpdate(now)
     const toNode = remaining((this.noNodeAvailableAt + this.client.world.config.retryBackoff) as Instant, now)

@@ -40,8 +40,8 @@ import {
   type FinalMetadataState,
   type OutgoingRequest,
   PollingClient,
+  type PollWait,
   responseCompletion,
-  type Wait,
 } from './pollingClient.ts'
 
 const stateWords: { readonly [state in LegacyState]: number } = {
@@ -121,7 +121,7 @@ export class LegacyNetworkClient extends PollingClient {
     this.connections.delete(node)
   }
 
-  pollDelay(node: number): Wait {
+  pollDelay(node: number): PollWait {
     const c = this.connection(node)
     const wait = connectionDelay(c, this.engine.now, this.world.config.reconnectBackoff)
     return { wait, rule: rule.WAIT_RECONNECT, armedBy: c.row }
@@ -142,7 +142,7 @@ export class LegacyNetworkClient extends PollingClient {
     return true
   }
 
-  private shortestWait(caller: Wait, update: Wait): Wait {
+  private shortestWait(caller: PollWait, update: PollWait): PollWait {
     const least = update.wait < caller.wait ? update : caller
     const { requestTimeout } = this.world.config
     const { requestExpiry } = this.behavior
@@ -152,7 +152,7 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   /** KIP-19 draft: limits the select timeout to the earliest in-flight deadline. */
-  private untilDeadline(least: Wait): Wait {
+  private untilDeadline(least: PollWait): PollWait {
     let first = least
     for (const requests of this.inFlight.values()) {
       const [oldest] = requests

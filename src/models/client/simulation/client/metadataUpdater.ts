@@ -18,7 +18,7 @@ import type { Api } from './inFlightRequests.ts'
 import { leastLoadedNode, type NodeSelection, type NodeSelectionContext } from './leastLoadedNode.ts'
 import type { Metadata, MetadataContext, UpdateWait } from './metadata.ts'
 import * as machine from './metadata.ts'
-import type { PollingClient, Wait } from './pollingClient.ts'
+import type { PollingClient, PollWait } from './pollingClient.ts'
 
 /** The trace rule for choosing a node that is not connected yet. */
 const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number } = {
@@ -106,7 +106,7 @@ export class MetadataUpdater {
   }
 
   /** maybeUpdate: starts an update if one is due. Returns how long the select may block. */
-  maybeUpdate(): Wait {
+  maybeUpdate(): PollWait {
     const { client, metadata } = this
     if (this.externalUpdater) return { wait: FOREVER, rule: rule.WAIT_NOTHING, armedBy: -1 }
     const { config } = client.world
@@ -125,17 +125,17 @@ export class MetadataUpdater {
     return this.update(choice.node, offset, now)
   }
 
-  private waitUntilDue(inProgress: Ms): Wait {
+  private waitUntilDue(inProgress: Ms): PollWait {
     const { wait, owner } = this.nextUpdate
     if (inProgress > wait) return { wait: inProgress, rule: rule.WAIT_METADATA, armedBy: this.fetchRow }
     return { wait, rule: owner === 'age' ? rule.WAIT_AGE : rule.WAIT_RETRY, armedBy: this.metadata.row }
   }
 
-  private reconnectBackoffWait(): Wait {
+  private reconnectBackoffWait(): PollWait {
     return { wait: this.client.world.config.reconnectBackoff, rule: rule.WAIT_BACKOFF, armedBy: this.metadata.row }
   }
 
-  private update(node: number, offset: number, now: Instant): Wait {
+  private update(node: number, offset: number, now: Instant): PollWait {
     const { client, metadata } = this
     const { requestTimeout } = client.world.config
     if (client.sendable(node)) {

@@ -39,9 +39,9 @@ import {
   type FinalConnectionState,
   type FinalMetadataState,
   PollingClient,
+  type PollWait,
   type RequestEnd,
   responseCompletion,
-  type Wait,
 } from './pollingClient.ts'
 
 /** How a connection ended: the outcome reported to callers, and whether the broker rejected the handshake. */
@@ -192,7 +192,7 @@ export class NetworkClient extends PollingClient {
   }
 
   /** pollDelayMs: the poll timeout of a caller that waits for this node, and its reason. */
-  pollDelay(node: number): Wait {
+  pollDelay(node: number): PollWait {
     const { now } = this.engine
     const c = this.connection(node)
     const throttled = remaining(c.throttledUntil, now)
@@ -236,7 +236,7 @@ export class NetworkClient extends PollingClient {
   }
 
   /** The select timeout: the minimum of the caller's timeout, the metadata timeout and the default request timeout. */
-  private shortestWait(caller: Wait): Wait {
+  private shortestWait(caller: PollWait): PollWait {
     const { requestTimeout } = this.world.config
     const update = this.updater.maybeUpdate()
     const least = update.wait < caller.wait ? update : caller

@@ -43,10 +43,10 @@ export type Completion = {
 }
 
 /** A candidate poll timeout, with its rule and the row that armed it. `once`: a zero timeout is no busy loop. */
-export type Wait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number; readonly once?: true }
+export type PollWait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number; readonly once?: true }
 
 /** The first of the shortest candidates. */
-export const shortestOf = (waits: readonly Wait[]): Wait =>
+export const shortestOf = (waits: readonly PollWait[]): PollWait =>
   waits.reduce((least, each) => (each.wait < least.wait ? each : least))
 
 /**
@@ -54,7 +54,7 @@ export const shortestOf = (waits: readonly Wait[]): Wait =>
  * ended or it sleeps. `nextCallAt` is when its next call wakes up the client.
  */
 export type Caller = {
-  turn(): Wait | undefined
+  turn(): PollWait | undefined
   nextCallAt(): Instant
   /** The caller sleeps until this time and does not poll (Time.sleep). */
   sleepsUntil?(): Instant
@@ -222,7 +222,7 @@ export abstract class PollingClient {
   abstract disconnect(node: number, cause: number): void
   abstract close(node: number, cause: number): void
   /** The poll timeout of a caller that waits for this node. */
-  abstract pollDelay(node: number): Wait
+  abstract pollDelay(node: number): PollWait
   /** A node's connection state, or ABSENT if there is none. `row` is the last state change, or -1. */
   abstract connection(node: number): { readonly state: string; readonly row: number }
 
@@ -255,7 +255,7 @@ export abstract class PollingClient {
   }
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
-  protected select(caller: Wait, winner: Wait, nextCallAt: Instant, cause: number): void {
+  protected select(caller: PollWait, winner: PollWait, nextCallAt: Instant, cause: number): void {
     const { engine, tracing, world } = this
     const { now } = engine
     // A negative setup timeout is treated as 0. Kafka's selector would reject it.

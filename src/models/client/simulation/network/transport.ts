@@ -14,7 +14,7 @@ import {
   retransmissionTimeout,
   timesOutNext,
 } from '../../../../base/kafka/kernel/dataSchedule.ts'
-import { type Timers, timersOf } from '../../../../base/kafka/kernel/timerWheel.ts'
+import { type TimerExpiry, timersOf } from '../../../../base/kafka/kernel/timerWheel.ts'
 import type { KernelTimers } from '../../../../base/kafka/kernel/types.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import { LOST, RETRANSMIT } from '../../trace/events.ts'
@@ -45,7 +45,7 @@ type TransportListener = {
 type DirectionHandlers = { readonly [half in Direction]: number }
 
 export class Transport {
-  private readonly timers: Timers
+  private readonly timers: TimerExpiry
   private readonly onArrival: DirectionHandlers
   private readonly onRetransmission: DirectionHandlers
   private readonly onTimer: DirectionHandlers

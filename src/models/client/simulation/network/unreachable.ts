@@ -6,7 +6,7 @@
 
 import { type Instant, instant, ms, plus } from '../../../../base/core/time.ts'
 import { word } from '../../../../base/core/trace/words.ts'
-import type { Timers } from '../../../../base/kafka/kernel/timerWheel.ts'
+import type { TimerExpiry } from '../../../../base/kafka/kernel/timerWheel.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import type { HostAddress } from './hosts.ts'
 
@@ -30,7 +30,7 @@ export class NeighborEntry {
   private validUntil: number | undefined
   private failsAt: Instant | undefined
 
-  constructor(private readonly timers: Timers) {}
+  constructor(private readonly timers: TimerExpiry) {}
 
   /** Sends a packet while no host has the address. */
   send(now: Instant): ArpOutcome {
@@ -92,7 +92,7 @@ export class Reachability {
   private readonly neighbors = new Map<string, NeighborEntry>()
   private readonly icmp = new IcmpLimit()
 
-  constructor(private readonly timers: Timers) {}
+  constructor(private readonly timers: TimerExpiry) {}
 
   /** The error for a packet sent now. Undefined if none is reported. */
   errorFor(

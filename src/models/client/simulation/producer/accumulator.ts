@@ -12,7 +12,7 @@ import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import type { PollingClient, Wait } from '../client/pollingClient.ts'
+import type { PollingClient, PollWait } from '../client/pollingClient.ts'
 import {
   type Batch,
   type BatchContext,
@@ -49,7 +49,7 @@ const stateWords: { readonly [state in BatchState | 'ABSENT']: number } = {
  */
 export type ReadyCheckResult = {
   readonly nodes: readonly number[]
-  readonly wait: Wait
+  readonly wait: PollWait
   readonly leaderUnknown: boolean
 }
 
@@ -139,7 +139,7 @@ export class Accumulator {
   /** RecordAccumulator.ready. */
   ready(): ReadyCheckResult {
     const nodes: number[] = []
-    let wait: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
+    let wait: PollWait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
     let leaderUnknown = false
     // Clearing allocates a new table, even if the old one is empty.
     if (this.held.size > 0) this.held.clear()
@@ -163,7 +163,7 @@ export class Accumulator {
    * partitionReady, batchReady: adds the leader to `nodes` if the batch is ready, or returns its remaining linger or
    * backoff.
    */
-  private checkReady(batch: Batch, leader: number | undefined, nodes: number[]): Wait | undefined {
+  private checkReady(batch: Batch, leader: number | undefined, nodes: number[]): PollWait | undefined {
     const { linger } = this.producer.config
     const changed = this.leaderChanged(batch)
     const waitedFor = waitedTimeMs(batch, this.client.engine.now)

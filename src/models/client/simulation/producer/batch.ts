@@ -13,10 +13,10 @@ export type BatchState = 'OPEN' | 'IN_FLIGHT' | 'RETRYING' | 'SUCCEEDED' | 'FAIL
 export type BatchEvent = 'drained' | 'reenqueued' | 'succeeded' | 'failed' | 'aborted'
 
 /** The producer epoch and the sequence number of a batch. */
-export type Sequence = { readonly epoch: number; readonly number: number }
+export type BatchSequence = { readonly epoch: number; readonly number: number }
 
 /** ProducerAppendInfo.checkSequence: the number after `last` in the same epoch, or the first of a newer epoch. */
-export function followsSequence(last: Sequence | undefined, { epoch, number }: Sequence): boolean {
+export function followsSequence(last: BatchSequence | undefined, { epoch, number }: BatchSequence): boolean {
   if (last === undefined || epoch > last.epoch) return number === 0
   return epoch === last.epoch && number === last.number + 1
 }
@@ -30,7 +30,7 @@ export type Batch = {
   state: BatchState
   attempts: number
   /** Assigned when an idempotent producer first drains the batch. */
-  sequence: Sequence | undefined
+  sequence: BatchSequence | undefined
   /** When the batch was created or last re-enqueued. ready() measures the wait from this time. */
   lastAttemptAt: Instant
   lastAppendAt: Instant

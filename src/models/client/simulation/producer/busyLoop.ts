@@ -4,13 +4,13 @@
 
 import { type Ms, ms } from '../../../../base/core/time.ts'
 import * as producing from '../../trace/producerRules.ts'
-import type { PollingClient, Wait } from '../client/pollingClient.ts'
+import type { PollingClient, PollWait } from '../client/pollingClient.ts'
 
 /**
  * The poll that stands for a busy loop. It ends after `most` ms, or in the first ms in which a request or a connection
  * attempt has timed out, because a busy loop notices that without delay.
  */
-export function busyLoopWait(client: PollingClient, most: Ms): Wait {
+export function busyLoopWait(client: PollingClient, most: Ms): PollWait {
   const { now } = client.engine
   const requests = client.inFlight.values().flat()
   const attempts = client.connectionEnds().filter(({ state }) => state === 'CONNECTING')

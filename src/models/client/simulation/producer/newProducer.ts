@@ -8,7 +8,7 @@ import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { UPDATE_REQUESTED } from '../../trace/rules.ts'
 import { Application } from '../client/application.ts'
 import type { NetworkClient } from '../client/networkClient.ts'
-import type { Completion, Wait } from '../client/pollingClient.ts'
+import type { Completion, PollWait } from '../client/pollingClient.ts'
 import { ProducerIdRequest } from './producerId.ts'
 import { TopicMetadata } from './topicMetadata.ts'
 
@@ -43,7 +43,7 @@ export class NewProducer extends Application {
     super.metadataArrived(cause)
   }
 
-  override turn(): Wait | undefined {
+  override turn(): PollWait | undefined {
     if (!this.idRequest) return super.turn()
     const step = this.idRequest.resume() ?? this.idRequest.start()
     return step === 'sleep' ? undefined : step

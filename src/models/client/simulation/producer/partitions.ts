@@ -13,13 +13,13 @@ import * as rule from '../../trace/rules.ts'
 import { type Brokers, errorCodes, type Respond } from '../network/brokers.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { TraceContext } from '../subjects.ts'
-import { followsSequence, type Sequence } from './batch.ts'
+import { type BatchSequence, followsSequence } from './batch.ts'
 
 export class Partitions implements Brokers {
   readonly canWait = false
   private readonly logEnds: number[] = []
   /** The last sequence in each partition's log. */
-  private readonly lastSequences: (Sequence | undefined)[] = []
+  private readonly lastSequences: (BatchSequence | undefined)[] = []
   /** How often each batch was appended to the log, and the offset and producer epoch of its last copy. */
   private readonly copies = new Map<number, { times: number; offset: number; epoch: number | undefined }>()
 
@@ -57,7 +57,7 @@ export class Partitions implements Brokers {
     host: number,
     batch: number,
     partition: number,
-    sequence: Sequence | undefined,
+    sequence: BatchSequence | undefined,
     cause: number,
   ): number {
     const { engine, tracing } = this

@@ -22,7 +22,7 @@ import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { metadataWaitRulesOf } from '../client/application.ts'
 import { NetworkClient } from '../client/networkClient.ts'
-import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import type { Caller, Completion, PollingClient, PollWait } from '../client/pollingClient.ts'
 import type { Brokers } from '../network/brokers.ts'
 import type { ChannelWrite } from '../network/selector.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
@@ -109,7 +109,7 @@ export class Producer implements Caller {
   }
 
   /** Runs Sender.run up to its next poll. Returns undefined if the thread sleeps first or the loop ends. */
-  turn(): Wait | undefined {
+  turn(): PollWait | undefined {
     // Blocked calls have their own threads. In a recording, they resume only once the producer has its ID.
     if (this.idRequest && !this.client.world.scripted) this.resumeBlockedCalls()
     // Not even a forced close() interrupts an iteration.

@@ -11,11 +11,11 @@ import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { isDisconnected } from '../client/connection.ts'
 import type { NetworkClient } from '../client/networkClient.ts'
-import type { Completion, Wait } from '../client/pollingClient.ts'
+import type { Completion, PollWait } from '../client/pollingClient.ts'
 import { CLIENT_SUBJECT } from '../subjects.ts'
 
 /** Blocking code of the Sender's thread. It yields the timeout of each poll, or `sleep`. */
-type Blocking<Result = void> = Generator<Wait | 'sleep', Result>
+type Blocking<Result = void> = Generator<PollWait | 'sleep', Result>
 
 export class ProducerIdRequest {
   sleepsUntil: Instant = START
@@ -34,13 +34,13 @@ export class ProducerIdRequest {
   ) {}
 
   /** Starts an iteration of the Sender and runs it up to its first poll. */
-  start(): Wait {
+  start(): PollWait {
     this.iteration = this.runOnce()
-    return this.resume() as Wait
+    return this.resume() as PollWait
   }
 
   /** Runs the iteration up to its next poll or sleep. Returns undefined if it is over. */
-  resume(): Wait | 'sleep' | undefined {
+  resume(): PollWait | 'sleep' | undefined {
     return this.iteration?.next().value ?? undefined
   }
 

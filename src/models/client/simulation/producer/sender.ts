@@ -9,7 +9,7 @@ import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'
+import type { Completion, PollingClient, PollWait } from '../client/pollingClient.ts'
 import { errorCodes } from '../network/brokers.ts'
 import type { Accumulator } from './accumulator.ts'
 import { type Batch, isDone } from './batch.ts'
@@ -65,7 +65,7 @@ const notLeader = {
   NotLeaderOrFollowerException: failure('NOT_LEADER_OR_FOLLOWER', 'NotLeaderOrFollowerException', true, true),
 }
 
-const NO_WAIT: Wait = { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 }
+const NO_WAIT: PollWait = { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 }
 
 /** Receives the outcome of each batch. */
 export type BatchListener = {
@@ -93,7 +93,7 @@ export class Sender {
   }
 
   /** Runs one iteration up to its poll. Returns the poll timeout and its reason. */
-  runOnce(canDrain: boolean): Wait {
+  runOnce(canDrain: boolean): PollWait {
     const { accumulator } = this
     accumulator.sequences?.resolve()
     const incomplete = accumulator.incomplete.size
@@ -127,7 +127,7 @@ export class Sender {
   }
 
   /** The poll of an idle iteration. A shared drain index moves on, so every partition gets its turn first. */
-  private busyWait(ready: readonly number[], least: Wait): Wait {
+  private busyWait(ready: readonly number[], least: PollWait): PollWait {
     const { client, producer } = this
     const { now } = client.engine
     this.idle = { at: now, iterations: this.idle.at === now ? this.idle.iterations + 1 : 1 }

@@ -5,7 +5,7 @@
 
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import * as producing from '../../trace/producerRules.ts'
-import type { Batch, Sequence } from './batch.ts'
+import type { Batch, BatchSequence } from './batch.ts'
 
 /** TxnPartitionEntry. */
 type PartitionEntry = {
@@ -18,7 +18,7 @@ type PartitionEntry = {
   unresolved: number | undefined
 }
 
-const numberOf = (batch: Batch): number => (batch.sequence as Sequence).number
+const numberOf = (batch: Batch): number => (batch.sequence as BatchSequence).number
 
 export class Sequences {
   private epoch = 0

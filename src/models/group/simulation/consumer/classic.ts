@@ -18,10 +18,10 @@ import { autoCommitNow, commitFirst, restartAutoCommit } from './commits.ts'
 import { becomeStable } from './heartbeats.ts'
 import { assign, dropMembership, endsMembership, releaseAll, retryJoin, revokeOthers } from './membership.ts'
 import { reportActivity, sendRequest, writeResponse } from './output.ts'
-import { delayOf, NO_PARTITIONS, type Process, type Task } from './process.ts'
+import { type ConsumerTask, delayOf, NO_PARTITIONS, type Process } from './process.ts'
 
 /** Commits, revokes and sends JoinGroup. An asynchronous commit leaves the rest to a later poll. */
-export function joinClassic(self: Process, rule: number, task: Task): void {
+export function joinClassic(self: Process, rule: number, task: ConsumerTask): void {
   const { behavior } = self.context.world
   const committing = behavior.asyncJoinCommit && self.joinPrepared === 'not' ? commitFirst(self, task) : undefined
   if (committing) {
@@ -42,7 +42,7 @@ function stopReading(self: Process, rule: number, cause: number): void {
   reportActivity(self, rule, cause)
 }
 
-function prepareJoin(self: Process, task: Task): Task {
+function prepareJoin(self: Process, task: ConsumerTask): ConsumerTask {
   if (self.joinPrepared === 'fully' && !self.lost) return task
   if (self.joinPrepared === 'not' || self.lost) autoCommitNow(self)
   self.joinPrepared = 'fully'
@@ -79,7 +79,7 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
 }
 
 /** Applies an assignment. A cooperative member revokes without a commit, and joins again to pass the partitions on. */
-export function completeJoin(self: Process, partitions: readonly number[], task: Task): void {
+export function completeJoin(self: Process, partitions: readonly number[], task: ConsumerTask): void {
   const next = revokeOthers(self, partitions, task)
   assign(self, partitions, ASSIGNMENT_COMPLETE, next)
   self.joinPrepared = 'not'

@@ -10,7 +10,7 @@ import type { GroupRequest, GroupResponse } from '../messages.ts'
 import { isRetriable } from '../messages.ts'
 import { dropMembership, endsMembership } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse, writeStep } from './output.ts'
-import type { Task } from './process.ts'
+import type { ConsumerTask } from './process.ts'
 import {
   isBlocked,
   isClassic,
@@ -54,7 +54,7 @@ export function checkCommitTimeout(self: Process): void {
 }
 
 /** Sends the auto-commit that a step of a rebalance waits for. Undefined if there is nothing to commit. */
-export function commitFirst(self: Process, task: Task): Task | undefined {
+export function commitFirst(self: Process, task: ConsumerTask): ConsumerTask | undefined {
   if (self.commitsSync || self.state !== 'STABLE' || self.owned.length === 0) return undefined
   const { row } = writeStep(self, REQUEST, COMMIT_FIRST, task, [word('OffsetCommit')])
   self.awaitedCommit = commit(self, row)

@@ -9,9 +9,9 @@ import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
 import {
   type ClusterClient,
+  type ConsumerHost,
   createProcess,
   drawUpTo,
-  type Host,
   isBlocked,
   isBusy,
   isInCommitSync,
@@ -25,7 +25,7 @@ type Connect = (self: Process, run: () => void) => ClusterClient
 
 /** The consumer at `index` of the world. It is down until it is started. */
 export function createConsumer(context: GroupContext, index: number, connect?: Connect): Consumer {
-  const host: Host = {
+  const host: ConsumerHost = {
     index,
     incarnation: 0,
     paused: false,

@@ -19,9 +19,9 @@ import { becomeStable, handleHeartbeatResponse, restartHeartbeatInterval } from 
 import { assign, endsMembership, releaseAll, retryJoin, revokeOthers } from './membership.ts'
 import { reportActivity, sendRequest, writeResponse } from './output.ts'
 import type { Reconciliation } from './process.ts'
-import { delayOf, isClassic, type Process, type Task } from './process.ts'
+import { type ConsumerTask, delayOf, isClassic, type Process } from './process.ts'
 
-export function joinWithHeartbeat(self: Process, rule: number, task: Task): void {
+export function joinWithHeartbeat(self: Process, rule: number, task: ConsumerTask): void {
   autoCommitNow(self)
   sendRequest(self, 'ConsumerGroupHeartbeat', rule, releaseAll(self, NOT_A_MEMBER, task))
   self.state = 'PREPARING_REBALANCE'

@@ -8,10 +8,10 @@ import { INCREMENTAL_REVOKE, JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
 import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH } from '../messages.ts'
 import { without } from '../partitions.ts'
 import { reportActivity, sendRequest, write, writeStep } from './output.ts'
-import { isClassic, isInCommitSync, NO_PARTITIONS, type Process, type Task } from './process.ts'
+import { type ConsumerTask, isClassic, isInCommitSync, NO_PARTITIONS, type Process } from './process.ts'
 
 /** Takes over `partitions`, which include those that it owns. It reads the added ones from their committed offsets. */
-export function assign(self: Process, partitions: readonly number[], rule: number, task: Task): Task {
+export function assign(self: Process, partitions: readonly number[], rule: number, task: ConsumerTask): ConsumerTask {
   const added = without(partitions, self.owned)
   for (const partition of added) {
     self.position[partition] = self.context.offsets.committed[partition]
@@ -28,7 +28,7 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
 }
 
 /** Revokes what a new assignment lacks. */
-export function revokeOthers(self: Process, partitions: readonly number[], task: Task): Task {
+export function revokeOthers(self: Process, partitions: readonly number[], task: ConsumerTask): ConsumerTask {
   const revoked = without(self.owned, partitions)
   if (revoked.length === 0) return task
   const next = writeStep(self, REVOKED, INCREMENTAL_REVOKE, task, revoked)
@@ -39,7 +39,7 @@ export function revokeOthers(self: Process, partitions: readonly number[], task:
 }
 
 /** Revokes all partitions, or reports them as lost. */
-export function releaseAll(self: Process, reason: number, task: Task): Task {
+export function releaseAll(self: Process, reason: number, task: ConsumerTask): ConsumerTask {
   const { lostCallback } = self.context.world.behavior
   const { owned, lost } = self
   self.owned = NO_PARTITIONS
@@ -53,7 +53,7 @@ export function releaseAll(self: Process, reason: number, task: Task): Task {
 }
 
 /** Tells the coordinator that it leaves. A static member of the classic protocol says nothing (KIP-345). */
-export function leave(self: Process, rule: number, task: Task): void {
+export function leave(self: Process, rule: number, task: ConsumerTask): void {
   if (self.member === NO_MEMBER) return
   if (!isClassic(self)) {
     self.generation = self.isStatic ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH

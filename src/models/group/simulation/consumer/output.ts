@@ -3,16 +3,22 @@
 import { word } from '../../../../base/core/trace/words.ts'
 import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING, REQUEST, RESPONSE } from '../../trace/events.ts'
 import { PROCESSING } from '../../trace/rules.ts'
-import type { Api, GroupRequest, GroupResponse } from '../messages.ts'
+import type { GroupApi, GroupRequest, GroupResponse } from '../messages.ts'
 import { union } from '../partitions.ts'
-import { NO_PARTITIONS, type Process, readable, type Task } from './process.ts'
+import { type ConsumerTask, NO_PARTITIONS, type Process, readable } from './process.ts'
 
 /** Writes a row about this consumer and returns its index. */
 export const write = (self: Process, kind: number, rule: number, cause: number, fields?: readonly number[]): number =>
   self.context.write(FIRST_CONSUMER_SUBJECT + self.host.index, kind, rule, cause, fields)
 
 /** Writes a step of a task, naming the batch or pause that held it up. Returns the task for the next step. */
-export function writeStep(self: Process, kind: number, rule: number, task: Task, fields?: readonly number[]): Task {
+export function writeStep(
+  self: Process,
+  kind: number,
+  rule: number,
+  task: ConsumerTask,
+  fields?: readonly number[],
+): ConsumerTask {
   const { now } = self.context
   const isLate = task.at < now
   const cause = isLate ? Math.max(task.row, self.host.healedRow) : task.row
@@ -20,7 +26,7 @@ export function writeStep(self: Process, kind: number, rule: number, task: Task,
 }
 
 /** Writes the RESPONSE row. News from before the end of a pause or cut link had to wait for that end. */
-export function writeResponse(self: Process, { request, error, cause }: GroupResponse, rule: number): Task {
+export function writeResponse(self: Process, { request, error, cause }: GroupResponse, rule: number): ConsumerTask {
   const latest = Math.max(cause, request.row, self.host.healedRow)
   const waitedForPoll = self.inboxWaited || (!self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow)
   const row = write(self, RESPONSE, waitedForPoll ? PROCESSING : rule, latest, [word(request.api), word(error)])
@@ -52,14 +58,14 @@ function heldPartitions({ owned, assignment, reconciliation }: Process): readonl
 }
 
 /** A request with the current membership. */
-export function requestOf(self: Process, api: Api, row = -1, offsets?: GroupRequest['offsets']): GroupRequest {
+export function requestOf(self: Process, api: GroupApi, row = -1, offsets?: GroupRequest['offsets']): GroupRequest {
   const { host, member, generation } = self
   const owned = api === 'ConsumerGroupHeartbeat' ? heldPartitions(self) : self.owned
   return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row, offsets }
 }
 
 /** Sends a request as a step of a task, and returns its row. */
-export function sendRequest(self: Process, api: Api, rule: number, task: Task): number {
+export function sendRequest(self: Process, api: GroupApi, rule: number, task: ConsumerTask): number {
   const { row } = writeStep(self, REQUEST, rule, task, [word(api)])
   self.context.send(requestOf(self, api, row))
   return row

@@ -12,7 +12,7 @@ export const NO_PARTITIONS: readonly number[] = []
 export const NOTABLE_MS = 1000
 
 /** What outlasts a restart. */
-export type Host = {
+export type ConsumerHost = {
   readonly index: number
   incarnation: number
   paused: boolean
@@ -27,11 +27,11 @@ export type Host = {
 }
 
 /** Work for the first poll at or after `at`, and the row that asks for it. */
-export type Task = { readonly row: number; readonly at: number }
+export type ConsumerTask = { readonly row: number; readonly at: number }
 
-export type Closing = Task & { readonly remains: boolean }
+export type Closing = ConsumerTask & { readonly remains: boolean }
 
-export type Reconciliation = Task & {
+export type Reconciliation = ConsumerTask & {
   /** What it waits for: the response to its commit, or the poll that revokes or assigns. */
   readonly step: 'commit' | 'revoke' | 'assign'
   readonly partitions: readonly number[]
@@ -64,7 +64,7 @@ export type ClusterClient = {
 
 export type Process = {
   readonly context: GroupContext
-  readonly host: Host
+  readonly host: ConsumerHost
   readonly commitsSync: boolean
   readonly isStatic: boolean
   cluster: ClusterClient | undefined
@@ -92,9 +92,9 @@ export type Process = {
   joinPrepared: 'not' | 'committed' | 'fully'
   /** The latest ASSIGNED row, or -1. */
   assignedRow: number
-  join: (Task & { readonly rule: number }) | undefined
-  sync: Task | undefined
-  assignment: (Task & { readonly partitions: readonly number[] }) | undefined
+  join: (ConsumerTask & { readonly rule: number }) | undefined
+  sync: ConsumerTask | undefined
+  assignment: (ConsumerTask & { readonly partitions: readonly number[] }) | undefined
   /** The assignment that a member of the consumer protocol is taking over. */
   reconciliation: Reconciliation | undefined
   close: Closing | undefined
@@ -159,7 +159,7 @@ export type Process = {
 }
 
 /** A process that has not joined its group yet. */
-export function createProcess(context: GroupContext, host: Host): Process {
+export function createProcess(context: GroupContext, host: ConsumerHost): Process {
   const { world, now } = context
   const setup = world.consumers[host.index]
   return {

@@ -15,7 +15,7 @@ import {
 } from '../../trace/events.ts'
 import { NEW_MEMBER, SESSION_TIMEOUT, STATIC_RETURN } from '../../trace/rules.ts'
 import type { CoordinatorContext, Timer } from '../context.ts'
-import { type Api, type GroupRequest, NO_MEMBER } from '../messages.ts'
+import { type GroupApi, type GroupRequest, NO_MEMBER } from '../messages.ts'
 
 export type Member = {
   id: number
@@ -121,21 +121,21 @@ export class Members<M extends Member> {
     this.expired(member, this.remove(member, SESSION_TIMEOUT, cause))
   }
 
-  restartSession(member: M, api: Api, rule: number = SESSION_TIMEOUT): void {
+  restartSession(member: M, api: GroupApi, rule: number = SESSION_TIMEOUT): void {
     this.setSession(member, api, rule, this.context.world.config.sessionTimeout)
   }
 
-  suspendSession(member: M, api: Api): void {
+  suspendSession(member: M, api: GroupApi): void {
     this.setSession(member, api, SESSION_TIMEOUT, FOREVER)
   }
 
   /** A coordinator that has loaded the group gives every member a full session timeout. */
-  restartAllSessions(api: Api, loadedRow: number): void {
+  restartAllSessions(api: GroupApi, loadedRow: number): void {
     this.loadedRow = loadedRow
     for (const member of this.all) this.restartSession(member, api)
   }
 
-  private setSession(member: M, api: Api, rule: number, timeout: number): void {
+  private setSession(member: M, api: GroupApi, rule: number, timeout: number): void {
     const { context } = this
     member.sessionStartedAt = context.now
     member.session.set(context.now + timeout)
