@@ -29,7 +29,7 @@ export type Remark = { readonly text: string; readonly links?: readonly RunLink[
 const MAX_RANGES = 3
 
 /** `from 1381 ms`, `for acks=all`. A range that reaches an end of the axis is left open there, unless `isClosed`. */
-export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
+function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false } = {}): string {
   const at = (position: number): string => formatPosition(axis, position)
   if (spans.length === 0) return 'for no tested value'
   const names = ({ from, to }: Span): string[] =>
@@ -47,7 +47,7 @@ export function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed 
 }
 
 /** `elections = 0 holds`, `both requirements hold`. */
-export function describeHolding({ requirements }: Question): string {
+function describeHolding({ requirements }: Question): string {
   if (requirements.length === 1) return `${formatRequirement(requirements[0])} holds`
   return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
 }
