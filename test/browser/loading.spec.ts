@@ -124,3 +124,13 @@ test('a sweep and the settings load no other lab', async ({ page }) => {
   await page.locator('.sweep').waitFor()
   expect(requested.filter((url) => /\/(page|engine)-(?!start|all|views|[a-z-]*groups)/.test(url))).toEqual([])
 })
+
+test('an entry of What to set reports a script that cannot be fetched', async ({ page }) => {
+  await page.route('**/{suggestedEdits,findSafeRange}-*.js', (route) => route.fulfill({ status: 404 }))
+  await openLab(page, 'c1.enough.1')
+  const entry = page.getByRole('listitem', { name: /Fetch timeout/ })
+  await entry.getByRole('button', { name: 'Compare' }).click()
+  await expect(page.getByRole('alert')).toContainText(/could not be loaded.*suggestedEdits/)
+  await entry.getByRole('button', { name: 'Find the safe range' }).click()
+  await expect(page.getByRole('alert')).toContainText(/could not be loaded.*findSafeRange/)
+})

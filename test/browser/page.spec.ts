@@ -181,6 +181,7 @@ test('print shows the whole timeline in the light theme without controls', async
   await expect(page.locator('.page')).toHaveClass(/wide/)
   for (const name of ['Play', 'Zoom in', 'View', 'Share', 'Menu', 'All settings'])
     await expect(page.getByRole('button', { name, exact: true })).toBeHidden()
+  await expect(page.locator('.timelines-footer')).toHaveCSS('position', 'static')
   // The print layout takes a few frames to apply. Measure everything at once, and retry until the layout
   // is stable.
   await expect(async () => {

@@ -8,6 +8,7 @@ import { reportDrawn } from '../../../../src/app/state/run.ts'
 import { appState, setAppState } from '../../../../src/app/state/state.ts'
 import { redo, undo } from '../../../../src/app/state/undo.ts'
 import { selectedEvent } from '../../../../src/app/state/view/view.ts'
+import { limits } from '../../../../src/base/scenario/limits.ts'
 import { parse } from '../../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { goToStep } from '../../../../src/labs/replication/panels/cursor.ts'
@@ -279,4 +280,12 @@ test('adding a step replaces invalid text', async () => {
   await act(async () => undo())
   expect(steps()).toBe('p; f B')
   expect(schedule).toHaveValue('produce a record; let B fetch; oops')
+})
+
+test('a crash with loss cannot exceed the limit of steps', async () => {
+  await open(`p${'; f B'.repeat(limits.steps - 1)}`, ['0.9', fix])
+  await act(async () => goToStep(limits.steps - 1))
+  expect(screen.getByLabelText('A: crash with loss')).toBeEnabled()
+  await act(async () => goToStep(limits.steps))
+  expect(screen.getByLabelText('A: crash with loss')).toBeDisabled()
 })
