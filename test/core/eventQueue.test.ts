@@ -21,6 +21,24 @@ test('entries are ordered by time, rank, key and insertion', () => {
   )
 })
 
+test('the order holds for near and far entries that are added between removals', () => {
+  const step = fc.record({ delay: fc.constantFrom(0, 1, 50, 51, 100), rank: fc.nat(2), takes: fc.boolean() })
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
+      const queue = new EventQueue()
+      const waiting = []
+      steps.forEach(({ delay, rank, takes }, i) => {
+        waiting.push([queue.at + delay, rank, i])
+        queue.push(queue.at + delay, rank, 0, 0, i, 0, -1)
+        if (!takes) return
+        const next = [queue.next(), queue.nextRank()]
+        queue.take()
+        expect([...next, queue.a]).toEqual(waiting.sort((a, b) => a[0] - b[0] || a[1] - b[1]).shift())
+      })
+    }),
+  )
+})
+
 test('reused slots do not mix their contents', () => {
   const queue = new EventQueue()
   for (let round = 0; round < 1_000; round++) {
