@@ -180,10 +180,8 @@ export class Cluster implements Brokers {
     this.faults.continueRolling()
     context.input.assignments.forEach((_, partition) => {
       const state = this.controller.metadata.partitions[partition]
-      const [before, after] = [
-        this.writes[partition],
-        writesOf(state, this.replicas[partition], context.input.config.waitsForIsr),
-      ]
+      const before = this.writes[partition]
+      const after = writesOf(state, this.replicas[partition], context.input.config.waitsForIsr)
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
       const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]

@@ -233,11 +233,12 @@ export class Controller {
   }
 
   private change(partition: number, after: PartitionState, why: number, cause: number): void {
+    const { leader, lastLeader, leaderEpoch, elr } = after
     const isr = toBits(after.isr)
     const changed = isr ^ toBits(this.partitions[partition].isr)
-    const fields = [partition, after.leader, after.leaderEpoch, isr, toBits(after.elr), changed]
+    const fields = [partition, leader, leaderEpoch, isr, toBits(elr), changed]
     const row = this.context.recordChange(this.context.controllerSubject, PARTITION, why, cause, fields)
-    this.partitions[partition] = { ...after, row }
+    this.partitions[partition] = { leader, lastLeader, leaderEpoch, isr: after.isr, elr, row }
   }
 
   private publish(): void {

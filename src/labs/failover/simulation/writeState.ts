@@ -17,19 +17,20 @@ export function writesOf(state: PartitionState, replicas: readonly Replica[], wa
   return needsController && !replicas[0].process.controller.isAvailable ? { ...writes, state: 'no controller' } : writes
 }
 
-/** The usual case: all replicas work and know the latest state. */
+/** The usual case: the in-sync replicas work and know the latest state. */
 function isUndisturbed(state: PartitionState, replicas: readonly Replica[]): boolean {
   for (const { state: known, process, isBackingOff, isStuck } of replicas)
     if (
-      known !== state ||
-      !process.isWorking ||
-      !process.isListening ||
-      process.faults.cut > 0 ||
-      isBackingOff ||
-      isStuck
+      (known !== state ||
+        !process.isWorking ||
+        !process.isListening ||
+        process.faults.cut > 0 ||
+        isBackingOff ||
+        isStuck) &&
+      state.isr.includes(process.id)
     )
       return false
-  return state.leader !== NO_LEADER && state.isr.length >= replicas[0].minIsr
+  return state.isr.includes(state.leader) && state.isr.length >= replicas[0].minIsr
 }
 
 function writesOfReplicas(state: PartitionState, replicas: readonly Replica[], waitsForIsr: boolean): Writes {

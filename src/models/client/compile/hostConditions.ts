@@ -119,8 +119,8 @@ function buildCondition(at: Instant, faults: readonly IndexedFault[], well: Host
     )
   const latencyOut = ms(well.latencyOut + slower('to broker'))
   const latencyBack = ms(well.latencyBack + slower('from broker'))
+  // Each packet reads a condition. A spread of `well` would give them different shapes, which slows that down.
   return {
-    ...well,
     at,
     reaches: by.out < 0,
     returns: by.back < 0,
@@ -130,8 +130,12 @@ function buildCondition(at: Instant, faults: readonly IndexedFault[], well: Host
     answers: servedRequests(now.filter(({ kind }) => kind === 'mute')),
     pausedUntil: pauses.length > 0 ? instant(Math.max(...pauses)) : START,
     connect: ms(latencyOut + latencyBack),
+    handshake: well.handshake,
+    service: well.service,
     latencyOut,
     latencyBack,
+    throttle: well.throttle,
+    apiVersionsMax: well.apiVersionsMax,
     by,
   }
 }
@@ -282,11 +286,11 @@ export function compileHostFaults(
     conditions,
     resets: resetsOf(faults, conditions, until),
     losses: lossesOf(faults),
-    ...(faults.some(({ kind }) => kind === 'wrong address') && {
-      advertised: byAddress(faults.map((fault) => (fault.kind === 'wrong address' ? atFailingAddress(fault) : fault))),
-    }),
-    ...(idleLimits.length > 0 && { idleLimits }),
-    ...(formerAddresses.length > 0 && { formerAddresses }),
+    advertised: faults.some(({ kind }) => kind === 'wrong address')
+      ? byAddress(faults.map((fault) => (fault.kind === 'wrong address' ? atFailingAddress(fault) : fault)))
+      : undefined,
+    idleLimits: idleLimits.length > 0 ? idleLimits : undefined,
+    formerAddresses: formerAddresses.length > 0 ? formerAddresses : undefined,
   }
 }
 

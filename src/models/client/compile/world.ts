@@ -89,12 +89,12 @@ export type Host = {
    */
   readonly conditions: readonly (readonly HostCondition[])[]
   /** The conditions for connection attempts to the address in metadata, if a fault makes it a wrong one. */
-  readonly advertised?: Host['conditions']
-  readonly idleLimits?: readonly IdleLimit[]
+  readonly advertised?: Host['conditions'] | undefined
+  readonly idleLimits?: readonly IdleLimit[] | undefined
   /** The broker itself closes connections at these limits. */
   readonly ownIdleLimits?: readonly IdleLimit[]
   /** For connection attempts of a client that resolved the host name before `until`. The oldest is first. */
-  readonly formerAddresses?: readonly { readonly until: Instant; readonly conditions: Host['conditions'] }[]
+  readonly formerAddresses?: readonly { readonly until: Instant; readonly conditions: Host['conditions'] }[] | undefined
   /** The events that break established connections. */
   readonly resets: readonly Reset[]
   readonly losses: readonly MessageLoss[]

@@ -107,7 +107,7 @@ export class CoordinatorClient {
       else self.inbox.push(response ?? errorResponse(request, error, this.lostRow))
     }
     this.open++
-    client.enqueue(call, coordinatorNode(broker), done, ms(Math.max(client.world.config.requestTimeout, least)))
+    client.enqueue(call, coordinatorNode(broker), done, ms(Math.max(client.config.requestTimeout, least)))
   }
 
   private lose(reason: GroupError | 'session'): void {

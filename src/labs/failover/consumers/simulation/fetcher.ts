@@ -38,11 +38,7 @@ export class Fetcher {
       if (position[partition] < fetchedTo[partition] || (node !== undefined && this.freeAt[node] === Infinity)) continue
       if (node === undefined) client.askForUpdate(false, NO_RULE, 0)
       if (node === undefined || this.freeAt[node] > this.group.now || client.isUnavailable(node)) this.isWaiting = true
-      else
-        this.send(
-          node,
-          all.filter((each) => client.topic.leader(each) === node),
-        )
+      else this.send(node, all)
     }
   }
 
@@ -58,7 +54,9 @@ export class Fetcher {
     }
   }
 
-  private send(node: number, partitions: readonly number[]): void {
+  private send(node: number, all: readonly number[]): void {
+    const partitions = all.filter((each) => this.client.topic.leader(each) === node)
+
     const { position, fetchedTo } = this.self
     // A long poll without the buffered partitions would delay their next fetch (KAFKA-17182).
     if (partitions.some((partition) => position[partition] < fetchedTo[partition])) return
@@ -77,7 +75,7 @@ export class Fetcher {
       if (isCurrent && ends[n] > self.fetchedTo[partition]) self.fetchedTo[partition] = ends[n]
     })
     if (!ends.includes(-1)) return
-    this.freeAt[node] = this.group.now + client.world.config.retryBackoff
+    this.freeAt[node] = this.group.now + client.config.retryBackoff
     client.askForUpdate(false, NO_RULE, 0)
     if (leaders) client.topic.applyNewerLeaders(leaders)
     this.noteLeaders()

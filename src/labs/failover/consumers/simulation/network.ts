@@ -63,7 +63,7 @@ export class ProcessAlarm implements Alarm {
 
 export class ConsumerNetworkClient extends NetworkClient {
   override readonly topic: TopicMetadata
-  unsent: Pending[] = []
+  readonly unsent: Pending[] = []
   /** Its latest WAIT_EXPIRED row, until it has new metadata. Otherwise -1. */
   expiredRow = -1
   /** By the id of the request. A Map would allocate a new table every few requests. */
@@ -97,7 +97,8 @@ export class ConsumerNetworkClient extends NetworkClient {
       canWait: true,
       metadata: (answer) => cluster.metadata(answer),
       serve: ({ channel, request: { request = -1 } }, respond) => {
-        const [call, broker] = [this.unread[request], cluster.processes[channel.host]]
+        const call = this.unread[request]
+        const broker = cluster.processes[channel.host]
         this.unread[request] = undefined
         if (call && broker.isListening && channel.forgotten === undefined) group.serve(call, broker, respond)
       },
@@ -134,21 +135,22 @@ export class ConsumerNetworkClient extends NetworkClient {
     call: ConsumerRequest,
     node: number | undefined,
     done: Pending['done'],
-    timeout = this.world.config.requestTimeout,
+    timeout = this.config.requestTimeout,
   ): void {
     this.unsent.push({ call, node, timeout, createdAt: this.engine.now, done })
   }
 
   trySend(): void {
-    if (this.unsent.length === 0) return
-    this.unsent = this.unsent.filter((pending) => {
+    for (let left = this.unsent.length; left > 0; left--) {
+      const pending = this.unsent.shift() as Pending
       const node = pending.node ?? this.leastLoaded()
-      if (node === undefined || !this.ready(node, 0)) return true
-      const request = this.sent.push(pending) - 1
-      this.unread[request] = pending.call
-      this.sendUser(node, request, pending.timeout)
-      return false
-    })
+      if (node === undefined || !this.ready(node, 0)) this.unsent.push(pending)
+      else {
+        const request = this.sent.push(pending) - 1
+        this.unread[request] = pending.call
+        this.sendUser(node, request, pending.timeout)
+      }
+    }
   }
 
   /** checkDisconnects and failExpiredRequests, for the requests that waited during the last select. */

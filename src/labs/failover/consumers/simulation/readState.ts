@@ -33,7 +33,9 @@ const NO_TIMER = { armedAt: 0, deadline: Infinity }
 
 export class ReadStates {
   private readonly latest: Reads[] = []
+  private isAllRead = true
   private lastChange = -1
+
   /** By partition, with the offsets partition last: what holds up the high watermark. */
   private writes: readonly Writes[] = []
   /** By partition: its last reader. */
@@ -62,14 +64,15 @@ export class ReadStates {
   }
 
   private get isHealthy(): boolean {
-    return this.latest.every(({ state }) => state === 'reading') && this.writes.at(-1)?.state === 'writable'
+    return this.isAllRead && this.writes.at(-1)?.state === 'writable'
   }
 
   /** Records each change. */
   review(): void {
     const { cluster, world, troubleRows } = this.group
     for (let partition = 0; partition < world.partitions; partition++) {
-      const [before, after] = [this.latest.at(partition), this.readsOf(partition)]
+      const before = this.latest.at(partition)
+      const after = this.readsOf(partition)
       const { state, consumer, broker, armedAt, deadline } = after
       if (
         before?.state === state &&
@@ -79,6 +82,8 @@ export class ReadStates {
       )
         continue
       this.latest[partition] = after
+      this.isAllRead = this.latest.every(({ state }) => state === 'reading')
+
       const cause =
         state === 'reading'
           ? 0
@@ -165,6 +170,10 @@ export class ReadStates {
     const node = network.topic.leader(partition)
     if (node === nodeId(leader))
       return reads(self.batchEndsAt - self.polledAt >= NOTABLE_MS ? 'processing' : 'reading', index)
+    return this.withoutLeader(network, index)
+  }
+
+  private withoutLeader(network: ConsumerClient['network'], index: number): Reads {
     const hanging = this.group.cluster.processes.find(
       ({ id, faults }) => faults.silent > 0 && network.waitFor(nodeId(id)),
     )

@@ -38,7 +38,8 @@ export class TopicReads {
 
   fetch(call: FetchCall, broker: BrokerProcess, respond: () => void): void {
     const { now, input, cluster } = this.group
-    const [id, fetch] = [this.fetches++, { call, broker, respond }]
+    const id = this.fetches++
+    const fetch = { call, broker, respond }
     this.waiting.set(id, fetch)
     if (this.hasNews(fetch)) this.complete(id)
     else cluster.context.engine.schedule(instant(now + input.fetchMaxWait), RANK_NETWORK, this.onWaitOver, id, 0, -1)

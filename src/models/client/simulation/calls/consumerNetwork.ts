@@ -146,7 +146,7 @@ export class ConsumerNetwork {
     if (attempt.state === 'unsent' && call.waitsForNode) waits.push(client.pollDelay(attempt.node))
     const inFlight = client.inFlight.values().some(({ length }) => length > 0)
     if (!inFlight && call.longestPoll < Number.POSITIVE_INFINITY)
-      waits.push({ wait: client.world.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: attempt.row })
+      waits.push({ wait: client.config.retryBackoff, rule: callRule.WAIT_ATTEMPT, armedBy: attempt.row })
     return shortestOf(waits)
   }
 

@@ -43,10 +43,11 @@ export class ApiVersions {
   }
 
   handleInitiateApiVersionRequests(): void {
+    if (this.versionsToFetch.size === 0) return
     for (const node of this.versionsToFetch.keys()) {
       if (
         !this.client.network.isChannelReady(node) ||
-        !canSendMore(this.client.inFlight.get(node), this.client.world.config.maxInFlight)
+        !canSendMore(this.client.inFlight.get(node), this.client.config.maxInFlight)
       )
         continue
       const cause = this.client.network.channelTo(node)?.row ?? this.client.cause
@@ -58,7 +59,7 @@ export class ApiVersions {
         node,
         'API_VERSIONS',
         undefined,
-        this.client.world.config.requestTimeout,
+        this.client.config.requestTimeout,
         rule.API_VERSIONS_QUEUED,
         c.row,
         version,

@@ -40,7 +40,7 @@ export class Connections {
     private readonly client: PollingClient,
     private readonly behavior: ClientBehavior,
   ) {
-    const { config } = client.world
+    const { config } = client
     // Before KIP-601, the setup timeout does not grow: there is none, or it is fixed (draft).
     const setupMax = behavior.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
     const reconnectMax = behavior.reconnectBackoff === 'constant' ? config.reconnectBackoff : config.reconnectBackoffMax

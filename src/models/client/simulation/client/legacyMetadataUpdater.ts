@@ -67,7 +67,7 @@ export class LegacyMetadataUpdater {
       'updated',
       this.client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
       answer.row,
-      this.client.callbackClock() + this.client.world.config.metadataMaxAge,
+      this.client.callbackClock() + this.client.config.metadataMaxAge,
       this.order,
     )
     this.client.onMetadataUpdate(this.metadataRow)
@@ -75,7 +75,7 @@ export class LegacyMetadataUpdater {
 
   /** Metadata.timeToNextUpdate: 0 if an update is due. */
   private timeToNextUpdate(now: Instant): number {
-    const { metadataMaxAge, retryBackoff } = this.client.world.config
+    const { metadataMaxAge, retryBackoff } = this.client.config
     const since = this.client.behavior.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
     const toExpire = this.requested ? 0 : Math.max(since + metadataMaxAge - now, 0)
     return Math.max(toExpire, this.lastRefreshAt + retryBackoff - now)
@@ -92,7 +92,7 @@ export class LegacyMetadataUpdater {
   maybeUpdate(): PollWait {
     const { now } = this.client.engine
     const toNext = this.timeToNextUpdate(now)
-    const toNode = remaining((this.noNodeAvailableAt + this.client.world.config.retryBackoff) as Instant, now)
+    const toNode = remaining((this.noNodeAvailableAt + this.client.config.retryBackoff) as Instant, now)
     const wait = Math.max(toNext, toNode, this.fetchInProgress ? INT_MAX : 0)
     if (wait === 0) {
       this.update(now)
@@ -105,7 +105,7 @@ export class LegacyMetadataUpdater {
 
   /** Whether the next update is waiting for the retry backoff rather than for the metadata to expire. */
   private isHeldByRetry(now: Instant, toNext: number): boolean {
-    return this.requested || toNext === this.lastRefreshAt + this.client.world.config.retryBackoff - now
+    return this.requested || toNext === this.lastRefreshAt + this.client.config.retryBackoff - now
   }
 
   private update(now: Instant): void {
@@ -115,7 +115,7 @@ export class LegacyMetadataUpdater {
       this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.recordChoice(node))
     } else if (
       node !== undefined &&
-      canConnect(this.client.connection(node), now, this.client.world.config.reconnectBackoff)
+      canConnect(this.client.connection(node), now, this.client.config.reconnectBackoff)
     ) {
       const c = this.client.connection(node)
       this.client.connect(c, rule.CONNECT_METADATA, this.recordChoice(node), -1)
@@ -147,7 +147,7 @@ export class LegacyMetadataUpdater {
       const c = this.client.connection(node)
       const inFlight = this.client.inFlight.get(node)?.length ?? 0
       if (inFlight === 0 && c.state === 'CONNECTED') return node
-      if (inFlight < fewest && !isBlackedOut(c, now, this.client.world.config.reconnectBackoff)) {
+      if (inFlight < fewest && !isBlackedOut(c, now, this.client.config.reconnectBackoff)) {
         fewest = inFlight
         found = node
       }
@@ -190,7 +190,7 @@ export class LegacyMetadataUpdater {
       'failed',
       rule.UPDATE_FAILED,
       cause,
-      this.client.callbackClock() + this.client.world.config.retryBackoff,
+      this.client.callbackClock() + this.client.config.retryBackoff,
       [],
     )
   }

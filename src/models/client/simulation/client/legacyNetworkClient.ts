@@ -84,7 +84,7 @@ export class LegacyNetworkClient extends PollingClient {
     const { now } = this.engine
     if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
     const c = this.connection(node)
-    if (canConnect(c, now, this.world.config.reconnectBackoff))
+    if (canConnect(c, now, this.config.reconnectBackoff))
       this.connect(c, rule.CONNECT_CALLER, cause, this.lastWait?.rule === rule.WAIT_RECONNECT ? c.row : -1)
     return false
   }
@@ -123,7 +123,7 @@ export class LegacyNetworkClient extends PollingClient {
 
   pollDelay(node: number): PollWait {
     const c = this.connection(node)
-    const wait = connectionDelay(c, this.engine.now, this.world.config.reconnectBackoff)
+    const wait = connectionDelay(c, this.engine.now, this.config.reconnectBackoff)
     return { wait, rule: rule.WAIT_RECONNECT, armedBy: c.row }
   }
 
@@ -144,7 +144,7 @@ export class LegacyNetworkClient extends PollingClient {
 
   private shortestWait(caller: PollWait, update: PollWait): PollWait {
     const least = update.wait < caller.wait ? update : caller
-    const { requestTimeout } = this.world.config
+    const { requestTimeout } = this.config
     const { requestExpiry } = this.behavior
     if (requestExpiry === 'each, at its deadline') return this.untilDeadline(least)
     if (requestExpiry === 'none' || least.wait <= requestTimeout) return least
@@ -165,7 +165,7 @@ export class LegacyNetworkClient extends PollingClient {
 
   // A zero timeout normally means progress. The loop spins only if no node was available and there is no retry backoff.
   protected override wouldSpin(): boolean {
-    return this.updater.noNodeAvailableAt === this.engine.now && this.world.config.retryBackoff <= 0
+    return this.updater.noNodeAvailableAt === this.engine.now && this.config.retryBackoff <= 0
   }
 
   protected selectReturned(): void {
@@ -203,7 +203,7 @@ export class LegacyNetworkClient extends PollingClient {
     const { now } = this.engine
     const late = this.inFlight.keys().filter((node) => {
       const oldest = this.inFlight.get(node)?.[0]
-      return oldest !== undefined && isRequestExpired({ ...oldest, timeout: this.world.config.requestTimeout }, now)
+      return oldest !== undefined && isRequestExpired({ ...oldest, timeout: this.config.requestTimeout }, now)
     })
     for (const node of late) {
       const oldest = this.inFlight.get(node)?.[0]
@@ -263,7 +263,7 @@ export class LegacyNetworkClient extends PollingClient {
       this.connection(node).state === 'CONNECTED' &&
       (!this.behavior.awaitsChannel || this.network.isChannelReady(node)) &&
       !this.outgoing.some(({ sending }) => sending.node === node) &&
-      canSendMore(this.inFlight.get(node), this.world.config.maxInFlight)
+      canSendMore(this.inFlight.get(node), this.config.maxInFlight)
     )
   }
 
@@ -275,7 +275,7 @@ export class LegacyNetworkClient extends PollingClient {
     cause: number,
     produce?: ProducePayload,
   ): number {
-    const timeout = this.behavior.requestExpiry === 'none' ? FOREVER : this.world.config.requestTimeout
+    const timeout = this.behavior.requestExpiry === 'none' ? FOREVER : this.config.requestTimeout
     const correlation = this.nextCorrelation()
     const number = produce ? correlation : request
     const sending: OutgoingRequest = {
@@ -336,7 +336,7 @@ export class LegacyNetworkClient extends PollingClient {
     tracing.writer.field(stateWords[from])
     tracing.writer.field(stateWords[c.state])
     tracing.writer.field(
-      c.state === 'DISCONNECTED' ? c.attemptAt + this.world.config.reconnectBackoff : Number.POSITIVE_INFINITY,
+      c.state === 'DISCONNECTED' ? c.attemptAt + this.config.reconnectBackoff : Number.POSITIVE_INFINITY,
     )
     tracing.writer.field(0)
   }
@@ -349,7 +349,7 @@ export class LegacyNetworkClient extends PollingClient {
         state,
         lastAttempt: attemptAt,
         failedAttempts: 0,
-        reconnectBackoff: this.world.config.reconnectBackoff,
+        reconnectBackoff: this.config.reconnectBackoff,
         failedConnectAttempts: 0,
         setupTimeout: FOREVER,
       }))

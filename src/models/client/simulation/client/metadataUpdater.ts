@@ -109,7 +109,7 @@ export class MetadataUpdater {
   maybeUpdate(): PollWait {
     const { client, metadata } = this
     if (this.externalUpdater) return { wait: FOREVER, rule: rule.WAIT_NOTHING, armedBy: -1 }
-    const { config } = client.world
+    const { config } = client
     const { now } = client.engine
     this.context.now = now
     machine.timeToNextUpdate(metadata, this.context, this.nextUpdate)
@@ -132,12 +132,12 @@ export class MetadataUpdater {
   }
 
   private reconnectBackoffWait(): PollWait {
-    return { wait: this.client.world.config.reconnectBackoff, rule: rule.WAIT_BACKOFF, armedBy: this.metadata.row }
+    return { wait: this.client.config.reconnectBackoff, rule: rule.WAIT_BACKOFF, armedBy: this.metadata.row }
   }
 
   private update(node: number, offset: number, now: Instant): PollWait {
     const { client, metadata } = this
-    const { requestTimeout } = client.world.config
+    const { requestTimeout } = client.config
     if (client.sendable(node)) {
       client.topic?.onRequestSent(now)
       this.fetchRow = client.send(
@@ -181,7 +181,7 @@ export class MetadataUpdater {
   setNodes(nodes: readonly number[], cause: number): void {
     const { client, metadata } = this
     metadata.order = client.shuffled(nodes)
-    const age = client.engine.now + client.world.config.metadataMaxAge
+    const age = client.engine.now + client.config.metadataMaxAge
     metadata.row = client.recordMetadata('updated', rule.UPDATE_ARRIVED, cause, age, metadata.order)
   }
 
@@ -240,7 +240,7 @@ export class MetadataUpdater {
         'updated',
         client.topic?.isMissing ? rule.TOPIC_UNKNOWN : rule.UPDATE_ARRIVED,
         answer.row,
-        now + client.world.config.metadataMaxAge,
+        now + client.config.metadataMaxAge,
         metadata.order,
       )
       client.topic?.onResponseHandled()
@@ -304,7 +304,7 @@ export class MetadataUpdater {
   /** needsRebootstrap: the time without metadata is strictly greater than the trigger. */
   needsRebootstrap(): boolean {
     if (this.attemptsSince === undefined || !this.hasRebootstrapTrigger()) return false
-    return elapsed(this.attemptsSince, this.client.engine.now) > this.client.world.config.rebootstrapTrigger
+    return elapsed(this.attemptsSince, this.client.engine.now) > this.client.config.rebootstrapTrigger
   }
 
   rebootstrap(why: number, cause: number): void {
@@ -316,11 +316,11 @@ export class MetadataUpdater {
   }
 
   private isRebootstrapEnabled(): boolean {
-    return this.client.world.config.rebootstraps && this.client.behavior.rebootstrap !== 'none'
+    return this.client.config.rebootstraps && this.client.behavior.rebootstrap !== 'none'
   }
 
   private hasRebootstrapTrigger(): boolean {
-    return this.client.world.config.rebootstraps && this.client.behavior.rebootstrap === 'trigger'
+    return this.client.config.rebootstraps && this.client.behavior.rebootstrap === 'trigger'
   }
 
   private drawRetry(failures: number, b: Backoff, lastRefreshAt: Instant): Ms {

@@ -102,7 +102,7 @@ export class NetworkClient extends PollingClient {
     return (
       isReady(this.connection(node), this.engine.now) &&
       this.network.isChannelReady(node) &&
-      canSendMore(this.inFlight.get(node), this.world.config.maxInFlight)
+      canSendMore(this.inFlight.get(node), this.config.maxInFlight)
     )
   }
 
@@ -146,7 +146,7 @@ export class NetworkClient extends PollingClient {
   /** Sends a request of the Sender and returns its correlation id. */
   sendForProducer(node: number, api: Api, why: number, cause: number, produce?: ProducePayload): number {
     const request = this.nextCorrelation()
-    const timeout = this.world.config.requestTimeout
+    const timeout = this.config.requestTimeout
     this.dispatch({ node, api, request, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }, request)
     return request
   }
@@ -170,7 +170,10 @@ export class NetworkClient extends PollingClient {
     version = 0,
   ): number {
     const armedBy = this.updater.armedBy(api)
-    return this.dispatch({ node, api, request, timeout, version, rule: why, cause, armedBy }, this.nextCorrelation())
+    return this.dispatch(
+      { node, api, request, timeout, version, produce: undefined, rule: why, cause, armedBy },
+      this.nextCorrelation(),
+    )
   }
 
   /** NetworkClient.disconnect: in-flight requests complete as disconnected at the next poll. */
@@ -204,7 +207,7 @@ export class NetworkClient extends PollingClient {
   override quietUntil(): number {
     const { requested, partial, lastSuccessAt } = this.updater.metadata
     if (requested || partial || this.inFlight.values().some(({ length }) => length > 0)) return this.engine.now
-    return Math.min(lastSuccessAt + this.world.config.metadataMaxAge, this.network.quietUntil())
+    return Math.min(lastSuccessAt + this.config.metadataMaxAge, this.network.quietUntil())
   }
 
   // The poll loop.
@@ -218,7 +221,7 @@ export class NetworkClient extends PollingClient {
     this.apiVersions.handleInitiateApiVersionRequests()
     this.handleTimedOutConnections()
     if (this.thrown) return
-    this.handleTimedOutRequests()
+    if (this.engine.now > this.earliestDeadline) this.handleTimedOutRequests()
     this.handleRebootstrap()
     this.complete(this.completions)
   }
@@ -237,7 +240,7 @@ export class NetworkClient extends PollingClient {
 
   /** The select timeout: the minimum of the caller's timeout, the metadata timeout and the default request timeout. */
   private shortestWait(caller: PollWait): PollWait {
-    const { requestTimeout } = this.world.config
+    const { requestTimeout } = this.config
     const update = this.updater.maybeUpdate()
     const least = update.wait < caller.wait ? update : caller
     return requestTimeout < least.wait ? { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 } : least
@@ -308,7 +311,7 @@ export class NetworkClient extends PollingClient {
 
   private handleTimedOutRequests(): void {
     const { now } = this.engine
-    if (now <= this.earliestDeadline) return
+
     const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behavior
     const late = (request: InFlightRequest) =>
       isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)

@@ -11,7 +11,7 @@ import { type Instant, type Ms, ms, plus } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import { RUN_SUBJECT } from '../../../../base/core/trace/trace.ts'
 import { type Word, word } from '../../../../base/core/trace/words.ts'
-import type { ClientWorld } from '../../compile/world.ts'
+import type { ClientConfig, ClientWorld } from '../../compile/world.ts'
 import { CLOSE, COMPLETED, DRAW, METADATA, POLL, SEND, THROWN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
@@ -110,6 +110,7 @@ export type Alarm = Pick<Engine, 'onWake' | 'wakeBy'>
 
 export abstract class PollingClient {
   readonly inFlight = new JavaHashMap<InFlightRequest[]>()
+  readonly config: ClientConfig
   readonly network: Selector
   /** When the last select started, or when poll threw. */
   selectAt = 0 as Instant
@@ -139,6 +140,7 @@ export abstract class PollingClient {
     readonly random: RandomSource,
     private readonly alarm: Alarm = engine,
   ) {
+    this.config = world.config
     this.network = new Selector(world, engine, tracing, () => this.wakeSelect())
     alarm.onWake = () => {
       this.selecting = false

@@ -31,7 +31,11 @@ export type HostAddress = {
   readonly resolvedAt?: Instant
 }
 
+const formerConditions = (addresses: Host['formerAddresses'], resolvedAt: Instant): Host['conditions'] | undefined =>
+  addresses?.find(({ until }) => resolvedAt < until)?.conditions
+
 export class Hosts {
+  private readonly all: readonly Host[]
   private readonly byNode = new Map<number, number>()
   private readonly brokers: number[] = []
   private readonly faultRows: number[] = []
@@ -50,6 +54,7 @@ export class Hosts {
       if (broker !== undefined) this.brokers.push(broker)
       for (const node of [boot, broker, coordinator]) if (node !== undefined) this.byNode.set(node, host)
     })
+    this.all = world.hosts
     this.resets = world.hosts.map(({ resets }) => [...resets])
     this.scheduleFaults()
   }
@@ -72,15 +77,15 @@ export class Hosts {
   }
 
   private conditionsOf({ host, address, node, tcpUp, resolvedAt = NEVER }: HostAddress): readonly HostCondition[] {
-    const { conditions: own, advertised, formerAddresses, broker } = this.world.hosts[host] as Host
-    const former = formerAddresses?.find(({ until }) => resolvedAt < until)?.conditions
+    const { conditions: own, advertised, formerAddresses, broker } = this.all[host]
+    const former = formerAddresses && formerConditions(formerAddresses, resolvedAt)
     const conditions = tcpUp ? own : advertised && node === broker ? advertised : (former ?? own)
     return (conditions[address] ?? conditions[0]) as readonly HostCondition[]
   }
 
   /** The fault that drops a message sent now, or -1. This counts messages, so call it exactly once per message. */
   checkLoss({ host, address }: HostAddress, message: MessageLoss['message']): number {
-    const { losses } = this.world.hosts[host] as Host
+    const { losses } = this.all[host]
     const { now } = this.engine
     let by = -1
     for (const loss of losses) {
@@ -95,16 +100,19 @@ export class Hosts {
 
   /** The fault that has dropped a connection without traffic since `since`, or -1. */
   idleFault({ host, address }: HostAddress, since: Instant): number {
-    const found = this.world.hosts[host].idleLimits?.find((limit) => {
+    const { idleLimits } = this.all[host]
+    if (!idleLimits) return -1
+    for (const limit of idleLimits) {
       const droppedAt = Math.max(since + limit.idleFor, limit.at)
-      return droppedAt <= this.engine.now && droppedAt < limit.until && (limit.address ?? address) === address
-    })
-    return found?.fault ?? -1
+      if (droppedAt <= this.engine.now && droppedAt < limit.until && (limit.address ?? address) === address)
+        return limit.fault
+    }
+    return -1
   }
 
   /** When the broker closes a connection that it last used at `since`, if it does. A paused broker does so when it resumes. */
   idleCloseOf(place: HostAddress, since: Instant): { at: Instant; fault: number } | undefined {
-    return this.world.hosts[place.host].ownIdleLimits
+    return this.all[place.host].ownIdleLimits
       ?.flatMap(({ at: from, until, idleFor, fault, address = place.address }) => {
         // Selector.IdleExpiryManager.pollExpiredConnection compares strictly.
         const at = this.servedAt(place, later(plus(since, ms(idleFor + 1)), from), ms(0))
@@ -147,7 +155,7 @@ export class Hosts {
 
   /** The fault that makes a firewall drop the connections to this address in (now, `until`], or -1. */
   firewallFaultUntil({ host, address }: HostAddress, until: Instant): number {
-    const { resets } = this.world.hosts[host] as Host
+    const { resets } = this.all[host]
     const { now } = this.engine
     const found = resets.find(
       (reset) =>

@@ -122,7 +122,8 @@ export class Transport {
     if (by >= 0 || !this.isPathOpen(channel, condition, half)) this.drop(answer, stream, condition, by)
     else {
       stream.lastArrivalAt = later(plus(now, latencyOf(condition, half)), stream.lastArrivalAt)
-      this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, this.onArrival[half], answer.index, 0, request.row)
+      const onArrival = half === 'request' ? this.onArrival.request : this.onArrival.answer
+      this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, onArrival, answer.index, 0, request.row)
       // The round trip exceeds the retransmission timeout, so the data is retransmitted although nothing was lost.
       if (condition.latencyOut + condition.latencyBack > this.timeoutOf(channel)) this.arm(channel, stream, now)
     }
@@ -220,7 +221,7 @@ export class Transport {
     sentAt: Instant,
     condition: HostCondition,
   ): void {
-    const through = stream.waiting.splice(0, count)
+    const through = count === 1 ? [stream.waiting.shift() as BrokerResponse] : stream.waiting.splice(0, count)
     const { channel } = what
     const { now } = this.engine
     // This is a duplicate that was already acknowledged.

@@ -3,7 +3,7 @@
 //             reenqueue.
 // Leaves out  the partitioner, transactions.
 
-import { arrayOf } from '../../../../base/core/arrays.ts'
+import { arrayOf, clear } from '../../../../base/core/arrays.ts'
 import { happen } from '../../../../base/core/engine/stateMachine.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
@@ -53,6 +53,8 @@ export type ReadyCheckResult = {
   readonly leaderUnknown: boolean
 }
 
+const NO_BATCH_WAITS: PollWait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
+
 export class Accumulator {
   /** All incomplete batches, in order of creation. */
   readonly incomplete = new Set<Batch>()
@@ -70,7 +72,7 @@ export class Accumulator {
   private readonly drainFrom = new Map<number, number>()
   /** The last reason that each batch was held back (rule and node), and the batches held back in this iteration. */
   private readonly heldBy = new Map<Batch, { readonly why: number; readonly node: number }>()
-  private readonly held = new Set<Batch>()
+  private readonly held: Batch[] = []
   /** Partitions that have ever had a batch. In a recording, all partitions have a queue from the start. */
   private readonly touched: boolean[] = []
   private created = 0
@@ -139,14 +141,15 @@ export class Accumulator {
   /** RecordAccumulator.ready. */
   ready(): ReadyCheckResult {
     const nodes: number[] = []
-    let wait: PollWait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
+    let wait = NO_BATCH_WAITS
     let leaderUnknown = false
-    // Clearing allocates a new table, even if the old one is empty.
-    if (this.held.size > 0) this.held.clear()
+    clear(this.held)
     for (const partition of this.order) {
-      const batch = this.queueOf(partition)[0]
+      const batch = this.queueOf(partition).at(0)
+      if (!batch && !this.needsLeaderWhenEmpty(partition)) continue
+
       const leader = this.topic.leader(partition)
-      if (leader === undefined && (batch || this.needsLeaderWhenEmpty(partition))) leaderUnknown = true
+      if (leader === undefined) leaderUnknown = true
       if (batch === undefined) continue
       const waits = this.checkReady(batch, leader, nodes)
       if (waits && waits.wait < wait.wait) wait = waits
@@ -313,7 +316,7 @@ export class Accumulator {
    * @param node the node whose connection blocks the batch, or NONE
    */
   hold(batch: Batch, why: number, cause: number, node = NONE): void {
-    this.held.add(batch)
+    this.held.push(batch)
     const before = this.heldBy.get(batch)
     if (before?.why === why && before.node === node) return
     this.heldBy.set(batch, { why, node })
@@ -324,7 +327,11 @@ export class Accumulator {
 
   /** The first batch of each partition that the node leads, except batches that are already held back. */
   readyFor(node: number): Batch[] {
-    return this.firstBatches.filter((batch) => !this.held.has(batch) && this.topic.leader(batch.partition) === node)
+    const ready: Batch[] = []
+    for (const queue of this.queues)
+      if (queue.length > 0 && this.topic.leader(queue[0].partition) === node && !this.held.includes(queue[0]))
+        ready.push(queue[0])
+    return ready
   }
 
   private open(partition: number, queue: Batch[], cause: number): Batch {

@@ -46,7 +46,7 @@ export class ProducerIdRequest {
 
   private *runOnce(): Blocking {
     if (!this.isInFlight && !(yield* this.trySend())) return
-    yield { wait: this.client.world.config.retryBackoff, rule: producing.WAIT_PRODUCER_ID, armedBy: this.row }
+    yield { wait: this.client.config.retryBackoff, rule: producing.WAIT_PRODUCER_ID, armedBy: this.row }
   }
 
   /** Returns whether the request got the ID. Otherwise it is repeated, regardless of `retries`. */
@@ -64,7 +64,7 @@ export class ProducerIdRequest {
     this.isRetry = true
     const node = client.leastLoaded()
     if (node === undefined) {
-      const nextCheck = plus(client.engine.now, client.world.config.retryBackoff)
+      const nextCheck = plus(client.engine.now, client.config.retryBackoff)
       this.record(AWAITS_PRODUCER_ID, producing.PRODUCER_ID_NO_NODE, NONE, nextCheck)
       return true
     }
@@ -91,7 +91,7 @@ export class ProducerIdRequest {
    */
   private *awaitReady(node: number): Blocking<boolean> {
     const { client } = this
-    const deadline = plus(client.engine.now, client.world.config.requestTimeout)
+    const deadline = plus(client.engine.now, client.config.requestTimeout)
     this.record(AWAITS_PRODUCER_ID, producing.PRODUCER_ID_AWAITS_NODE, node, deadline)
     yield { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1, once: true }
     if (client.isReady(node) || client.ready(node, this.row)) return true

@@ -19,7 +19,7 @@ export class RetryBackoff {
     private readonly client: PollingClient,
     behavior: ProducerBehavior,
   ) {
-    const { config } = client.world
+    const { config } = client
     const grows = behavior.retryBackoff === 'exponential'
     const max = grows ? config.retryBackoffMax : config.retryBackoff
     this.backoff = createBackoff(config.retryBackoff, max, grows ? 'exponential, capped' : 'exponential')
