@@ -33,18 +33,17 @@ export class Broker {
   private readonly onFinished: number
   private readonly onCompleted: number
 
-  /** @param responses all exchanges of the run, by index */
   constructor(
     private readonly hosts: Hosts,
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
-    responses: readonly BrokerResponse[],
+    responseOf: (index: number) => BrokerResponse,
     private readonly exchange: BrokerListener,
   ) {
-    this.onFinished = engine.on((index) => this.finish(responses[index] as BrokerResponse))
+    this.onFinished = engine.on((index) => this.finish(responseOf(index)))
     this.onCompleted = engine.on((index) => {
-      responses[index].channel.pending = undefined
-      this.finish(responses[index])
+      responseOf(index).channel.pending = undefined
+      this.finish(responseOf(index))
     })
   }
 

@@ -30,7 +30,7 @@ export class Exchange {
   private readonly broker: Broker
   private readonly onHandle: number
 
-  private readonly responses: BrokerResponse[] = []
+  private readonly responses: (BrokerResponse | undefined)[] = []
   private readonly transport: Transport
   private readonly onResponseArrival: number
 
@@ -44,19 +44,20 @@ export class Exchange {
     channels: readonly Channel[],
     unreachables: Reachability,
   ) {
+    const responseOf = (index: number): BrokerResponse => this.responses[index] as BrokerResponse
     this.onResponseArrival = engine.on((index) => {
-      const answer = this.responses[index] as BrokerResponse
+      const answer = responseOf(index)
       if (answer.channel.open) selector.arrived(answer)
       else selector.idle()
     })
-    this.onHandle = engine.on((index) => this.handle(this.responses[index]))
-    const broker = new Broker(hosts, engine, tracing, this.responses, {
+    this.onHandle = engine.on((index) => this.handle(responseOf(index)))
+    const broker = new Broker(hosts, engine, tracing, responseOf, {
       process: (at, answer) => this.scheduleHandling(at, answer),
       canWait: ({ produce }) => produce !== undefined && this.brokers?.canWait === true,
       respond: (answer) => this.sendResponse(answer),
     })
     this.broker = broker
-    this.transport = new Transport(kernel, hosts, engine, tracing, channels, this.responses, unreachables, {
+    this.transport = new Transport(kernel, hosts, engine, tracing, channels, responseOf, unreachables, {
       arrived: (answer, half) => (half === 'request' ? broker.receive(answer) : this.deliverResponse(answer)),
       unheard: (answer) => broker.receive(answer),
       gone: (channel, why, cause, armedBy, error) => selector.gone(channel, why, cause, armedBy, error),
@@ -143,7 +144,11 @@ export class Exchange {
 
   /** Handles a response that reaches the client. Its cause is the request's latest row. */
   private deliverResponse(answer: BrokerResponse): void {
+    const { out, back } = answer.channel
+    // Without retransmissions, no event refers to it any more. A long run would otherwise keep all its requests.
+    if (out?.armed === 0 && back?.armed === 0) this.responses[answer.index] = undefined
     answer.row = answer.request.row
+
     this.selector.arrived(answer)
   }
 }

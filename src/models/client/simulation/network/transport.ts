@@ -53,24 +53,21 @@ export class Transport {
   private readonly onKeepalive: number
   private readonly onBrokerIdle: number
 
-  /**
-   * @param channels all channels of the run, by id
-   * @param sent all exchanges of the run, by index
-   */
+  /** @param channels all channels of the run, by id */
   constructor(
     private readonly kernel: Pick<KernelTimers, 'data' | 'keepalive' | 'wheel'>,
     private readonly hosts: Hosts,
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
     private readonly channels: readonly Channel[],
-    private readonly sent: readonly BrokerResponse[],
+    responseOf: (index: number) => BrokerResponse,
     private readonly unreachables: Reachability,
     private readonly outcomes: TransportListener,
   ) {
     this.timers = timersOf(kernel.wheel)
-    this.onArrival = this.registerPerDirection((half, index) => this.handleArrival(this.response(index), half))
+    this.onArrival = this.registerPerDirection((half, index) => this.handleArrival(responseOf(index), half))
     this.onRetransmission = this.registerPerDirection((half, index, sentAt) =>
-      this.handleRetransmission(this.response(index), half, sentAt as Instant),
+      this.handleRetransmission(responseOf(index), half, sentAt as Instant),
     )
     this.onTimer = this.registerPerDirection((half, id, armed) =>
       this.handleRetransmitTimer(this.channel(id), half, armed),
@@ -153,10 +150,6 @@ export class Transport {
 
   private channel(id: number): Channel {
     return this.channels[id] as Channel
-  }
-
-  private response(index: number): BrokerResponse {
-    return this.sent[index] as BrokerResponse
   }
 
   /** Before a packet is sent: a load balancer may have dropped the connection since the last one. */
