@@ -9,10 +9,14 @@ import { WORKER_ENTRY } from './worker.ts'
 
 type Modules = { getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null }
 
-const PAGE_ENTRY = join(import.meta.dirname, '../../src/entry/page.tsx')
+const source = (path: string): string => join(import.meta.dirname, '../../src', path)
 
-const fileOf = (lab: string, file: string): string =>
-  join(import.meta.dirname, '../../src/labs', `${labFolders.get(lab)}/${file}`)
+const PAGE_ENTRY = source('entry/page.tsx')
+/** A first screen shows either a run or a sweep. */
+const RUN_ENTRIES = ['app/timeline/RunPictures.tsx', 'analysis/causes/testTable.ts'].map(source)
+const SWEEP_ENTRY = source('app/sweep/SweepView.tsx')
+
+const fileOf = (lab: string, file: string): string => source(`labs/${labFolders.get(lab)}/${file}`)
 
 /** The index of D3 imports all its packages. A first screen uses only d3-array. */
 const UNUSED_D3 = /node_modules\/d3-(?!array)/
@@ -43,7 +47,6 @@ function sharedModules(modules: Modules): Set<string> {
 }
 
 function scriptNames(modules: Modules): Map<string, string> {
-  const start = importsOf(modules, PAGE_ENTRY)
   // A worker also loads jobs later, and cannot run a script that has code for the DOM.
   const jobs = [...importsOf(modules, WORKER_ENTRY)].flatMap(
     (id) => modules.getModuleInfo(id)?.dynamicallyImportedIds ?? [],
@@ -54,7 +57,8 @@ function scriptNames(modules: Modules): Map<string, string> {
     const own = [fileOf(lab, partFiles.page), fileOf(lab, partFiles.lab), fileOf(sibling, partFiles.lab)]
     return {
       lab,
-      page: importsOf(modules, PAGE_ENTRY, ...own),
+      page: importsOf(modules, PAGE_ENTRY, ...RUN_ENTRIES, ...own),
+      sweep: importsOf(modules, PAGE_ENTRY, SWEEP_ENTRY, ...own),
       worker: importsOf(modules, WORKER_ENTRY, fileOf(lab, partFiles.engine)),
     }
   })
@@ -70,12 +74,14 @@ function scriptNames(modules: Modules): Map<string, string> {
   const nameOf = (id: string): string => {
     const users = screens.filter(({ page, worker }) => page.has(id) || worker.has(id))
     const [inPage, inWorker] = [users.some(({ page }) => page.has(id)), forWorkers.has(id)]
-    const labs = start.has(id) ? 'start' : users.length >= MOST_LABS ? 'all' : users.map(({ lab }) => lab).join('-')
+    const labs = users.map(({ lab }) => lab).join('-')
     const threads = inPage && inWorker ? 'shared' : inPage ? 'page' : 'engine'
+    if (threads === 'page' && !screens.some(({ sweep }) => sweep.has(id))) return 'page-run'
     // A view or a dialog that needs this module in any lab must not load the labs whose first screens have it.
-    if (shared.has(id) && users.length < MOST_LABS) return `${threads}-views-${labs}`
+    if (users.length >= MOST_LABS || (shared.has(id) && users.length > 1)) return `${threads}-start`
+    if (shared.has(id)) return `${threads}-views-${labs}`
     // A failover with consumers shares some modules with another lab, and must not load the rest of it.
-    const isBorrowed = ofConsumers.has(id) && users.length < MOST_LABS && users.every(({ lab }) => lab !== 'failover')
+    const isBorrowed = ofConsumers.has(id) && users.every(({ lab }) => lab !== 'failover')
     return `${threads}-${labs}${isBorrowed ? '-consumers' : ''}`
   }
   return new Map([...all].map((id) => [id, nameOf(id)]))

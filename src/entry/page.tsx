@@ -15,6 +15,7 @@ import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/a
 import { analyzeRuns } from '../app/state/analysis.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
+import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
 
 restoreEscapedHash()
@@ -45,7 +46,7 @@ async function firstScreen(): Promise<ReactNode> {
     startUrlSync()
     followRoom()
   }
-  await firstResult
+  await Promise.all([firstResult, appState().tab !== 'sweep' && runPictures.load()])
   return embed ? <embed.default /> : <App />
 }
 

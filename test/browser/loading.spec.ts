@@ -15,12 +15,12 @@ test.describe(() => {
     'c1.k1555-1.1',
     'c1.slow-batch.2',
     'c1.zone-fails.1',
+    'c1.sweep-retry.1',
+    'c1.e.zone-fails.1&tab=sweep.17a252af',
   ]) {
     // A failover with consumers has its own budget.
     const budget = link.includes('zone') ? 400 : 350
-    test(`#${link} takes at most ${budget} kB of script until its table is complete, workers included`, async ({
-      page,
-    }) => {
+    test(`#${link} takes at most ${budget} kB of script for its first screen, workers included`, async ({ page }) => {
       // The page requests the script for What to set as it completes the table.
       await page.route('**/analyze-*.js', () => undefined)
       // All workers load the same scripts, and the browser downloads them once.
@@ -33,7 +33,7 @@ test.describe(() => {
           )
       })
       await openLab(page, link)
-      await page.locator('.answer-table[data-complete]').waitFor()
+      await page.locator('.answer-table[data-complete], .sweep svg').first().waitFor()
       const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
       console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
       expect(total).toBeLessThanOrEqual(1000 * budget)
@@ -70,7 +70,7 @@ test('a link loads only its lab, and an open view gets its part of the next lab'
   await page.getByText('Explanation and things to try').click()
   await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
   const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name))
-  expect(scripts.filter((name) => /\/page-(?!start|all|[a-z-]*groups)/.test(name))).toEqual([])
+  expect(scripts.filter((name) => /\/page-(?!start|run|[a-z-]*groups)/.test(name))).toEqual([])
   await page.getByRole('button', { name: 'KRaft quorum' }).click()
   await expect(page.locator('h1')).toContainText('quorum')
   await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
@@ -122,7 +122,21 @@ test('a sweep and the settings load no other lab', async ({ page }) => {
   await (await openAllSettings(page)).getByRole('button', { name: 'Done' }).click()
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await page.locator('.sweep').waitFor()
-  expect(requested.filter((url) => /\/(page|engine)-(?!start|all|views|[a-z-]*groups)/.test(url))).toEqual([])
+  expect(requested.filter((url) => /\/(page|engine)-(?!start|run|views|[a-z-]*groups)/.test(url))).toEqual([])
+})
+
+test('a link to a sweep loads the timeline and the causes when its run is shown', async ({ page }) => {
+  await openLab(page, 'c1.sweep-retry.1')
+  await Promise.all([page.waitForRequest('**/page-run-*.js'), page.getByRole('tab', { name: 'Timeline' }).click()])
+  await expect(page.locator('.timeline canvas').first()).toBeVisible()
+  await expect(page.locator('.answer-table[data-complete]')).toBeVisible()
+})
+
+test('a link gets a message if the script of the timeline cannot be fetched', async ({ page }) => {
+  await page.route('**/page-run-*.js', (route) => route.fulfill({ status: 404 }))
+  await page.goto('/#c1.five.1')
+  await expect(page.getByRole('alert')).toContainText('could not be loaded')
+  await expect(page).toHaveURL(/#c1.five.1$/)
 })
 
 test('an entry of What to set reports a script that cannot be fetched', async ({ page }) => {

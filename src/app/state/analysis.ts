@@ -1,7 +1,7 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it.
 
 import { create } from 'zustand'
-import { testTable } from '../../analysis/causes/testTable.ts'
+
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
@@ -65,6 +65,8 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promi
   }
   const show = (analysis: Analysis): void => useAnalysis.setState({ analysis })
   try {
+    const { testTable } = await import('../../analysis/causes/testTable.ts')
+    signal.throwIfAborted()
     const tested = await performWith(testTable(run, compared, show), runTrials)
     show(tested.table)
     const { withAdvice } = await import('../../analysis/causes/analyze.ts')

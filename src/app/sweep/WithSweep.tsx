@@ -1,20 +1,11 @@
-// The parts of the page that show a sweep. They are loaded when its tab is first opened. Suspense would hold them back
-// for 300 ms.
+// The parts of the page that show a sweep. They are loaded when its tab is first opened.
 
-import { type ReactNode, useEffect, useState } from 'react'
-import { reportLoadError } from '../state/loadError.ts'
+import type { ReactNode } from 'react'
+import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 
-type Parts = typeof import('./SweepView.tsx')
+const sweepView = new OnDemand(() => import('./SweepView.tsx'))
 
-let loaded: Parts | undefined
-
-async function load(): Promise<Parts> {
-  loaded ??= await import('./SweepView.tsx')
-  return loaded
-}
-
-export function WithSweep({ show }: { show(parts: Parts): ReactNode }) {
-  const [parts, setParts] = useState(loaded)
-  useEffect(() => void load().then(setParts, reportLoadError), [])
+export function WithSweep({ show }: { show(parts: typeof import('./SweepView.tsx')): ReactNode }) {
+  const parts = useOnDemand(sweepView)
   return parts && show(parts)
 }

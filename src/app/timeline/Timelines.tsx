@@ -1,35 +1,13 @@
-import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
-import { faultLaneOf } from '../../analysis/results/faultLane.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
-import type { Lane } from '../../base/core/lanes/lane.ts'
-import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
-import { Lazy } from '../controls/Lazy.tsx'
-import { useScreenSize } from '../frame/screenSize.ts'
-import { registerShortcuts } from '../frame/shortcuts.ts'
-import { loadWithLabs } from '../state/loadPage.ts'
-import { showTab } from '../state/panels.ts'
-import { comparedIn } from '../state/results.ts'
-import { reportDrawn } from '../state/run.ts'
+import { useEffect } from 'react'
+import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { followVariants } from '../state/view/compared.ts'
-import { activeOverlay, seek, selectEvent, setVisibleRange } from '../state/view/view.ts'
-import { roomForLanes, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
-import { Breadcrumbs } from './Breadcrumbs.tsx'
-import { describeCursor } from './cursor/cursorText.ts'
-import { followPlayhead } from './cursor/followPlayhead.ts'
-import { Footer } from './Footer.tsx'
-import LaneOpener from './LaneOpener.tsx'
-import { liveView } from './liveView.ts'
-import { rangeShortcuts } from './rangeShortcuts.ts'
-import { stripGroupsOf } from './stripGroups.ts'
-import { Legend, Toolbar } from './Toolbar.tsx'
-import { tooltipOf } from './tooltip.ts'
-import { VariantBand } from './VariantBand.tsx'
-import { registerTimeline } from './zoom.ts'
+import { Toolbar } from './Toolbar.tsx'
 import './timelines.css'
 
-const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
+/** A link to a sweep does not need them. */
+export const runPictures = new OnDemand(() => import('./RunPictures.tsx'))
 
 /** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {
@@ -53,110 +31,16 @@ export function RunView({ run, isEmbedded }: Props) {
   const panel = isEmbedded ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
   return (
     <div className="timelines-view" id="picture" {...panel}>
-      {tab === 'timeline' && <AllLanes run={run} isEmbedded={isEmbedded} />}
-      {tab === 'cluster' && (
-        <Lazy>
-          <ClusterView run={run} isEditable={!isEmbedded}>
-            <Strip run={run} />
-          </ClusterView>
-        </Lazy>
+      {tab === 'sweep' ? (
+        <WithSweep show={({ SweepView }) => <SweepView run={run} isEmbedded={isEmbedded} />} />
+      ) : (
+        <RunPicture run={run} isEmbedded={isEmbedded} isCluster={tab === 'cluster'} />
       )}
-      {tab === 'sweep' && <WithSweep show={({ SweepView }) => <SweepView run={run} isEmbedded={isEmbedded} />} />}
     </div>
   )
 }
 
-function AllLanes({ run, isEmbedded }: Props) {
-  const timeline = useRef<TimelineHandle>(null)
-  const narrow = useScreenSize() === 'narrow'
-  const lanes = useAppState(visibleLaneGroups)
-  const overlay = useAppState(activeOverlay)
-  const room = useAppState(roomForLanes)
-  const groups = useMemo(
-    () =>
-      lanes.map((group, variant) => ({
-        name: variantName(run.scenario, variant),
-        group,
-        header: <VariantBand run={run} variant={variant} />,
-      })),
-    [run, lanes],
-  )
-  return (
-    <>
-      <div className="timelines-lanes">
-        <RunTimeline
-          run={run}
-          timeline={timeline}
-          groups={groups}
-          overlay={overlay}
-          room={room}
-          tool={openerOf}
-          onWhy={narrow && !isEmbedded ? showWhy : undefined}
-        />
-        <Legend run={run} />
-      </div>
-      {isEmbedded ? (
-        <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
-      ) : (
-        <Footer run={run} timeline={timeline} />
-      )}
-    </>
-  )
+function RunPicture({ isCluster, ...props }: Props & { readonly isCluster: boolean }) {
+  const pictures = useOnDemand(runPictures)
+  return pictures && (isCluster ? <pictures.ClusterWithStrip {...props} /> : <pictures.AllLanes {...props} />)
 }
-
-/** One row for each compared variant, below the cluster. */
-function Strip({ run }: Props) {
-  const timeline = useRef<TimelineHandle>(null)
-  const compared = useAppState((state) => comparedIn(run, state.compared))
-  const narrow = useScreenSize() === 'narrow'
-  const groups = useMemo(() => stripGroupsOf(run, compared, { isBrief: !narrow }), [run, compared, narrow])
-  return <RunTimeline run={run} timeline={timeline} groups={groups} isCompact />
-}
-
-type RunTimelineProps = Pick<TimelineProps, 'groups' | 'overlay' | 'room' | 'tool' | 'onWhy' | 'isCompact'> & {
-  readonly run: Run
-  readonly timeline: RefObject<TimelineHandle | null>
-}
-
-function RunTimeline({ run, timeline, ...rest }: RunTimelineProps) {
-  useEffect(() => (timeline.current ? connect(timeline.current) : undefined), [timeline])
-  const faults = useMemo(
-    () =>
-      rest.isCompact
-        ? undefined
-        : faultLaneOf(
-            run,
-            rest.groups.map(({ group }) => group),
-          ),
-    [run, rest.isCompact, rest.groups],
-  )
-  return (
-    <Timeline
-      {...rest}
-      ref={timeline}
-      faults={faults}
-      until={run.until}
-      live={liveView}
-      tooltip={(group, row) => tooltipOf(run, group, row)}
-      spoken={describeCursor}
-      onView={setVisibleRange}
-      onCursor={seek}
-      onSelect={selectEvent}
-      onDrawn={() => reportDrawn(run)}
-    />
-  )
-}
-
-/** Lets buttons, keys and playback control a timeline. Returns a function that disconnects them. */
-function connect(timeline: TimelineHandle): () => void {
-  const stops = [registerTimeline(timeline), followPlayhead(timeline), registerShortcuts(rangeShortcuts(timeline))]
-  return () => {
-    for (const stop of stops) stop()
-  }
-}
-
-/** The expand button next to a lane's name, if the lane has inner lanes. */
-const openerOf = (lane: Lane): ReactNode => lane.inside && <LaneOpener lane={lane} />
-
-/** In the narrow layout, the Why panel is below the timeline. */
-const showWhy = (): void => showTab('why')
