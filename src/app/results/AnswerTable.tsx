@@ -107,7 +107,11 @@ export function AnswerTable({ run, isEditable }: { readonly run: Run; readonly i
                   tabIndex={!isEditable && variant + n === 0 ? 0 : -1}
                   onClick={() => explainCell(run, variant, id)}
                 >
-                  {tone === 'good' || value === '0' ? <span>{value}</span> : <b className={`tone-${tone}`}>{value}</b>}{' '}
+                  {tone === 'good' || value === '0' ? (
+                    <span>{withNonBreakingSpaces(value)}</span>
+                  ) : (
+                    <b className={`tone-${tone}`}>{withNonBreakingSpaces(value)}</b>
+                  )}{' '}
                   <small>{range && columns[n].unit === 'count' ? `(${range})` : range}</small>
                 </td>
               ))}
