@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { command } from '../support/command.ts'
 
 const check = (text: string) => quickReport(readInput(text), {})
 
@@ -37,4 +38,40 @@ test.each([
   ['sasl.mechanisms=PLAIN\nsasl.jaas.config=x', 'librdkafka'],
 ])('%s may be meant for another client', (line, says) => {
   expect(toPlainText(check(`acks=all\n${line}`).sections[0].findings[0].sentence)).toContain(says)
+})
+
+test('a condition that has the word default is no else branch', () => {
+  const text = `Properties p = new Properties();
+    p.put("acks", "1");
+    p.put("enable.idempotence", "true");
+    if (defaults.safe) {
+      p.put("acks", "all");
+    }
+    if (legacy) {
+      p.put("enable.idempotence", "false");
+    }
+    new KafkaProducer<>(p);`
+  const values = readInput(text).sections.map(({ entries }) => entries.map(({ value }) => value).join())
+  expect(values).toContain('1,true')
+})
+
+test('a script shows the release of confluent-local', async () => {
+  const text = 'docker run -e KAFKA_NODE_ID=1 -e KAFKA_MIN_INSYNC_REPLICAS=2 confluentinc/confluent-local:7.4.0'
+  expect((await command('doctor -', text)).stdout).toContain('Kafka 3.4')
+})
+
+test('a fix keeps a placeholder of the shell', async () => {
+  const text = 'KAFKA_PRODUCER_ACKS=${ACKS-1}\nKAFKA_PRODUCER_ENABLE_IDEMPOTENCE=true'
+  expect((await command('doctor -', text)).stdout).toContain('${ACKS-all}')
+})
+
+test('a comment in a JSON file ends with its line, and does not start in a string', () => {
+  const text = '{\n"linger.ms":5, // dev\n"acks":"1",\n"client.id":"a//b", "enable.idempotence":true\n}'
+  expect(quickReport(readInput(text, { name: 'a.json' }), {}).sections).toMatchObject([{ severity: 'broken' }])
+})
+
+test('in Spring Boot, a setting of Streams overrides the common one', () => {
+  const text =
+    'spring.kafka.streams.properties.processing.guarantee=exactly_once_v2\nspring.kafka.properties.processing.guarantee=exactly_once'
+  expect(check(text).sections.map(({ severity }) => severity)).toEqual(['fine', 'fine'])
 })

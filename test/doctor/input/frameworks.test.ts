@@ -191,3 +191,12 @@ test.each(['{name}', '{{ x }}', '%X%', '<%= x %>', '__X__', '@x@', '${X}', '${X:
       { entries: [{ key: 'acks' }], unresolved: ['linger.ms'] },
     ]),
 )
+
+test('Spring Boot has its own name for the replication factor of Streams', () => {
+  const [own, plain] = ['replication-factor=1', 'properties.replication.factor=1'].map((line) =>
+    readInput(under('spring.kafka.streams', line, 'properties.topic.min.insync.replicas=2')).sections.map(
+      ({ entries }) => entries.map(({ key }) => key),
+    ),
+  )
+  expect(own).toEqual(plain)
+})

@@ -106,7 +106,7 @@ function spellValue({ format }: Section, spelling: Spelling, value: string): str
 /** A placeholder or the lookup of a variable stays, and its default changes. */
 function spellChanged(section: Section, entry: Entry, value: string): string {
   const { writtenValue = '' } = entry
-  const start = /^\$\{[\w.-]+:[-=]?/.exec(writtenValue)?.[0]
+  const start = /^\$\{(?:[\w.-]+:[-=]?|\w*[A-Z\d]-)/.exec(writtenValue)?.[0]
   const fallback = section.format === 'code' ? fallbackIn(writtenValue) : undefined
   if (!fallback) return spellValue(section, entry, start ? `${start}${value}}` : value)
   const at = writtenValue.lastIndexOf(fallback)

@@ -46,7 +46,7 @@ export type Pair = {
   readonly ignored?: Pick<Ignored, 'says' | 'rename' | 'instead'> | undefined
 }
 
-/** Reports a line. `says` never quotes the file. The kinds are those of `InputNote`. */
+/** Reports a line. `says` quotes only names of settings and numbers. The kinds are those of `InputNote`. */
 export type AddNote = (line: number, says: string, kind?: 'unread' | 'elsewhere') => void
 
 /** What the steps of reading share. The lines of `text` end with `\n`. */

@@ -4,7 +4,7 @@ import { isChecked, isKafkaKey, looksLikeSetting, MAX_KEY_LENGTH } from './keys.
 import type { Source } from './pair.ts'
 
 /** Looking for a typo is slow, so only this many unknown names are examined. */
-const MAX_UNKNOWN = 200
+export const MAX_UNKNOWN = 200
 const MAX_UNCHECKED = 2000
 
 /** The number of configurations that are checked. */

@@ -75,7 +75,7 @@ export type Section = {
   /** All of them, even if an entry overrides one. */
   readonly defaults: readonly Default[]
   readonly ignored: readonly Ignored[]
-  /** The keys that the file sets to a value that it does not contain, such as a placeholder. No finding may rest on them. */
+  /** The keys whose value is not known, such as a placeholder or the default of a service. No finding may rest on them. */
   readonly unresolved?: readonly string[]
   /** Some of those keys are written in the file. */
   readonly hasComputed?: boolean

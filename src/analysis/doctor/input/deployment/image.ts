@@ -42,9 +42,10 @@ export const isKafkaImage = (reference: string): boolean =>
 /** The names of images in a text such as a script, outside comments. */
 export function imagesIn(text: string): { readonly reference: string; readonly line: number }[] {
   return text.split('\n', MAX_LINES).flatMap((each, index) => {
-    if (each.length > MAX_LINE_LENGTH || /^\s*(#|\/\/)/.test(each) || !/kafka|cp-server/.test(each)) return []
+    if (each.length > MAX_LINE_LENGTH || /^\s*(#|\/\/)/.test(each) || !/kafka|cp-server|confluent-local/.test(each))
+      return []
     const words = (each.replace(/\$\{\w+:?-([^${}]*)\}/g, '$1').match(/[\w./:-]+/g) ?? []).filter((word) =>
-      /^\w[\w.-]*\/.*(kafka|cp-server)/.test(word),
+      /^\w[\w.-]*\/.*(kafka|cp-server|confluent-local)/.test(word),
     )
     return words.map((reference) => ({ reference, line: index + 1 }))
   })

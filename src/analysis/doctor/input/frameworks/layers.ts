@@ -2,7 +2,7 @@
 
 import type { ConfigComponent } from '../../../../base/kafka/verdicts/types.ts'
 import { groupNamed, type PairGroup } from '../components.ts'
-import type { Fact, FrameworkId } from '../context.ts'
+import { type Fact, type FrameworkId, shown } from '../context.ts'
 import { componentIn, hasKey, intendedKey, isKafkaKey } from '../keys.ts'
 import type { Pair } from '../pair.ts'
 import { type FileReading, MAX_GROUPS } from '../settings.ts'
@@ -32,11 +32,8 @@ export function place(pair: Pair, layers: readonly RegExp[]): Placed[] {
 }
 
 /** `sign` completes the sentence `Line 3 has …`. */
-export const shownBy = (value: FrameworkId, { line }: Pick<Pair, 'line'>, sign: string): Fact<FrameworkId> => ({
-  value,
-  basis: 'file',
-  evidence: `Line ${line} has ${sign}.`,
-})
+export const shownBy = (value: FrameworkId, { line }: Pick<Pair, 'line'>, sign: string): Fact<FrameworkId> =>
+  shown(value, `Line ${line} has ${sign}.`)
 
 /** A name that no client has goes to all of them, so that a typo is reported. */
 function reaches({ component, key }: Pair, client: ConfigComponent): boolean {

@@ -75,7 +75,11 @@ export const springBoot: Framework = (written, reading) => {
   const ofStreams = [
     ...pairs
       .filter(({ key }) => STREAMS.test(key))
-      .map((pair) => ({ ...pair, key: pair.key.replace(STREAMS, ''), priority: 4 })),
+      .map((pair) => ({
+        ...pair,
+        key: pair.key.replace(STREAMS, '').replace(/^replication-?factor$/i, 'replication.factor'),
+        priority: 4,
+      })),
     ...streamsBinderSettings(pairs),
   ]
   const binder = pairs.find(({ key }) => isBinderKey(key))
@@ -95,7 +99,8 @@ export const springBoot: Framework = (written, reading) => {
   const isOnlyStreams = ofStreams.length > 0 && settings.every(({ component }) => component === 'clients')
   const groups: PairGroup[] = isOnlyStreams ? [] : clientGroups(settings, reading, { framework })
   if (ofStreams.length > 0) {
-    const common = boot.filter(({ component }) => component === 'clients')
+    const ownKeys = new Set(ofStreams.map(({ key }) => key))
+    const common = boot.filter(({ component, key }) => component === 'clients' && !ownKeys.has(key))
     groups.push(
       ...streamsGroups(
         [...ofStreams, ...common],

@@ -17,15 +17,13 @@ import {
 } from '../keys.ts'
 import type { AddNote, Pair, Source } from '../pair.ts'
 import { librdkafkaEntryOf } from '../redact.ts'
-import { isVariable } from '../settings.ts'
+import { isVariable, MAX_UNKNOWN } from '../settings.ts'
 import type { Section } from '../types.ts'
 import { type ClientPairs, clientsOf, isAddress } from './clients.ts'
 import { isTakenByBinding, splitName, textOf } from './names.ts'
 
 const MAX_PAIRS = 20_000
 const MAX_SCOPES = 100
-/** Looking for a typo is slow, so only this many unknown names are examined. */
-const MAX_UNKNOWN = 200
 
 /** Code can take a setting out of the map: `conf.pop('name')`, `del conf['name']`, `delete(conf, "name")`. */
 const REMOVAL = /\b(?:pop|del|delete|[rR]emove)\b[ (][\w.*]{0,60}(?:\[|, )?["']([\w.]{1,200})["']/g
@@ -92,7 +90,7 @@ function isClient(pairs: readonly Named[]): boolean {
   return pairs.some(isAddress) || (own.length * 2 >= telling.length && own.some(showsKafka))
 }
 
-function sectionOf({ component, pairs }: ClientPairs, title: string, note: AddNote): Section {
+function sectionOf({ component, pairs }: ClientPairs, note: AddNote): Section {
   const last = new Map<string, Pair>()
   for (const pair of pairs) {
     const earlier = last.get(mainNameOf(pair.key))
@@ -103,7 +101,7 @@ function sectionOf({ component, pairs }: ClientPairs, title: string, note: AddNo
   const winners = pairs.filter((pair) => last.get(mainNameOf(pair.key)) === pair)
   const unresolved = winners.filter(({ key, value }) => value === undefined && definitionOf(key) && !isPrivateKey(key))
   return {
-    title,
+    title: capitalize(componentNames[component.value]),
     format: pairs[0].format,
     component: component.value,
     entries: winners.map(librdkafkaEntryOf).sort((a, b) => a.line - b.line),
@@ -129,9 +127,7 @@ export function librdkafkaSections(source: Source, pairs: readonly Pair[]): Sect
     ({ component, pairs }) =>
       component.basis !== 'default' || pairs.some(({ key }) => !isPrivateKey(key) || !definitionOf(key)),
   )
-  const sections = (telling.length > 0 ? telling : clients).map((client) =>
-    sectionOf(client, capitalize(componentNames[client.component.value]), note),
-  )
+  const sections = (telling.length > 0 ? telling : clients).map((client) => sectionOf(client, note))
   const open = sections.flatMap(({ entries, unresolved, hasComputed }) =>
     entries.filter(({ key }) => hasComputed && unresolved?.includes(key)),
   )

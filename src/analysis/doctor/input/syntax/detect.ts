@@ -19,6 +19,7 @@ const BYTE_ORDER_MARK =
   'Java reads the byte order mark as part of the first name, so Kafka ignores this line. Save the file without it.'
 
 const ASSIGNMENT = /^(export )?[\w.[\]-]+ ?=/
+const STRING_OR_COMMENT = /("(?:[^"\\\n]+|\\.)*"?|'[^'\n]*')|(?<!:)\/\/.*/g
 const LOG: Fact<Syntax> = shown('log', 'The text lists settings as Kafka prints them.')
 
 function pairsIn({ text, options, note }: Source, { value: syntax, basis }: Fact<Syntax>): Pair[] {
@@ -36,7 +37,7 @@ function pairsIn({ text, options, note }: Source, { value: syntax, basis }: Fact
   if (differing >= 0)
     note(differing + 1, 'The file is read as YAML. In a properties file, quotes and comments are part of the value.')
   // The JSON files of .NET and of editors may have comments.
-  if (syntax === 'json') return readYaml(text.replace(/^[ \t]*\/\/.*/gm, ''), syntax, note)
+  if (syntax === 'json') return readYaml(text.replace(STRING_OR_COMMENT, '$1'), syntax, note)
   // An assignment that is not indented belongs to another file that was pasted along.
   const only = (isAssignment: boolean) =>
     text.replace(/^.+/gm, (line) => (ASSIGNMENT.test(line) === isAssignment ? line : ''))

@@ -30,7 +30,7 @@ export function branchesOf(statement: Item, home: Block | undefined): string[] {
   const own = around(statement.block).filter((block) => !shared.includes(block))
   const branches = own.flatMap((block) => {
     if (CONDITION.test(block.header))
-      return `${/\belse\b(?! if)|default/.test(block.header) ? 'else' : 'if'} ${block.line}`
+      return `${/\belse\b(?! if)|^(\} ?)?default\b/.test(block.header) ? 'else' : 'if'} ${block.line}`
     return functionName(block) ? `function ${block.line}` : []
   })
   const isOneLine = CONDITION.test(statement.shape) || / (if|unless) [^\n]*$/.test(statement.shape)

@@ -22,7 +22,6 @@ const IRREGULAR = new Map([
   ['SEND_BUFFER', 'send.buffer.bytes'],
   ['RECEIVE_BUFFER', 'receive.buffer.bytes'],
   ['MIN_IN_SYNC_REPLICAS', 'min.insync.replicas'],
-  ['TOPOLOGY_OPTIMIZATION', 'topology.optimization'],
 ])
 
 export type Name = {
