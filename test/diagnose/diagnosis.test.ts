@@ -207,3 +207,15 @@ WARN consumer poll timeout has expired. This means the time between subsequent c
     'partition.assignment.strategy': 'CooperativeStickyAssignor',
   })
 })
+
+test('a retriable commit failure does not mean that the consumer has left its group', () => {
+  const { matches } = diagnosisOf(
+    readLog('RetriableCommitFailedException: Offset commit failed with a retriable exception.'),
+  )
+  expect(matches.map(({ message }) => message.id)).toEqual(['commit-retriable'])
+})
+
+test('a message late in a log shows the version of its client', async () => {
+  const log = `${'12:00:00 working\n'.repeat(2100)}12:00:01 librdkafka v1.9.2: Local: Message timed out`
+  expect((await command('diagnose -', log)).stdout).toContain('librdkafka 1.9.2')
+})

@@ -75,7 +75,7 @@ const MAX_VARIANTS = 4
 const MAX_UNKNOWN_LINES = 5
 /** Signs are read for this many lines of a message, and this many lines after each. */
 const SIGNS = { entries: 20, linesAfter: 2 }
-/** After this many lines, only those with a message are searched for the names of clients. */
+/** This many lines are searched for the names of clients, and then as many with a message. */
 const FIRST_LINES = 2000
 /** Of a line, this many characters are searched for names and signs. */
 const SEARCHED = 2000
@@ -99,6 +99,7 @@ export class LogReader {
   private readonly lists = new SettingLists()
   private readonly found = new Map<KnownMessage, Tally[]>()
   /** The clients that some line names, or that alone have one of the messages. */
+  private laterLinesSearched = 0
   private readonly named = new Set<string>()
   private readonly versions: { [client: string]: string | undefined } = {}
   private kafka: string | undefined
@@ -204,7 +205,8 @@ export class LogReader {
       const others = hitsIn(spaced.join(''), context, chosen)
       if (matchedLength(others) >= matchedLength(hits)) [parts, hits] = [spaced, others]
     }
-    if (this.linesRead <= FIRST_LINES) this.readNames(parts.join(' ').slice(0, SEARCHED))
+    if (this.linesRead <= FIRST_LINES || (hits.length > 0 && this.laterLinesSearched++ < FIRST_LINES))
+      this.readNames(parts.join(' ').slice(0, SEARCHED))
     if (hits.length === 0 && this.linesRead <= this.recent.until)
       for (const tally of this.recent.tallies) readSigns(tally, parts.join(' ').slice(0, SEARCHED))
     for (const part of parts) if (HAS_RETRIES.test(part)) this.readRetries(part)

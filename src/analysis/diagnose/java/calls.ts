@@ -2,7 +2,7 @@
 
 import type { JavaMessage } from '../types.ts'
 import { elapsed, exactly } from '../values.ts'
-import { API, called, callTimesOut, POLL, REQUEST, removed, SESSION } from './parts.ts'
+import { API, called, callTimesOut, POLL, REQUEST, SESSION } from './parts.ts'
 
 export const consumerMessages: readonly JavaMessage[] = [
   ...['onsumer poll timeout has expired', 'This member will leave the group because consumer poll'].map(
@@ -21,6 +21,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     (clue): JavaMessage => ({
       id: 'commit-failed',
       clue,
+      pattern: new RegExp(`(?<!Retriable)${clue}`),
       title: 'CommitFailedException',
       source: 'CommitFailedException, ConsumerCoordinator',
       settings: [POLL, SESSION],
@@ -100,7 +101,7 @@ export const consumerMessages: readonly JavaMessage[] = [
     settings: [SESSION, POLL],
     meaning: 'The coordinator has removed the consumer, which must join again.',
     causes: ['slow-batch', 'consumer-paused'],
-    run: { situation: 'group with commitSync()', endsIn: [...removed, { word: 'UNKNOWN_MEMBER_ID' }] },
+    run: { situation: 'group with commitSync()', endsIn: [{ word: 'UNKNOWN_MEMBER_ID' }] },
   },
   ...['since group is rebalancing', 'group is already rebalancing'].map(
     (clue): JavaMessage => ({

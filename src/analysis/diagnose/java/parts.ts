@@ -52,4 +52,3 @@ export const requestTimesOut = [{ rule: 'request-timed-out' }]
 export const callTimesOut = [{ rule: 'api-timed-out' }, { rule: 'api-timed-out-request' }]
 export const disconnected = { kind: 'COMPLETED', word: 'disconnected' }
 export const timedOut = { kind: 'COMPLETED', word: 'timedOut' }
-export const removed = [{ kind: 'COMMIT_FAILED', word: 'UNKNOWN_MEMBER_ID' }]
