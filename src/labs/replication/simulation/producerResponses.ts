@@ -57,7 +57,7 @@ function currentEpochRecords(s: State): number {
 
 /** The records of the current epoch for which the producer has no response yet. */
 function pendingRecords(p: Partition, s: State): number {
-  if (p.acks === 0 || p.acks === 1 || !isLeaderUp(s)) return 0
+  if (p.acks === 0 || p.acks === 1) return 0
   // With acks=all, every record below the high watermark already has a response, possibly an error.
   return currentEpochRecords(s) & ~s.acked & ~(p.acks === -1 ? committedRecords(s) : 0)
 }

@@ -21,7 +21,7 @@ import { CauseTracker } from './causes.ts'
 import { recordIdSet } from './log.ts'
 import { Partition } from './partition.ts'
 import { isRejectedWrite, stepRefusal } from './possibleSteps.ts'
-import { producerFailures, rejectedWriteEvent } from './producerResponses.ts'
+import { rejectedWriteEvent } from './producerResponses.ts'
 import { BlockedWritesCheck } from './properties.ts'
 import { isLeaderUp, State } from './state.ts'
 import { idsIn } from './stateText.ts'
@@ -129,7 +129,7 @@ class PartitionSimulation implements Simulation {
     this.causes.begin(stepRow)
     before.copy(s)
     partition.apply(s, taken)
-    for (const happened of [...stepEvents(partition, before, taken, s), ...producerFailures(partition, before, s)])
+    for (const happened of stepEvents(partition, before, taken, s))
       if (happened.kind !== kind.ACKED_LOST && happened.kind !== kind.VISIBLE_LOST) this.emit(happened)
     this.emitLosses()
     this.emitBlockedChange()

@@ -10,7 +10,7 @@ import { describePartitionEvent, type PartitionEvent } from '../trace/sentences.
 import { brokersIn, has, NO_BROKER, sizeOf } from './brokerSet.ts'
 import { logEndOffset, recordIdSet, recordIds } from './log.ts'
 import type { Partition } from './partition.ts'
-import { hasAckedLoss, hasVisibleLoss } from './properties.ts'
+import { producerFailures } from './producerResponses.ts'
 import { isLeaderUp, type State } from './state.ts'
 import { idsIn, isrMembers } from './stateText.ts'
 
@@ -38,16 +38,15 @@ export function stepEvents(p: Partition, before: State, taken: step.Step, after:
   emitIsrChanges(p, before, taken, after, emit)
   emitWatermark(p, before, after, emit)
   emitAcks(p, before, after, emit)
-  if (hasAckedLoss(after) && !hasAckedLoss(before)) {
-    const lost = after.acked & ~recordIdSet(after.log[after.leader] as number)
-    emit(kind.ACKED_LOST, lossRule(p), [after.leader, ...idsIn(lost)], after.leader)
-  }
-  if (hasVisibleLoss(after) && !hasVisibleLoss(before)) {
-    const lost = after.seen & ~after.acked & ~recordIdSet(after.log[after.leader] as number)
-    if (lost !== 0) emit(kind.VISIBLE_LOST, 'visible-lost', [after.leader, ...idsIn(lost)], after.leader)
-  }
-  return reasons
+  const lost = missingRecords(after) & ~missingRecords(before)
+  const [acked, visible] = [lost & after.acked, lost & ~after.acked]
+  if (acked !== 0) emit(kind.ACKED_LOST, lossRule(p), [after.leader, ...idsIn(acked)], after.leader)
+  if (visible !== 0) emit(kind.VISIBLE_LOST, 'visible-lost', [after.leader, ...idsIn(visible)], after.leader)
+  return [...reasons, ...producerFailures(p, before, after).map(withDescription)]
 }
+
+/** The acknowledged or visible records that a running leader lacks. */
+const missingRecords = (s: State): number => (isLeaderUp(s) ? (s.acked | s.seen) & ~recordIdSet(s.log[s.leader]) : 0)
 
 /** The rule for the loss of a record that the producer considers written. It depends on acks. */
 export function lossRule({ acks }: Partition): PartitionRuleId {

@@ -148,7 +148,7 @@ test.each<Row>([
     'p; f C; f C; c A; d A',
     ['detected', 'elected-by-seniority', 'cut-to-watermark', 'dead-leaves', 'acked-by-number-lost'],
   ],
-  ['a page cache is lost', partitionInput('kafka-2.1'), 'p; c A[k=0]', ['crash', 'log-lost']],
+  ['a page cache is lost', partitionInput('kafka-2.1'), 'p; c A[k=0]', ['crash', 'log-lost', 'leader-gone']],
 ])('%s', (_, spec, schedule, rules) => {
   const result = playSchedule(spec, schedule)
   expect(result.refused).toBeUndefined()
