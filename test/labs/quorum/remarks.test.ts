@@ -5,6 +5,7 @@ import { controllerReleases } from '../../../src/base/kafka/releases.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import {
   leastTimeoutsFor,
@@ -166,4 +167,14 @@ describe('timeout advice', () => {
     const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
     expect(quorumFaultRemarks(scenario).map((remark) => remark.text)).toEqual([expect.stringMatching(says)])
   })
+})
+
+test('a shutdown during a pause gets a remark, and a later one does not', () => {
+  const faults = [
+    { kind: 'pause', node: 0, at: 1000, until: 1200 },
+    ...[1100, 1201].map((at) => ({ kind: 'shut down', node: 0, at })),
+  ]
+  expect(quorumFaultRemarks(parse({ lab: 'quorum', world: { faults } }))).toEqual([
+    { fault: 1, text: expect.stringContaining('paused') },
+  ])
 })

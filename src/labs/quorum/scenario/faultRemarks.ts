@@ -22,6 +22,10 @@ function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scen
   if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer)
     return 'The fault has no effect, because an observer is never the leader.'
   if (kind === 'lose message' && nodes.length === 1) return 'The fault has no effect, because there is no other node.'
+  const pausesIt = (other: Fault): boolean =>
+    other.on && other.kind === 'pause' && other.node === node && other.at < at && at <= (other.until ?? Infinity)
+  if ([...leaderOnlyFaults, 'shut down'].includes(kind) && scenario.world.faults.some(pausesIt))
+    return 'The simulation ignores this fault while the node is paused. Move it after the pause.'
   return lateFaultRemark(at, endOf(scenario)) ?? (message && neverSentReason(message, scenario))
 }
 

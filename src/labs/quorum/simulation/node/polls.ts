@@ -28,7 +28,6 @@ import {
   fetchFromLeader,
   isReady,
   sendRequest,
-  waitAfterSend,
 } from './sendRequests.ts'
 import { toCandidate, toFollower, toProspective, toResigned, toUnattached, updateVoterPeriod } from './transitions.ts'
 
@@ -80,8 +79,7 @@ function updateVoter(node: RaftNode): void {
   const { leader, context } = node
   if (!isReady(node, leader)) return
   const message = context.messages.make(UPDATE_VOTER, node.index, leader, node.epoch)
-  sendRequest(node, message, rule.UPDATE_VOTER_SENT, node.cause)
-  waitAfterSend(node, leader)
+  sendRequest(node, message, rule.UPDATE_VOTER_SENT)
   node.updateVoterAt = node.now + updateVoterPeriod(node)
 }
 
@@ -177,9 +175,8 @@ function sendVoteRequests(node: RaftNode, kind: number): void {
     const message = messages.make(kind, node.index, voter, node.epoch)
     message.a = log.end
     message.b = log.lastEpoch
-    sendRequest(node, message, rule.VOTE_SENT, node.cause)
+    sendRequest(node, message, rule.VOTE_SENT)
     node.cause = cause
-    waitAfterSend(node, voter)
   }
 }
 
@@ -266,8 +263,7 @@ function tick(node: RaftNode): void {
 
 function sendBeginQuorumEpoch(node: RaftNode, voter: number, why: number): void {
   const message = node.context.messages.make(BEGIN_EPOCH, node.index, voter, node.epoch)
-  sendRequest(node, message, why, node.cause)
-  waitAfterSend(node, voter)
+  sendRequest(node, message, why)
 }
 
 function pollResigned(node: RaftNode): void {
@@ -278,9 +274,8 @@ function pollResigned(node: RaftNode): void {
     if (voter === node.index || node.endAcknowledged[voter] === 1 || !isReady(node, voter)) continue
     const message = messages.make(END_EPOCH, node.index, voter, node.epoch)
     message.successors = successors
-    sendRequest(node, message, rule.END_SENT, node.cause)
+    sendRequest(node, message, rule.END_SENT)
     node.cause = cause
-    waitAfterSend(node, voter)
   }
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now < node.electionDeadline) return waitForElection(node)

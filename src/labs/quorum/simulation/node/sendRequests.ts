@@ -41,7 +41,7 @@ function waitForSlot(node: RaftNode, slot: Slot): void {
 }
 
 /** The caller must set the payload first. */
-export function sendRequest(node: RaftNode, message: Message, why: number, cause: number): void {
+export function sendRequest(node: RaftNode, message: Message, why: number): void {
   const { context, slots } = node
   const slot = slots.of(message.to)
   message.correlation = context.messages.newCorrelation()
@@ -49,15 +49,16 @@ export function sendRequest(node: RaftNode, message: Message, why: number, cause
   slots.sent(slot, message.correlation, node.now)
   slot.kind = message.kind
   // If the message is lost, `send` may return it to the pool.
-  context.network.send(message, cause, why)
+  context.network.send(message, node.cause, why)
   slot.row = message.row
   slot.nth = message.nth
   node.hasActed = true
+  if (context.behavior.requestSlots === 'by node') waitForSlot(node, slot)
 }
 
 /**
  * maybeSendRequest: returns true if the slot can take a request. Otherwise, limits the wait to the slot's deadline. Up
- * to 3.7, the poll that sends a request sets no such limit (see `waitAfterSend`).
+ * to 3.7, the poll that sends a request sets no such limit.
  */
 export function isReady(node: RaftNode, to: number): boolean {
   const slot = node.slots.of(to)
@@ -70,10 +71,6 @@ export function isReady(node: RaftNode, to: number): boolean {
   return true
 }
 
-export function waitAfterSend(node: RaftNode, to: number): void {
-  if (node.context.behavior.requestSlots === 'by node') waitForSlot(node, node.slots.of(to))
-}
-
 // Fetching.
 
 function sendFetch(node: RaftNode, to: number, why: number): void {
@@ -83,8 +80,7 @@ function sendFetch(node: RaftNode, to: number, why: number): void {
   message.a = log.end
   message.b = log.lastEpoch
   message.c = behavior.earlyAnswer === 'records or mark' ? node.highWatermark : UNSET
-  sendRequest(node, message, why, node.cause)
-  waitAfterSend(node, to)
+  sendRequest(node, message, why)
 }
 
 /** maybeSendFetchOrFetchSnapshot. */

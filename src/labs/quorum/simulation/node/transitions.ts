@@ -22,7 +22,6 @@ export function toUnattached(node: RaftNode, epoch: number, why: number): void {
     (role === PROSPECTIVE && !node.tally.isLost)
   const voted = epoch === node.epoch ? node.voted : UNSET
   const left = Math.max(0, electionDeadline - node.now)
-  leaveState(node)
   // An observer has an election timer only in its initial state.
   const timeout = !node.isVoter ? NEVER : inherits ? left : node.drawElectionTimeout()
   node.become(UNATTACHED, epoch, UNSET, voted, why)
@@ -55,7 +54,6 @@ export function storeVote(node: RaftNode, candidate: number): void {
 /** transitionToFollower, onBecomeFollower. */
 export function toFollower(node: RaftNode, epoch: number, leader: number, why: number): void {
   const { config, behavior } = node.context
-  leaveState(node)
   node.become(FOLLOWER, epoch, leader, behavior.preVote === 'asked' && epoch === node.epoch ? node.voted : UNSET, why)
   node.hasFetched = false
   node.hasUpdatedLeader = false
@@ -77,7 +75,6 @@ export function toProspective(node: RaftNode, why: number): void {
   const { epoch, leader, voted, role } = node
   const retries = role === CANDIDATE ? node.retries + 1 : 1
   const timeout = node.drawElectionTimeout()
-  leaveState(node)
   node.become(PROSPECTIVE, epoch, role === CANDIDATE ? UNSET : leader, voted, why)
   node.retries = retries
   startVoteRound(node, timeout)
@@ -89,7 +86,6 @@ export function toCandidate(node: RaftNode, why: number): void {
   const { epoch, role } = node
   const retries = role === CANDIDATE ? node.retries + 1 : role === PROSPECTIVE ? node.retries : 1
   const timeout = node.drawElectionTimeout()
-  leaveState(node)
   node.become(CANDIDATE, epoch + 1, UNSET, node.index, why)
   node.retries = retries
   startVoteRound(node, timeout)
@@ -113,7 +109,6 @@ export function maybeTransitionForward(node: RaftNode): void {
 /** onBecomeLeader: the next poll appends the leader change record. */
 function toLeader(node: RaftNode): void {
   const { leaderState, log, epoch } = node
-  leaveState(node)
   node.become(LEADER, epoch, node.index, UNSET, rule.MAJORITY_GRANTED)
   leaderState.begin(log.end, node.now, node.context.checkQuorum)
   node.setHighWatermark(UNSET, rule.HIGH_WATERMARK_UNKNOWN)
@@ -134,11 +129,6 @@ export function toResigned(node: RaftNode, why: number): void {
   node.setHighWatermark(UNSET, rule.HIGH_WATERMARK_UNKNOWN)
   node.setElectionTimer(node.now + timeout, rule.ELECTION_DRAWN)
   node.slots.resetAll()
-}
-
-/** Discards a pending leader change record. */
-function leaveState(node: RaftNode): void {
-  node.leaderState.isLeaderChangeWaiting = false
 }
 
 function failWaitingFetches(node: RaftNode): void {
