@@ -6,6 +6,7 @@ import { realFailover } from '../../src/entry/cli/confirm/failover.ts'
 import { storedRecords, writeConfiguration } from '../../src/entry/cli/confirm/files.ts'
 import { realGroups } from '../../src/entry/cli/confirm/groups.ts'
 import { findJava } from '../../src/entry/cli/confirm/installation.ts'
+import { obstaclesOf } from '../../src/entry/cli/confirm/obstacles.ts'
 import { command } from '../support/command.ts'
 import { scenarioIn } from './scenarioIn.ts'
 
@@ -88,4 +89,21 @@ test.each([
 
 test('a missing Java gets 1 sentence', () => {
   expect(() => findJava({ JAVA_HOME: folderWith({}) })).toThrow(/^A real run needs a JDK .* has no Java\.$/)
+})
+
+test.each([
+  [1, true],
+  [2, false],
+])('a restart of consumer %i in a pause of consumer 1 is an obstacle: %s', async (consumer, isObstacle) => {
+  const faults = [
+    { kind: 'pause consumer', consumer: 1, at: 5000, until: 30_000 },
+    { kind: 'crash', consumer, at: 8000, until: 12_000 },
+  ]
+  const scenario = await scenarioIn({
+    lab: 'failover',
+    world: { workload: { consumers: 2 }, faults },
+    variants: [{ kafka: '4.4' }],
+  })
+  const obstacles = obstaclesOf(scenario, 0, realFailover, realFailover.planOf(scenario, 0, 60_000), '4.4.0')
+  expect(obstacles.includes('A process would start during its pause.')).toBe(isObstacle)
 })

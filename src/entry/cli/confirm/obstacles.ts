@@ -6,7 +6,8 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { compareVersions, minorOf } from '../../../base/kafka/versions.ts'
 import { namedNode } from '../../../base/scenario/declared/nodes.ts'
-import { faultWordingOf } from '../../../base/scenario/faultFields.ts'
+import { faultWordingOf, targetNameOf } from '../../../base/scenario/faultFields.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -54,21 +55,16 @@ export function obstaclesOf(
   const { faults, nodes, latency, service } = worldOf(scenario, variant)
   const active = faults.filter(({ on, at, node }) => on && at < plan.until && node < nodes.length)
   const switches = Object.entries(knobs).flatMap(([name, value]) => (value === 'KRaft' ? [] : name))
-  const startsInPause = active.some(
-    ({ kind, node, at, until = Infinity }) =>
-      kind === 'pause' &&
-      active.some((other) => {
-        const start = other.kind === 'start' ? other.at : other.until
-        return (
-          other.node === node &&
-          !faultWordingOf(scenario, other.kind)?.numberedBy &&
-          !['pause', 'slow batch'].includes(other.kind) &&
-          start !== undefined &&
-          at < start &&
-          start < until
-        )
-      }),
-  )
+  const processOf = (fault: Fault): string | number =>
+    (faultWordingOf(scenario, fault.kind)?.numberedBy && targetNameOf(scenario, fault)) ?? fault.node
+  const pauses = active.filter(({ kind }) => kind === 'pause' || kind === 'pause consumer')
+  const startsInPause = active.some((fault) => {
+    const start = fault.kind === 'start' ? fault.at : fault.until
+    if (start === undefined || fault.kind === 'slow batch' || pauses.includes(fault)) return false
+    return pauses.some(
+      (pause) => processOf(pause) === processOf(fault) && pause.at < start && start < (pause.until ?? Infinity),
+    )
+  })
   return [
     minorOf(kafka) !== minorOf(release) &&
       `It is for Kafka ${kafka}, but the jars are of ${release}. ${isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'}.`,
