@@ -2,7 +2,7 @@
 // Kafka       ClassicKafkaConsumer.pollForFetches, ConsumerNetworkClient.poll; ConsumerNetworkThread.runOnce.
 // Leaves out  outside commitSync(), a timeout is noticed at once, and not up to a poll() later.
 
-import { type Instant, ms, NEVER } from '../../../../base/core/time.ts'
+import { ms } from '../../../../base/core/time.ts'
 import { NO_RULE } from '../../../../base/core/trace/rules.ts'
 import type { Caller, Completion, PollWait } from '../../../../models/client/simulation/client/pollingClient.ts'
 import { MAX_NETWORK_WAIT_MS } from '../../../../models/group/simulation/consumer/heartbeats.ts'
@@ -105,10 +105,6 @@ export class ConsumerClient implements ClusterClient, Caller {
     this.isInTurn = false
     this.group.noteTurn(self)
     return { wait: ms(Math.max(1, this.pollTimeout())), rule: NO_RULE, armedBy: -1 }
-  }
-
-  nextCallAt(): Instant {
-    return NEVER
   }
 
   completed(completion: Completion): void {

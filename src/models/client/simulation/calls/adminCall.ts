@@ -66,10 +66,6 @@ export class AdminCall implements Caller {
 
   metadataArrived(): void {}
 
-  nextCallAt(): Instant {
-    return NEVER
-  }
-
   /**
    * One iteration of processRequests, up to its poll. Returns undefined once the call is complete, because the
    * application then closes the client.

@@ -43,7 +43,6 @@ export class ConsumerCaller implements Caller {
       metadata(answer) {
         if (answer.request.topic) answer.leaders = leadersAt(world, answer.sentAt)
       },
-      produce() {},
     }
     // A new consumer's first update is due immediately. Early releases date the bootstrap list to 1970. Others wait for
     // retry.backoff.ms from the constructor, which is taken to have passed, as in the recordings of 2.3.
@@ -60,10 +59,6 @@ export class ConsumerCaller implements Caller {
 
   completed(completion: Completion, row: number): void {
     this.network.completed(completion, row)
-  }
-
-  nextCallAt(): Instant {
-    return NEVER
   }
 
   sleepsUntil(): Instant {

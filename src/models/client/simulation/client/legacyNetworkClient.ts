@@ -138,7 +138,7 @@ export class LegacyNetworkClient extends PollingClient {
     this.outgoing.length = 0
     const least = this.shortestWait(callerWait, update)
     this.lastWait = least.wait > 0 ? { rule: least.rule, until: plus(now, least.wait) } : undefined
-    this.select(callerWait, least, caller.nextCallAt(), this.cause)
+    this.select(callerWait, least, this.cause)
     return true
   }
 

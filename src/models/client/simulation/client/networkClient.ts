@@ -234,7 +234,7 @@ export class NetworkClient extends PollingClient {
       callerWait = caller.turn()
     }
     if (!callerWait) return false
-    this.select(callerWait, this.shortestWait(callerWait), caller.nextCallAt(), this.cause)
+    this.select(callerWait, this.shortestWait(callerWait), this.cause)
     return true
   }
 

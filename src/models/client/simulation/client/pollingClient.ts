@@ -7,7 +7,7 @@ import { clear } from '../../../../base/core/arrays.ts'
 import { type Engine, RANK_PROCESS } from '../../../../base/core/engine/engine.ts'
 import { jittered, type RandomSource } from '../../../../base/core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
-import { type Instant, type Ms, ms, plus } from '../../../../base/core/time.ts'
+import { type Instant, type Ms, ms, NEVER, plus } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import { RUN_SUBJECT } from '../../../../base/core/trace/trace.ts'
 import { type Word, word } from '../../../../base/core/trace/words.ts'
@@ -55,7 +55,7 @@ export const shortestOf = (waits: readonly PollWait[]): PollWait =>
  */
 export type Caller = {
   turn(): PollWait | undefined
-  nextCallAt(): Instant
+  nextCallAt?(): Instant
   /** The caller sleeps until this time and does not poll (Time.sleep). */
   sleepsUntil?(): Instant
   /** Called when the client starts. Calls made here precede the first poll and cause no wakeup. */
@@ -257,7 +257,7 @@ export abstract class PollingClient {
   }
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
-  protected select(caller: PollWait, winner: PollWait, nextCallAt: Instant, cause: number): void {
+  protected select(caller: PollWait, winner: PollWait, cause: number): void {
     const { engine, tracing, world } = this
     const { now } = engine
     // A negative setup timeout is treated as 0. Kafka's selector would reject it.
@@ -267,6 +267,7 @@ export abstract class PollingClient {
     // Real time passes between iterations of a busy loop. The clock of a recording does not advance.
     const spins = timeout === 0 && !atOnce && !caller.once && !world.scripted && this.wouldSpin()
     const full = plus(plus(now, timeout), spins ? ms(1) : timeout > 0 ? world.selectOvershoot : ms(0))
+    const nextCallAt = this.caller?.nextCallAt?.() ?? NEVER
     const called = nextCallAt < full
     const wakesAt = atOnce ? now : called ? nextCallAt : full
     const why = atOnce ? rule.WAIT_NOTHING : called ? rule.WAIT_CALL : spins ? rule.WAIT_SPIN : winner.rule

@@ -56,7 +56,7 @@ export class Broker {
     channel.unread.push(answer)
   }
 
-  /** Ends the wait of a pending PRODUCE. */
+  /** Ends the wait of a pending request. */
   complete(answer: BrokerResponse): void {
     if (!answer.isServed) answer.channel.pending = undefined
     else this.engine.schedule(this.engine.now, RANK_NETWORK, this.onCompleted, answer.index, 0, answer.row)

@@ -48,7 +48,7 @@ export type Channel = {
   /** The broker reads no request before this time. `unread` are those that wait in its socket buffer, oldest first. */
   busyUntil: Instant
   readonly unread: BrokerResponse[]
-  /** The PRODUCE that the broker has read and not yet completed. */
+  /** The request that the broker has read and not yet completed. */
   pending: BrokerResponse | undefined
   /** When the RST of the closed socket reaches the broker, whose sends then fail. NEVER until one is sent. */
   resetArrivesAt: Instant

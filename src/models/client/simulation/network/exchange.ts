@@ -59,7 +59,6 @@ export class Exchange {
     this.broker = broker
     this.transport = new Transport(kernel, hosts, engine, tracing, channels, responseOf, unreachables, {
       arrived: (answer, half) => (half === 'request' ? broker.receive(answer) : this.deliverResponse(answer)),
-      unheard: (answer) => broker.receive(answer),
       gone: (channel, why, cause, armedBy, error) => selector.gone(channel, why, cause, armedBy, error),
     })
   }

@@ -61,7 +61,7 @@ export class Selector {
   /** The SYN schedule shared by all attempts. Undefined if it depends on the start time. */
   private readonly sharedSynSchedule: SynSchedule | undefined
 
-  /** @param wake notifies the client that its select has a result, with the event's row */
+  /** @param wake notifies the client that its select has a result */
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,

@@ -35,8 +35,6 @@ const ECONNRESET = word('ECONNRESET')
 /** Callbacks for the outcome of sent data. */
 type TransportListener = {
   arrived(answer: BrokerResponse, half: Direction): void
-  /** A request reached the broker after the client closed the connection. */
-  unheard(answer: BrokerResponse): void
   /** The kernel timed out the connection, or the host reset it. `error` is the errno of the next read. */
   gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
 }
@@ -186,7 +184,7 @@ export class Transport {
     const isKnown = channel.forgotten === undefined && !this.hosts.wasReset(channel, answer.sentAt)
     if (!channel.closedHere || stream.waiting[0] !== answer || !passes || !isKnown) return
     stream.waiting.shift()
-    this.outcomes.unheard(answer)
+    this.outcomes.arrived(answer, 'request')
   }
 
   /**

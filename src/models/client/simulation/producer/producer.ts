@@ -65,7 +65,6 @@ export class Producer implements Caller {
   private flushes: { readonly batches: readonly Batch[]; readonly row: number }[] = []
   /** The row of a metadata update that the waiting calls have not checked yet, or -1. */
   private updatedRow = -1
-  private closing = false
   private forced = false
   private stopped = false
   private closeRow = -1
@@ -128,10 +127,6 @@ export class Producer implements Caller {
     return this.idRequest?.sleepsUntil ?? START
   }
 
-  nextCallAt(): Instant {
-    return NEVER
-  }
-
   errors({ codes }: Completion): readonly Word[] {
     return (codes ?? []).map((code) => this.sender.errorName(code))
   }
@@ -192,7 +187,7 @@ export class Producer implements Caller {
     const send = { record: this.records++, partition, deadline: this.blockDeadline() }
     const { record, deadline } = send
     const row = this.recordCall('send', record, partition, deadline, cause)
-    if (this.closing) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
+    if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
     else if (this.topic.current) this.append(send, row)
     else {
       const { blocks } = metadataWaitRulesOf(this.client.world)
@@ -245,9 +240,9 @@ export class Producer implements Caller {
 
   /** Resumes a send() that has received its memory. */
   granted(send: PendingSend, cause: number): void {
-    const isSpare = this.closing || this.accumulator.appendableBatch(send.partition) !== undefined
+    const isSpare = this.accumulator.closed || this.accumulator.appendableBatch(send.partition) !== undefined
     const { aborted } = this.producer.behavior
-    if (this.closing) this.failSend(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
+    if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
     else this.appendToBatch(send, cause)
     if (isSpare) this.memory?.releaseUnused(cause)
   }
@@ -294,7 +289,6 @@ export class Producer implements Caller {
       this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
       return
     }
-    this.closing = true
     this.accumulator.closed = true
     this.memory?.close(this.closeRow)
     if (timeout === 0) this.forceClose(this.closeRow)
@@ -311,7 +305,7 @@ export class Producer implements Caller {
 
   /** Whether the Sender's loop ends after close(): it was forced, or nothing is queued or in flight. */
   private shouldStop(): boolean {
-    if (!this.closing) return false
+    if (!this.accumulator.closed) return false
     return (
       this.forced ||
       (!this.accumulator.hasUndrained && this.client.inFlight.values().every(({ length }) => length === 0))
