@@ -191,6 +191,27 @@ export const corrections: readonly Correction[] = [
     text: 'Brokers learn of a new leader at different times. So a controlled shutdown can lose records with acks=1, and a follower can back off after an election.',
     labs: ['failover'],
   },
+  {
+    id: 'crash-while-closing',
+    text: 'A crash ends a consumer that is still closing.',
+    labs: ['groups', 'failover'],
+    needs: [
+      hasFault('crash', 'stop zone'),
+      hasFault('close', 'close without leaving', 'rolling restart', 'restart consumers'),
+    ],
+  },
+  {
+    id: 'slow-link-in-transit',
+    text: 'With acks=0, a record that is still on a slow link is not lost.',
+    labs: ['failover'],
+    needs: [hasFault('slow link')],
+  },
+  {
+    id: 'variant-consumer-fault',
+    text: 'A consumer fault that a variant turns on is no fault of a broker.',
+    labs: ['failover'],
+    needs: [({ world }) => world?.faults !== undefined],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -7,7 +7,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type {
   ClusterBuilder,
@@ -68,11 +68,9 @@ export const clusterOf: ClusterBuilder = (source) => {
   return hasConsumers(scenario) ? partOf('failover', 'consumersModel').withConsumers(cluster, source) : cluster
 }
 
-/** Returns a function that finds the latest of a partition's rows of a kind, or -1. */
-function indexRows({ trace, partition }: FailoverRun, kind: number, broker?: number): (at: number) => number {
-  const rows = rowsOfKind(trace, kind).filter(
-    (row) => fieldOf(trace, row, 'partition') === partition && subjectAt(trace, row).host === broker,
-  )
+/** Returns a function that finds a partition's latest PARTITION row, or -1. */
+function indexPartitionRows({ trace, partition }: FailoverRun): (at: number) => number {
+  const rows = rowsOfKind(trace, PARTITION).filter((row) => fieldOf(trace, row, 'partition') === partition)
   return (at) => rows[countUpTo(rows, at, (row) => timeOfRow(trace, row)) - 1] ?? -1
 }
 
@@ -97,7 +95,7 @@ function producerOf(run: FailoverRun): ClusterNode {
 
 function controllerOf(run: FailoverRun): ClusterNode {
   const { trace, input, partition } = run
-  const rowAt = indexRows(run, PARTITION)
+  const rowAt = indexPartitionRows(run)
   const controllers = controllerStatesOf(run)
   const stateAt = (at: number): NodeState => {
     const row = rowAt(at)

@@ -11,9 +11,10 @@ import {
   timeOfRow,
 } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
+import { activeCondition } from '../../../models/client/compile/hostConditions.ts'
 import { APPEND, APPENDED, ASKED, CALLBACK, THREW } from '../../../models/client/trace/producerEvents.ts'
 import type { FailoverInput } from '../scenario/world.ts'
-import { PARTITION, TRUNCATED } from '../trace/events.ts'
+import { NO_LEADER, PARTITION, TRUNCATED } from '../trace/events.ts'
 import { finalLogOf, isElection } from '../trace/rows.ts'
 import { CLEAN_ELECTION } from '../trace/rules.ts'
 
@@ -46,17 +47,24 @@ const OK = word('ok')
 
 export function recordOutcomesOf(
   trace: Trace,
-  { workload: { partitions }, world, latency }: FailoverInput,
+  { workload: { partitions }, world, assignments }: FailoverInput,
 ): RecordOutcomes {
   const { records, appends } = readRecords(trace)
   const copies: number[] = []
   for (let partition = 0; partition < partitions; partition++)
     for (const batch of finalLogOf(trace, partition)) copies[batch] = (copies[batch] ?? 0) + 1
   const failed = records.filter(({ ended, isAcknowledged }) => ended >= 0 && !isAcknowledged)
+  const leaders = assignments.map(([first]) => first)
+  for (const row of rowsOfKind(trace, PARTITION)) {
+    const leader = fieldOf(trace, row, 'leader')
+    if (leader !== NO_LEADER) leaders[fieldOf(trace, row, 'partition')] = leader
+  }
   // With acks=0, a record is complete before it reaches the broker.
-  const isInTransit = ({ batch, ended }: ProducedRecord): boolean =>
-    appends[batch] === undefined &&
-    trace.until - timeOfRow(trace, ended) <= latency + world.hosts[0].conditions[0][0].service
+  const isInTransit = ({ batch, ended, partition }: ProducedRecord): boolean => {
+    const sentAt = timeOfRow(trace, ended)
+    const { latencyOut, service } = activeCondition(world.hosts[leaders[partition]].conditions[0], sentAt)
+    return appends[batch] === undefined && trace.until - sentAt <= latencyOut + service
+  }
   const lost = records.filter((record) => record.isAcknowledged && !copies[record.batch] && !isInTransit(record))
   return {
     records,

@@ -28,13 +28,13 @@ import { brokerName, lacksMajority } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun, failoverRun } from './failoverRun.ts'
 import { byInfluence, type OutagePart } from './outages.ts'
-import { formatLength } from './periods.ts'
+import { formatLength, longestOf } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
 
 export type Described = FailoverRun & {
   setting(key: string): RichTextPart
-  /** Passes a broker's name to `write`. The name includes the broker's fault if the run has no other. */
-  about(broker: number, write: (name: string) => Statement): Statement
+  /** A broker's name. It includes the broker's fault if the run has no other. */
+  nameOf(broker: number): string
 }
 
 const faultAdjectives: { readonly [kind: string]: string | undefined } = {
@@ -47,18 +47,21 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
 export function describedOf(trace: Trace, scenario: Scenario): Described {
   const setting = (key: string): RichTextPart => settingCode(scenario, 0, key)
   const [fault, other] = worldOf(scenario, 0).faults.filter(({ on }) => on)
-  const about: Described['about'] = (broker, write) => {
+  const nameOf = (broker: number): string => {
     const adjective = !other && fault?.node === broker && faultAdjectives[fault.kind]
     const name = brokerName(trace, broker)
-    return write(adjective ? `the ${adjective} ${name}` : name)
+    return adjective ? `the ${adjective} ${name}` : name
   }
-  return { ...failoverRun(trace, compile(scenario, 0)), setting, about }
+  return { ...failoverRun(trace, compile(scenario, 0)), setting, nameOf }
 }
 
 /** The most important first. */
 export function statements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
   const run = describedOf(trace, scenario)
-  const parts = run.longest && run.outages.length > 0 ? run.partsOf(run.longest) : []
+  const period = measure === 'leaderless' ? run.leaderless : undefined
+  const outage =
+    longestOf(run.outages.filter(({ from, to }) => period && from < period.to && period.from < to)) ?? run.longest
+  const parts = outage && run.outages.length > 0 ? run.partsOf(outage) : []
   const ofOutage = byInfluence(parts)
     .filter(({ kind }) => measure !== 'leaderless' || ['leader failed', 'no leader', 'no controller'].includes(kind))
     .flatMap((part) => partStatement(run, part, parts) ?? [])
@@ -70,6 +73,12 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
 
 const timeOf = (part: OutagePart): RichTextPart => linkedNumber(formatLength(part), part.endRow)
 
+function lacksMajorityIn(trace: Trace, { from, to }: OutagePart): boolean {
+  const rows = rowsOfKind(trace, QUORUM).filter((row) => timeOfRow(trace, row) < to)
+  const first = rows.findLast((row) => timeOfRow(trace, row) <= from) ?? 0
+  return rows.some((row) => row >= first && lacksMajority(trace, row))
+}
+
 export function partStatement(run: Described, part: OutagePart, all: readonly OutagePart[]): Statement | undefined {
   const { setting } = run
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
@@ -79,11 +88,9 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
   switch (part.kind) {
     case 'leader failed':
     case 'follower failed':
-      return run.about(part.broker, (broker) => detectionStatement(run, part, broker))
+      return detectionStatement(run, part, run.nameOf(part.broker))
     case 'producer waits':
-      return (
-        part.wait && run.about(part.broker, (broker) => waitStatement(run, part, part.wait as ProducerWait, broker))
-      )
+      return part.wait && waitStatement(run, part, part.wait, run.nameOf(part.broker))
     case 'too few replicas':
       return statement(
         [
@@ -104,7 +111,7 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
         ...restart,
       )
     case 'no controller':
-      return rowsOfKind(run.trace, QUORUM).some((row) => lacksMajority(run.trace, row))
+      return lacksMajorityIn(run.trace, part)
         ? statement(['the controllers have no majority ', ...lasts, ', so no broker is fenced'], 'zones', 'faults')
         : statement(['the active controller fails too, and the election takes ', timeOf(part)], 'electionTime')
     case 'high watermark stuck':

@@ -24,7 +24,7 @@ export type ClusterConfig = {
 }
 
 export type ClusterFault = KindValues & {
-  /** Its index in the scenario. */
+  /** Its index in the result of `faultsByBroker`. */
   readonly index: number
   readonly kind: ClusterFaultKind
   readonly broker: number

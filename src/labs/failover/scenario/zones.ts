@@ -32,8 +32,8 @@ export function assignmentsOf({ partitions, replicas, zones }: Required<Failover
 export function faultsByBroker(faults: readonly Fault[], brokers: number, zones: number): readonly Fault[] {
   const parts = faults.map((fault): Fault[] => {
     const kind = brokerKinds.get(fault.kind)
-    if (!kind) return [isConsumerFault(fault.kind) ? { ...fault, on: false } : fault]
-    // The fault of a missing broker has no effect.
+    // The fault of a missing broker has no effect, even if a variant turns it on.
+    if (!kind) return [isConsumerFault(fault.kind) ? { ...fault, node: brokers, on: false } : fault]
     const [first = brokers, ...others] = membersOf(fault, brokers, zones)
     return [first, ...others].map((node) => ({ ...fault, kind, node }))
   })

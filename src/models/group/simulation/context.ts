@@ -26,7 +26,7 @@ export type GroupContext = {
   /** In ms, without skipped time. It cannot be compared with the times in `world`. */
   readonly now: number
   readonly offsets: Offsets
-  /** By consumer: its latest FAULT or LONG_BATCH row, at first the RUN row. The cause of a session timeout. */
+  /** By consumer: its latest FAULT, LONG_BATCH, POLL_TIMEOUT or CLOSED row, at first the RUN row. The cause of a session timeout. */
   readonly troubleRows: Int32Array
   /** Within an instant, faults come first, then messages, then timers in the order of their creation. */
   timer(expire: () => void): Timer
@@ -70,11 +70,12 @@ export type CoordinatorContext = Pick<
 
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
 
-/** The run merges overlapping faults, so `start` alternates with `crash` or `close`, and each flag alternates. */
+/** The run merges overlapping faults, so starts and stops alternate, as does each flag. Only `crash` can follow `close`. */
 export type Consumer = {
   /** Starts a process, and ends one that is still closing. With `membership`, it is already in the stable group. */
   start(cause: number, membership?: Membership): void
   crash(cause: number): void
+  isRunning(): boolean
   /** Takes effect after the current batch or pause. A dynamic member that `remains` does not leave the group. */
   close(cause: number, options: { readonly remains: boolean }): void
   /** These 2 flags outlast a restart. A pause does not extend a batch that ends after it. */

@@ -77,7 +77,8 @@ export class GroupFaults {
     if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, row)
     if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, row)
     if (before.isDown && !after.isDown) consumer.start(row)
-    if (after.isDown && !before.isDown) this.stop(consumer, fault, row)
+    if ((after.isDown && !before.isDown) || (faultRow === undefined && this.kills(fault)))
+      this.stop(consumer, fault, row)
     if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, row)
   }
 
@@ -86,8 +87,13 @@ export class GroupFaults {
     const row = this.group.write(subjectOf(fault), FAULT, INJECTED_FAULT, this.runRow, [index, word(kind), until])
     if (lasts(fault)) this.active.set(fault, row)
     if (kind === 'start') this.notStarted.delete(consumer)
-    else if (kind !== 'move coordinator' && !isDown) this.group.troubleRows[consumer] = row
+    else if (kind !== 'move coordinator' && (!isDown || this.kills(fault))) this.group.troubleRows[consumer] = row
     return row
+  }
+
+  /** A crash also ends a process that is still closing. */
+  private kills({ kind, consumer }: GroupFault): boolean {
+    return kind === 'crash' && this.group.consumers[consumer].isRunning()
   }
 
   private end(fault: GroupFault, row: number): number {

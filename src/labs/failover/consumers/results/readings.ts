@@ -33,6 +33,10 @@ export function groupReadingsOf({
   })
   const repeats = rowsOfKind(trace, REPEATED)
   const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
+  // Only an earlier fault of a consumer is a reason to rebalance.
+  const isMeantToRebalance = input.group.world.faults.some(({ at }) =>
+    rebalances.every((row) => at <= timeOfRow(trace, row)),
+  )
   return {
     readGap: gapReading(longestGap, usualGap, 'do not stop', {
       subject: 'reads',
@@ -54,8 +58,7 @@ export function groupReadingsOf({
       }),
       value: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
     },
-    // After the fault of a consumer, the group is meant to rebalance.
-    rebalances: countReading(rebalances, input.group.world.faults.length > 0 ? 'ordinary' : 'problem', {
+    rebalances: countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', {
       subject,
       predicate: 'has #',
       noun: 'rebalance',

@@ -45,7 +45,7 @@ export function groupStatements(trace: Trace, scenario: Scenario, measure: strin
     )
 }
 
-function consumerStatement({ trace, input, setting, about }: Run, part: ConsumerPart): Statement | undefined {
+function consumerStatement({ trace, input, setting, nameOf }: Run, part: ConsumerPart): Statement | undefined {
   const { kind, timer, broker, endRow } = part
   const who = consumerName(part.consumer)
   const time = linkedNumber(formatLength(part), endRow)
@@ -56,8 +56,7 @@ function consumerStatement({ trace, input, setting, about }: Run, part: Consumer
       : [', because ', setting(timer.key), ' has not passed']
     const others = expires ? [] : ['faults']
     const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
-    if (kind !== 'session')
-      return about(broker, (name) => statement([`${who} ${waits} for ${name}`, ...end], ...others))
+    if (kind !== 'session') return statement([`${who} ${waits} for ${nameOf(broker)}`, ...end], ...others)
     const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
       (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
     )
@@ -143,7 +142,7 @@ function countStatements(
   if (hasKind(trace, row, POLL_TIMEOUT))
     return [statement([`${name} does not poll within `, setting(keys.maxPollInterval)]), ...sinceCommit]
   const session = setting(keyInForce(keys.sessionTimeout, world))
-  if (world.faults.some(({ consumer }) => consumerName(consumer) === name))
+  if (world.faults.some(({ consumer, at }) => consumerName(consumer) === name && at <= timeOfRow(trace, row)))
     return [...sinceCommit, statement([`${name} is removed after `, session], 'faults')]
   return [
     statement([`${name} works, but does not reach its coordinator within `, session, ' and is removed'], REQUEST_KEY),

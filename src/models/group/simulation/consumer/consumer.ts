@@ -115,6 +115,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
       if (!self?.running || host.paused || coordinator.sessionStartOf(self) !== undefined) return Infinity
       return host.cutOff && !self.assignment && !self.reconciliation && !self.inbox.first ? Infinity : self.batchEndsAt
     },
+    isRunning: () => self?.running === true,
     isReading: () => self !== undefined && self.reading.length > 0,
     doneInBatch: () => (self?.running && self.batchSize > 0 ? doneInBatch(self) : 0),
     longBatchLeft: () => (self && isInLongBatch(self) ? self.batchEndsAt - context.now : Infinity),
