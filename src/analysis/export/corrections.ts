@@ -208,7 +208,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'variant-consumer-fault',
-    text: 'A consumer fault that a variant turns on is no fault of a broker.',
+    text: 'A consumer fault that a variant turns on does not affect a broker.',
     labs: ['failover'],
     needs: [({ world }) => world?.faults !== undefined],
   },

@@ -1,7 +1,6 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it.
 
 import { create } from 'zustand'
-
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'

@@ -19,17 +19,11 @@ export function writesOf(state: PartitionState, replicas: readonly Replica[], wa
 
 /** The usual case: the in-sync replicas work and know the latest state. */
 function isUndisturbed(state: PartitionState, replicas: readonly Replica[]): boolean {
-  for (const { state: known, process, isBackingOff, isStuck } of replicas)
-    if (
-      (known !== state ||
-        !process.isWorking ||
-        !process.isListening ||
-        process.faults.cut > 0 ||
-        isBackingOff ||
-        isStuck) &&
-      state.isr.includes(process.id)
-    )
-      return false
+  for (const { state: known, process, isBackingOff, isStuck } of replicas) {
+    if (!state.isr.includes(process.id)) continue
+    if (!process.isWorking || !process.isListening || process.faults.cut > 0) return false
+    if (known !== state || isBackingOff || isStuck) return false
+  }
   return state.isr.includes(state.leader) && state.isr.length >= replicas[0].minIsr
 }
 

@@ -56,7 +56,6 @@ export class Fetcher {
 
   private send(node: number, all: readonly number[]): void {
     const partitions = all.filter((each) => this.client.topic.leader(each) === node)
-
     const { position, fetchedTo } = this.self
     // A long poll without the buffered partitions would delay their next fetch (KAFKA-17182).
     if (partitions.some((partition) => position[partition] < fetchedTo[partition])) return

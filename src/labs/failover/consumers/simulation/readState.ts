@@ -33,9 +33,9 @@ const NO_TIMER = { armedAt: 0, deadline: Infinity }
 
 export class ReadStates {
   private readonly latest: Reads[] = []
+  /** It follows from `latest`, but each turn of a consumer needs it. */
   private isAllRead = true
   private lastChange = -1
-
   /** By partition, with the offsets partition last: what holds up the high watermark. */
   private writes: readonly Writes[] = []
   /** By partition: its last reader. */
@@ -83,7 +83,6 @@ export class ReadStates {
         continue
       this.latest[partition] = after
       this.isAllRead = this.latest.every(({ state }) => state === 'reading')
-
       const cause =
         state === 'reading'
           ? 0

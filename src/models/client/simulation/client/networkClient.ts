@@ -311,7 +311,6 @@ export class NetworkClient extends PollingClient {
 
   private handleTimedOutRequests(): void {
     const { now } = this.engine
-
     const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behavior
     const late = (request: InFlightRequest) =>
       isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)

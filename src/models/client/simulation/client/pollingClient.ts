@@ -110,6 +110,7 @@ export type Alarm = Pick<Engine, 'onWake' | 'wakeBy'>
 
 export abstract class PollingClient {
   readonly inFlight = new JavaHashMap<InFlightRequest[]>()
+  /** That of the world. Worlds have many shapes, so reading it from there is slow. */
   readonly config: ClientConfig
   readonly network: Selector
   /** When the last select started, or when poll threw. */

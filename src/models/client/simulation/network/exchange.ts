@@ -147,7 +147,6 @@ export class Exchange {
     // Without retransmissions, no event refers to it any more. A long run would otherwise keep all its requests.
     if (out?.armed === 0 && back?.armed === 0) this.responses[answer.index] = undefined
     answer.row = answer.request.row
-
     this.selector.arrived(answer)
   }
 }

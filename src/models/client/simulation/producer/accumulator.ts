@@ -147,7 +147,6 @@ export class Accumulator {
     for (const partition of this.order) {
       const batch = this.queueOf(partition).at(0)
       if (!batch && !this.needsLeaderWhenEmpty(partition)) continue
-
       const leader = this.topic.leader(partition)
       if (leader === undefined) leaderUnknown = true
       if (batch === undefined) continue
