@@ -40,7 +40,7 @@ for (const { name, folder, surface } of packagedReleases) {
   test(`${name}: each address opens the overview, its step of a lesson, or the embed`, async ({ page }) => {
     await holdTrials({ page })
     const titles = new Map()
-    for (const link of links) {
+    for (const link of new Set(['#learn', ...links])) {
       const [, lesson, step = '1'] = link.split('/')
       await page.goto(`/${link}`)
       if (lesson) {
@@ -58,6 +58,8 @@ for (const { name, folder, surface } of packagedReleases) {
       }
     }
   })
+
+  if (!stored) continue
 
   test(`${name}: the stored theme, address, shortcuts and progress apply`, async ({ page }) => {
     await holdTrials({ page })

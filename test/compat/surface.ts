@@ -52,6 +52,7 @@ export function assertData({ shapes }, { keys, json, type }, data): string[] {
 export function assertOutput(surface, call, { code, stdout, stderr }): string[] {
   assert([call.exit].flat().includes(code), `The exit code was ${call.exit}, and is ${code}. ${stderr}`)
   if (call.matches) assert.match(stdout, new RegExp(call.matches))
+  if (call.complains) assert(stderr.includes(call.complains), `stderr does not name ${call.complains}. ${stderr}`)
   if (call.header) {
     const wanted = call.header.split(',')
     const columns = stdout.trimStart().split(/\r?\n/)[0].split(',')

@@ -27,7 +27,9 @@ export const firstRelease = releaseOf('0.1.0-23c1ba3')
 export const corpus = firstRelease.entries
 
 /** `surface` lists the exports, commands and formats of the package. */
-export const packagedReleases = ['0.1.0-971d93af', '1.0.0-d81b152a'].map(releaseOf).map((release) => ({
-  ...release,
-  surface: JSON.parse(readFileSync(`${release.folder}surface.json`, 'utf8')),
-}))
+export const packagedReleases = ['0.1.0-971d93af', '1.0.0-d81b152a', '1.1.0-a7aa809c']
+  .map(releaseOf)
+  .map((release) => ({
+    ...release,
+    surface: JSON.parse(readFileSync(`${release.folder}surface.json`, 'utf8')),
+  }))
